@@ -77,7 +77,7 @@ class OrdersState:
     `news` says what the last move led to, if it was not just an edit or a trick. `error` is a mistake in
     the level's code that it ran into. `failed` has the goals that the player has seen fail tonight, and
     `beaten` the orders that have failed, in a level that has a claim. `repelled` is whether the player has
-    sent an attack against orders that hold, and `attacks` has the moves of those attacks.
+    sent an attack against orders that hold, and `_attacks` has the moves of those attacks.
     """
 
     phase: Phase
@@ -88,7 +88,7 @@ class OrdersState:
     failed: frozenset[str] = frozenset()
     beaten: frozenset[Orders] = frozenset()
     repelled: bool = False
-    attacks: frozenset[tuple[Move, ...]] = frozenset()
+    _attacks: frozenset[tuple[Move, ...]] = frozenset()
 
 
 class StandingOrders(Task[OrdersState]):
@@ -171,7 +171,7 @@ class StandingOrders(Task[OrdersState]):
         assert now.trace is not None
         trace = trick.applied_to(now.trace)
         if isinstance(trick, Toggle) or not trace.failure:
-            return OrdersState("attacking", now.orders, trace, repelled=now.repelled, attacks=now.attacks)
+            return OrdersState("attacking", now.orders, trace, repelled=now.repelled, _attacks=now._attacks)
         return self._after_attack(now, trace)
 
     def _after_attack(self, now: OrdersState, trace: Trace) -> OrdersState:
@@ -186,7 +186,7 @@ class StandingOrders(Task[OrdersState]):
         if night.futile and now.trace and verdict.holds:
             if _is_untouched(now.trace):
                 return replace(now, news="untouched")
-            return replace(now, news="held", repelled=True, attacks=now.attacks | {now.trace.moves})
+            return replace(now, news="held", repelled=True, _attacks=now._attacks | {now.trace.moves})
         if verdict.holds:
             return OrdersState("won", now.orders, now.trace, "unbreakable" if now.phase == "invited" else "")
         if verdict.attack is None:
@@ -224,7 +224,7 @@ class StandingOrders(Task[OrdersState]):
 
     def suggests_claim(self, now: OrdersState) -> bool:
         """The suggestion gives the night away, so the player first gets time to suspect it."""
-        return self.may_claim(now) and len(now.beaten or now.attacks) >= _TRIES_BEFORE_SUGGESTION
+        return self.may_claim(now) and len(now.beaten or now._attacks) >= _TRIES_BEFORE_SUGGESTION
 
     def why_no_claim(self, now: OrdersState) -> str:
         night = self.night

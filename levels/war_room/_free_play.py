@@ -12,6 +12,7 @@ from levels.session.debrief import Debrief
 from levels.session.position import Position
 from levels.stage.snapshot import Snapshot
 from levels.war_room._game import WarRoomGame
+from levels.war_room.advice import Advice
 from levels.war_room.roles import Controller
 from levels.war_room.setting import Setting
 
@@ -62,12 +63,17 @@ class Dials:
 
         OM(m) needs more than 2k + m generals against k traitors (their lemma 1), so a spare round can do harm.
         """
-        enemy = quantity(self.traitors, "traitor")
-        if self.rounds <= self.traitors:
-            return f"Against {enemy}, an army needs {self.traitors + 1} rounds."
-        if self.seals == "no" and self.generals < (needed := 2 * self.traitors + self.rounds):
-            return f"Against {enemy}, {self.rounds} rounds without seals need {needed} generals."
-        return ""
+        enemy, rounds = quantity(self.traitors, "traitor"), max(self.rounds, self.traitors + 1)
+        generals = 2 * self.traitors + rounds
+        is_outvoted = self.seals == "no" and self.generals < generals
+        if self.rounds < rounds:
+            also = f", and without seals {generals} generals" if is_outvoted else ""
+            return f"Against {enemy}, an army needs {rounds} rounds{also}."
+        if not is_outvoted:
+            return ""
+        spare = " A spare round leaves fewer generals to vote on the last reports."
+        needs = f"Against {enemy}, {rounds} rounds without seals need {generals} generals."
+        return needs + spare if rounds > self.traitors + 1 else needs
 
     def setting(self, rng: Random) -> Setting:
         """A game with these dials. A loyal player meets traitors whose seats are chosen at random.
@@ -110,13 +116,20 @@ class FreePlayGame(WarRoomGame):
         goal = "Split the loyal, or make one disobey" if common.part.traitor else "Make the right decision"
         return replace(super().snapshot(position, common), sentence=goal, promises=())
 
+    def verdict_lines(self, position: Position, verdict: Advice) -> tuple[str, ...]:
+        lines = (each.partition("consistency: ")[2] for each in verdict.lines)
+        return (
+            tuple(f"the army {each}" if each.startswith("can") else each for each in lines if each)
+            or verdict.lines
+        )
+
     def debrief(self, position: Position, limits: SearchLimits) -> Debrief:
         debrief = super().debrief(position, limits)
         has_held = all(each.holds is not False for each in debrief.promises if each.name == "consistency")
         broken = "You have broken the army." if position.snapshot.part.traitor else "The army is broken."
         text = "The army has held." if has_held else broken
         if weakness := _dials_of(self.setting.scenario).weakness:
-            why = f"But traitors in the right seats can break it. {weakness}" if has_held else weakness
+            why = f"But other lies, or other traitors, can break it. {weakness}" if has_held else weakness
         else:
             why = "No lies can break it, as long as the loyal follow the protocol."
         return replace(debrief, headline=text, text=f"{text} {why}", source="", promises=(), counts=())

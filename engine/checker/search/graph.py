@@ -12,9 +12,9 @@ from operator import or_
 from typing import Final
 
 from engine.checker.search.reductions import (
+    _crashes_leave_no_trace,
     clients,
     crashes_can_wait,
-    crashes_leave_no_trace,
     take_turns,
     twins,
 )
@@ -54,7 +54,7 @@ class Step:
         change: what it adds to the node.
         silences: whether a process stops reading, so that messages may leave the network.
         notable: whether it changes anything that a goal can see.
-        restarts: whether it includes the next move too, in which the victim of its crash restarts.
+        _restarts: whether it includes the next move too, in which the victim of its crash restarts.
     """
 
     tricks: int
@@ -64,7 +64,7 @@ class Step:
     move: Move
     served: Served
     sent: Road
-    restarts: bool = False
+    _restarts: bool = False
 
 
 class Graph:
@@ -74,7 +74,7 @@ class Graph:
         """Whether most crashes wait until all messages in flight are for one process."""
         self.takes_turns = take_turns(world)
         """Whether only the receiver of the oldest message may act."""
-        self._forgets_crashes = crashes_leave_no_trace(world)
+        self._forgets_crashes = _crashes_leave_no_trace(world)
         self.runs_out_of_lies = False
         """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
         # A step can add `road + 1` copies of a letter to a full road.
@@ -90,7 +90,7 @@ class Graph:
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
         self._clients, self._twins = clients(world), twins(world)
-        self.nodes_are_keys = self._reorders and not (self._twins or world.setup.rounds)
+        self._nodes_are_keys = self._reorders and not (self._twins or world.setup.rounds)
         """Whether `key` returns its node, so that a search can save the call."""
         self._fields = Numbering[tuple[Envelope, Hashable]]()
         """Numbers the network's fields. Equal messages from different twins share one."""

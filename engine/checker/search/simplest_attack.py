@@ -79,7 +79,7 @@ class SimplestSearch:
         graph, (rank, node, road, _, _, _) = self._graph, route
         for refund in graph.refunds(node):
             richer = node + refund
-            known = self._routes.get(richer if graph.nodes_are_keys else graph.key(richer, road))
+            known = self._routes.get(richer if graph._nodes_are_keys else graph.key(richer, road))
             if known and known[0] <= rank:
                 return True
         return False
@@ -107,8 +107,8 @@ class SimplestSearch:
             for step in steps:
                 after = graph.silenced(node + step.change) if step.silences else node + step.change
                 later = () if reorders else graph.road_after(road, at, step, after)
-                there = after if graph.nodes_are_keys else graph.key(after, later)
-                cost = rank + _STEP * (2 if step.restarts else 1) + (at > 0)
+                there = after if graph._nodes_are_keys else graph.key(after, later)
+                cost = rank + _STEP * (2 if step._restarts else 1) + (at > 0)
                 if step.tricks:
                     cost += step.tricks * _TRICK
                 elif not road and rank < _TRICK and is_idle(world, graph.state(node, road), step.move):
@@ -129,7 +129,7 @@ class SimplestSearch:
         *_, before, step, at = self._routes[key]
         moves = []
         while step:
-            if step.restarts:
+            if step._restarts:
                 moves.append(Move("event"))
             moves.append(step.move._replace(subject=step.move.subject + at))
             *_, before, step, at = self._routes[before]

@@ -93,7 +93,7 @@ def test_a_fault_model_that_does_not_fit_is_refused(old, new, message):
         ('lost = "any", crashes = 2', "Any letter may be lost. Anybody may faint, up to 2 times in total."),
         (
             "asynchronous = true, crashes = 1",
-            "Any letter may be lost, late or repeated. Anybody may faint, but only one.",
+            "Any letter may be lost, late or repeated. One faint may strike anybody.",
         ),
         ('asynchronous = true, crashes = 1, victims = ["Clerk"]', "repeated. The clerk may faint once."),
     ],

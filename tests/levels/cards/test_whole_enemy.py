@@ -29,6 +29,7 @@ LEVELS = [
     "the-voting-urn",
     "march-at-dawn", "the-urn", "two-traitors", "dead-or-slow", "watchtowers", "chain-of-seals",
     "flight-computers", "swordfish", "granary-key", "group-chat", "post-office", "pay-once", "three-scribes",
+    "the-siege",
 ]  # fmt: skip
 NIGHTS = {
     f"{id_}-{night.number}": night

@@ -84,7 +84,8 @@ def misdirected(view: PanelView) -> Iterator[str]:
         view._cursor, view._trail = at, ()
         spots = view.panel.body.draw(RenderContext(*view.content_size, cursor=at)).spots
         if is_frame := scene and scene.HAS_OVERVIEW:
-            spots = [spot for spot in spots if spot.x < 2 and spot.sets != SELECT_ONLY]
+            # A letter's row in Messages comes after its label in the scene.
+            spots = list({spot.at: spot for spot in spots if spot.x < 2 and spot.sets != SELECT_ONLY}.values())
         for key, (dx, dy) in ARROWS.items():
             if is_frame and not _is_next_row(view, at, dy):
                 continue

@@ -67,15 +67,14 @@ class Keys:
         await self.you.strike(*["down"] * down, *["right"] * right)
 
     async def claim(self) -> None:
-        """Claim that the goal is impossible. The frame has a button for that, once a try has failed."""
+        """Claim that the goal is impossible. The frame's button takes that claim once a try has failed."""
         you, buttons = self.you, {Button.for_command(id, "").at for id in ("claim", "no-orders")}
-        if you.board.stage.scene and you.board.stage.scene.HAS_OVERVIEW:
-            if not buttons & you.board.stage.choices.keys() and getattr(
-                you.match.run.model, "is_revised", False
-            ):
+        if at := next(iter(buttons & you.board.stage.choices.keys()), None):
+            is_cards = you.match.level.has_nights
+            if not you.match.step.position.has_failed and getattr(you.match.run.model, "is_revised", False):
                 await self.run()
                 await you.settled()
-            if at := next(iter(buttons & you.board.stage.choices.keys()), None):
+            if is_cards or you.match.step.position.has_failed:
                 await self.change(at)
                 await you.settled()
                 await self.run()

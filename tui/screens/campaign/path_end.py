@@ -55,7 +55,11 @@ class PathEnd(Notice):
         for row in range(rows):
             first, *rest = items[row::rows]
             yield Content.assemble(first, " " * (cells // 2 - first.cell_length) * len(rest), *rest)
-        yield from ("", path_end.FREE_PLAY, path_end.what_next(pack, progress))
+        yield from (
+            "",
+            "In free play, you choose the army, and take either side.",
+            path_end.what_next(pack, progress),
+        )
         if not self._next or progress.played & pages_of(pack).keys() - set(main_path(pack)):
             yield path_end.dare(game.keyring.key("dare-protocol"))
 

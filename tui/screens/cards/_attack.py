@@ -185,7 +185,7 @@ class Attacking(OrdersMode):
         dialog = LieDialog(LieForm(night, trace, lies, resend=True), "", others, copy=copy, like=old)
 
         def send(lie: Trick | None) -> None:
-            if lie:
+            if lie and lie != old:
                 self._play(*filter(None, [take_back]), lie)
 
         self._screen.app.push_screen(dialog, send)

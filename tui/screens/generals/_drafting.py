@@ -258,8 +258,15 @@ class DraftEditor:
         framed = scene if isinstance(scene, FramedScene) else None
         texts, bag = (framed.value_texts, framed.bag) if framed else ({}, {})
 
+        def choose(place: int, label: str) -> None:
+            def explain() -> None:
+                if why := screen.match.step.position.snapshot.refused.get(label):
+                    screen.say(f"Nobody would take that: {why}. Your letter stays as it was.", "gold")
+
+            self.set(place, label, explain)
+
         def offer(title: str, texts: Mapping[str, str], *more: Option) -> None:
-            options = [Option(text, partial(self.set, row.place or 0, each)) for each, text in texts.items()]
+            options = [Option(text, partial(choose, row.place or 0, each)) for each, text in texts.items()]
             at = list(texts).index(row.value) if row.value in texts else 0
             screen.app.push_screen(ChangeMenu(title, [*options, *more], screen.game.keyring.key, at))
 

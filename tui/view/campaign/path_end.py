@@ -15,8 +15,6 @@ if TYPE_CHECKING:
 
 TITLE: Final = "The end of the road"
 
-FREE_PLAY: Final = "In free play, you choose the army, and take either side."
-
 SHOWN_SETTING: Final = "path-end"
 """The setting that records that the ending was shown with every level won."""
 

@@ -217,7 +217,8 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
         return night.attack or story
     if run and run.explanation and now.phase == "writing":
         last = f"Earlier run: {run.explanation.cause or run.explanation.consequence}"
-        return _with_ending(f"Your attack works! {_cause(run)}" if now.news == "broken" else last, task, now)
+        works = f"Your attack works! {_cause(run)} Now it is your turn to write the orders."
+        return _with_ending(works if now.news == "broken" else last, task, now)
     if task.shortening:
         lines = count(night.length(task.inherited), "line")
         return KeyText(

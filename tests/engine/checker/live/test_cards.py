@@ -3,6 +3,8 @@
 import pytest
 
 from engine.checker.setup import Block, Line
+from engine.checker.world.trace import play
+from engine.checker.world.transitions import World
 from levels.format.orders.stages import nights_of
 from levels.session import moves
 from levels.war_room.cluster import moment_of, next_time
@@ -33,6 +35,8 @@ def night(id, number):
 @pytest.mark.parametrize("id", BUILT_IN)
 def test_every_solution_meets_its_goals_when_it_is_left_alone(id):
     for each in (each for each in nights_of(level(id)) if not each.impossible):
+        if not play(World(each.setups[0], each.solution)).moves:
+            continue  # Nothing happens until the traitor writes.
         run(session := open_cluster(each, each.solution))
         assert board_of(session).status == "Nothing is left to happen. This one run has met every goal.", (
             each.number

@@ -37,7 +37,7 @@ async def read_story(you, *texts, label="story"):
     screen = you.screen
     await you.press("y")
     dialog = words(you.screen.query_one("VerticalScroll Static").content.plain)
-    assert [text for text in texts if words(text) not in dialog] == []
+    assert [text for text in texts if words(text.replace("{hint}", "h")) not in dialog] == []
     await you.press("enter")
     assert you.screen is screen
 

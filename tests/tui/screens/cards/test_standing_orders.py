@@ -153,7 +153,7 @@ async def test_the_attacker_cannot_edit_and_may_give_up(tmp_path):
         await reach(you, 3)
         before = cards(you)
         await you.press("right x")
-        assert you.sentence == "First watch a quiet run: press enter."
+        assert you.sentence == "Press enter to begin."
         await you.press("enter a")
         assert you.sentence == "You can change the orders after this attack. Press l to skip it."
         await you.press("k")
@@ -275,20 +275,19 @@ async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
 
 @pytest.mark.soak
 @pytest.mark.parametrize(
-    ("id", "shown", "answer"),
-    [("the-urn", True, "Try some"), ("pay-once", True, "Try some"), ("dead-or-slow", False, "Do not give up")],
+    ("id", "stage", "answer"),
+    [("the-urn", 1, "Try some"), ("pay-once", 1, "Try some"), ("dead-or-slow", 4, "Do not give up")],
 )
-async def test_an_early_claim_does_not_reveal_whether_the_night_can_be_won(tmp_path, id, shown, answer):
+async def test_an_early_claim_does_not_reveal_whether_the_night_can_be_won(tmp_path, id, stage, answer):
     async with player(tmp_path) as you:
-        await you.app.push_screen(PlayScreen(opened(id, 1 if shown else 4)))
-        await you.press("i enter" if shown else "i")
-        assert you.says("Too early to say") is shown
-        assert not you.says("[It is impossible]")
+        await you.app.push_screen(PlayScreen(opened(id, stage)))
+        assert you.says("[It is impossible]")
+        await you.press("i enter")
+        assert you.says("Too early to say")
         await you.press("enter")
         assert you.says("Not yet")
         assert you.says("h hint")
-        assert you.says("[It is impossible]") is shown
-        await you.press("i enter" if shown else "i")
+        await you.press("i enter")
         assert you.says(answer)
         if id == "pay-once":
             await you.press("down s enter i")

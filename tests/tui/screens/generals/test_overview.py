@@ -51,7 +51,7 @@ async def test_a_table_among_six_generals_has_a_tie_that_the_one_among_seven_bes
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(at_stage("your-own-lies", 3)))
         await you.press("up up space down down enter down space")
-        assert you.says("L3's table among 6, and among 7")
+        assert you.says("Votes: L3 among 6, and 7")
         assert "Under L4: 2A 2R, tie!│Under L4: 3A 2R" in you.shown()
         assert "1A 4R: he retreats   │4A 2R: he attacks" in you.shown()
 
@@ -65,3 +65,11 @@ async def test_each_wrong_seal_is_explained_in_its_own_words(tmp_path):
             causes.add(you.screen.board.scene.cause)
         assert len(causes) == 4
         assert all("an old RETREAT. Its seal" in each for each in causes)
+
+
+async def test_a_forgery_from_the_menu_is_rejected_with_its_reason(tmp_path):
+    async with player(tmp_path) as you:
+        await you.play("sealing-wax")
+        await you.press("space down down enter")
+        assert you.says("Nobody would take that: the seal of C does not match this letter.")
+        assert you.says("[ATTACK (C L2)]")

@@ -14,6 +14,7 @@ from tests.tui.screens.hands import ARROWS, routes
 from tests.tui.screens.player import Player, keys, player
 from tui.screens.cards.lie_dialog import LieDialog
 from tui.screens.cards.menus import BlockMenu
+from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.generals.play import PlayScreen
 from tui.screens.menu import Menu
@@ -36,7 +37,7 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
     for key in random.choices(KEYS, k=random.choice((4, 10))):
         node = session.step.position.node
         await someone.strike(key)
-        while isinstance(someone.screen, Menu | BlockMenu | Notice | LieDialog):
+        while isinstance(someone.screen, Menu | BlockMenu | Notice | LieDialog | Confirm):
             await someone.press("enter")
         pressed.append(key)
         count += session.step.position.node is not node
@@ -93,7 +94,7 @@ async def test_arrows_and_moves_can_be_undone_in_every_stage(id, tmp_path):
 
 
 @pytest.mark.sample(every=2)
-@pytest.mark.parametrize("stage", [("the-fourth-general", 1), ("by-hand", 1)])
+@pytest.mark.parametrize("stage", [("the-fourth-general", 1), ("hold-the-line", 1)])
 async def test_undoing_a_selection_is_reported(stage, tmp_path):
     async with player(tmp_path) as someone:
         await someone.app.push_screen(PlayScreen(opened(*stage)))

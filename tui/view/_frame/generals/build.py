@@ -32,8 +32,10 @@ def framed(scene: Scene, position: Position, snapshot: Snapshot, only_tents: boo
     content = built.content
     if position.level and built.rows and not position.claimant:
         content = replace(content, buttons=(*content.buttons, CLAIM))
-    if position.oracle:
-        verdict = Prose(tuple(Line(each, "network") for each in ("The oracle:", *position.oracle)))
+    if position.oracle is not None:
+        verdict = Prose(
+            tuple(Line(e, "network") for e in ("The oracle:", *(position.oracle or ["thinking …"])))
+        )
         content = replace(content, outcome=content.outcome._replace(parts=(*content.outcome.parts, verdict)))
     texts: dict[str, Any] = {
         key: getattr(built, key) or getattr(scene, key) for key in ("headline", "cause", "story")
@@ -52,11 +54,13 @@ def _built(scene: Scene, snapshot: Snapshot) -> FramedScene | None:
         return None
     if isinstance(scene, Gate) and model.machine.id == "messengers" and scene.city == "you":
         return hills.of_gate(scene, model)
+    if model.machine.processes > _LARGEST_ARMY:
+        return None
     if isinstance(scene, Decision) and model.machine.id in army.PROTOCOLS and 0 not in snapshot.part.seats:
         return decision.build(scene, run_visibility(snapshot, model))
     is_list = isinstance(scene, Ring) and scene.menu is not None and len(snapshot.batch) > 1
     # A map of roads, or a list of several choices, needs the ring.
-    if isinstance(scene, Ring) and len(scene.tents) <= _LARGEST_ARMY and not (is_list or scene.roads):
+    if isinstance(scene, Ring) and not (is_list or scene.roads):
         return tents.build(
             scene, run_visibility(with_lies(snapshot) if shows_example(snapshot) else snapshot, model)
         )

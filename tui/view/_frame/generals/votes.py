@@ -27,7 +27,7 @@ def pane(sight: Visibility, lieutenants: Sequence[int]) -> Pane:
         cells = _spelled_out(sight, lieutenants)
         return Pane("Votes", (cells,), cells.width)
     cells = rows_of_votes(sight, {p: sight.ballots(p)[0] for p in lieutenants})
-    return Pane("Votes", (cells, LEGEND), cells.width)
+    return Pane(_title(sight), (cells, LEGEND), cells.width)
 
 
 def uncounted(sight: Visibility, general: int) -> Pane:
@@ -36,7 +36,12 @@ def uncounted(sight: Visibility, general: int) -> Pane:
         return pane(sight, [general])
     rows = rows_of_votes(sight, {general: sight.ballots(general)[0]}).rows
     cells = Cells(tuple(row[:-1] for row in rows), gap=0)
-    return Pane("Votes", (cells, LEGEND), cells.width)
+    return Pane(_title(sight), (cells, LEGEND), cells.width)
+
+
+def _title(sight: Visibility) -> str:
+    """After a third round, a vote is no longer one letter, but the majority of all reports about it."""
+    return "Votes: each a majority" if sight.model.machine.rounds > 2 else "Votes"
 
 
 def tally(ballot: Ballot) -> str:

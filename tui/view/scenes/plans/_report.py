@@ -58,7 +58,8 @@ class Report:
         if not self.broken:
             lead = "No lies work: if " * bool(self._told) + (self._how and f"{self._how}, ")
             lead += "but " * bool(lead and not self._told)
-            return upper(f"{lead}{name} still {why}, and {does} with the others.")
+            others = " with the others" if len(self._account.followers) > 1 else ""
+            return upper(f"{lead}{name} still {why}, and {does}{others}.")
         other = next((p for p in self._account.followers if decided[p] != decided[process]), None)
         if decided[0]:
             contrast = f"against {self.sight.name(0)}'s order"

@@ -5,7 +5,7 @@ from itertools import accumulate
 from operator import mul
 from typing import NamedTuple
 
-from engine.grammar import quantity
+from engine.grammar import join_names
 from levels.phrases import amount, number_word, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.judges.oracle import plan_of
@@ -130,8 +130,8 @@ def _diagnosis(sight: Visibility, seal: str) -> str:
     if (check := _closest_check(sight)) and check.is_lost:
         return (
             f"What the loyal {name(check.speaker)} said in round {check.round} has passed through "
-            f"{quantity(check.round, 'general')}. That leaves {check.true + check.false} to vote on it, "
-            f"and {check.false} of their reports are false: the truth has no majority."
+            f"{join_names([name(p) for p in check.path])}. That leaves {check.true + check.false} "
+            f"to vote on it, and {check.false} of their reports are false: the truth has no majority."
         )
     lies = [each for each in sight.visible_messages if each.lie]
     if old := next(filter(messages.is_old, lies), None):
@@ -158,11 +158,18 @@ class _Check(NamedTuple):
     """A loyal general's vote on what another loyal one, the `speaker`, said in a round."""
 
     general: int
-    speaker: int
-    round: int
+    path: tuple[int, ...]
     true: int
     false: int
     is_lost: bool
+
+    @property
+    def speaker(self) -> int:
+        return self.path[-1]
+
+    @property
+    def round(self) -> int:
+        return len(self.path)
 
 
 def _closest_check(sight: Visibility) -> _Check | None:
@@ -177,7 +184,7 @@ def _closest_check(sight: Visibility) -> _Check | None:
             true, speaker = ballot.votes.count(truth), ballot.about[-1]
             if speaker in sight.loyal and true < len(ballot.votes):
                 false = len(ballot.votes) - true
-                checks.append(_Check(general, speaker, len(ballot.about), true, false, ballot.result != truth))
+                checks.append(_Check(general, tuple(ballot.about), true, false, ballot.result != truth))
     return max(checks, key=lambda each: (each.is_lost * each.round, each.false - each.true), default=None)
 
 

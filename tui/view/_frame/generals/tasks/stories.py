@@ -82,7 +82,8 @@ def _tables(sight: Visibility, larger: Visibility | None, general: int) -> Pane:
     grid, *texts = _table(larger, general)
     other = Cells(tuple(row[1:] for row in grid.rows), gap=0)
     both = Beside(own, (other, *texts), own[0].width, other.width)
-    return Pane(f"{title} among {len(sight.processes)}, and among {len(larger.processes)}", (both,), both.width)
+    armies = f"among {len(sight.processes)}, and {len(larger.processes)}"
+    return Pane(f"Votes: {sight.name(general)} {armies}", (both,), both.width)
 
 
 def _table(sight: Visibility, general: int, gaps: int = 0) -> tuple[Cells, Prose]:

@@ -45,7 +45,7 @@ class Votes(Account):
         writers = sorted({choice.subject.process for choice in sight.scene.batch})
         who = " and ".join(given_name(sight.name(p)) for p in writers)
         if sight.round == 1:
-            return f"You are {who}. You need not give every lieutenant the same order."
+            return f"You are {who}. Send each lieutenant an order."
         if sight.round == 2:
             return f"As {who}, send the others a note about {self.names(0)}'s order: the truth, or a lie."
         return f"Now the notes are checked. As {who}, report what the others' notes to you said, or lie."
