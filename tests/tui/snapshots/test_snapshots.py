@@ -156,7 +156,7 @@ SHOTS = {
     "attack-smallest": Shot(states.attacked("high-watermark", 3), size=SMALLEST, ascii=True),
     "attack-lie": Shot(states.attacked("signed-update", 0), "enter", "enter"),
     "attack-forecast": Shot(states.attacked("bad-sensor", 1), "down"),
-    "attack-broken": Shot(states.attacked("bad-sensor"), "f10"),
+    "attack-broken": Shot(states.attacked("bad-sensor")),
     "attack-rematch": Shot(states.attacked("forked-chain"), "f2"),
     "page-run": Shot(blank_page("treaty", treaty.STARTER), "f2"),
     "page-run-large": Shot(blank_page("treaty", treaty.NO_DISK), "f2", size=LARGE),

@@ -67,7 +67,7 @@ async def lean(player: Player, but: str = "") -> None:
 async def test_stray_keys_at_every_step_of_a_claim(tmp_path: Path) -> None:
     async with player(tmp_path) as traitor:
         road = traitor.screen.road
-        await lean(traitor, but="g l q w")
+        await lean(traitor, but="a g l q w")
         assert isinstance(traitor.screen, CampaignScreen)
         assert moves(traitor) == []
         traitor.screen._move(road.ids.index("three-all") - road.cursor)
