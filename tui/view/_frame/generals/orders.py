@@ -6,8 +6,8 @@ from typing import Any
 
 from engine.grammar import quantity
 from engine.machine import Machine
-from engine.protocols import PROTOCOLS as PROTOCOL_TABLE
 from levels.phrases import shown
+from levels.stage._protocols import summary_of
 from tui.view._frame.fixed_orders import FixedOrders
 from tui.view._frame.generals.army import PROTOCOLS
 from tui.view.boards.visibility import Visibility
@@ -18,8 +18,7 @@ def of_run(sight: Visibility, current: int = 0) -> FixedOrders:
     """The orders of a run's protocol. Where there are none in plain lines, they are its summary."""
     if sight.model.machine.id in PROTOCOLS:
         return of_army(sight.model.machine, current)
-    entry = PROTOCOL_TABLE.get(sight.model.machine.id)
-    sentences = re.split(r"(?<=\.) (?=[A-Z])", entry.sentence if entry else "The codex has its rules.")
+    sentences = re.split(r"(?<=\.) (?=[A-Z])", summary_of(sight.model.machine.id))
     return FixedOrders((("The protocol", tuple(each.removesuffix(".") for each in sentences)),))
 
 
