@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -47,15 +47,6 @@ class Progress:
     _predicted: frozenset[str] = frozenset()
     _whole: frozenset[str] = frozenset()
     _attacks: Mapping[str, int] = field(default_factory=dict)
-
-    @property
-    def _on_path(self) -> "Progress":
-        """The progress as the main path counts it: a page is won by its attack, and has nothing to resume."""
-        if not self._attacks:
-            return self
-        stars = {id: max(number, self.stars(id)) for id, number in self._attacks.items()}
-        left = tuple(each for each in self.unfinished if each.level_id not in stars)
-        return replace(self, unfinished=left, _stars={**self._stars, **stars}, _attacks={})
 
     @property
     def earned(self) -> Mapping[str, int]:

@@ -157,10 +157,11 @@ def codex(words: tuple[str, ...], **options: Any) -> int:
 
     ENTRY is the ID of an entry, level or protocol, or words to search for. Omit it to list all entries.
     """
+    from levels.player_data._attacks import on_path
     from levels.player_data.home import Home
     from tui.cli.commands.codex import print_codex
 
-    return print_codex(" ".join(words), won=Home.default().progress()._on_path.won, **options, out=sys.stdout)
+    return print_codex(" ".join(words), won=on_path(Home.default().progress()).won, **options, out=sys.stdout)
 
 
 class _TakesCommand(click.Command):

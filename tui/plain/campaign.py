@@ -16,6 +16,7 @@ from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
 from levels.format.today_file import today_id
 from levels.phrases import format_sentence
+from levels.player_data._attacks import on_path
 from levels.player_data._marks import SELECTED, marks_of
 from levels.player_data.home import Home
 from levels.player_data.progress import Progress, Unfinished
@@ -222,7 +223,7 @@ def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: 
     match answer.lower().split():
         case ["lecture"] | ["the", "lecture"]:
             switch_track(pack, home, Track.LECTURE)
-            while id := choose_from_lecture(game, pack, home.progress()._on_path):
+            while id := choose_from_lecture(game, pack, on_path(home.progress())):
                 play_and_sum_up(id)
         case [name] | ["real" | "write", name] if name in _PAGE_LISTS:
             _play_pages(game, home, pack, _PAGE_LISTS[name], play)

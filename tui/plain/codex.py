@@ -3,6 +3,7 @@
 from levels.codex.entries import entries
 from levels.codex.page import Page, page
 from levels.format.campaign import Pack, shipped
+from levels.player_data._attacks import on_path
 from levels.player_data.home import Home
 from levels.session.session import Session
 from tui.plain.console import Console
@@ -17,13 +18,13 @@ def print_entry(voice: Console, match: Session, home: Home | None) -> None:
         voice.say("The codex has no entry about this.")
         return
     _print_page(
-        voice, page(entry, shipped(), home.progress()._on_path.won if home is not None else lambda _: False)
+        voice, page(entry, shipped(), on_path(home.progress()).won if home is not None else lambda _: False)
     )
 
 
 def read_codex(voice: Console, home: Home, pack: Pack) -> str:
     """Browse the codex. Returns the id of the level chosen to play, or "". May raise `Ended`."""
-    known, won = entries(), home.progress()._on_path.won
+    known, won = entries(), on_path(home.progress()).won
     while True:
         picked = voice.number("Which entry?", [*(entry.title for entry in known), "back to the levels"])
         if picked == len(known):

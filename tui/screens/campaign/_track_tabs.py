@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 from textual.content import Content
 
 from levels.format._tracks import Track
+from levels.player_data._attacks import on_path
 from tui.view.campaign._navigation import track_ids
 
 if TYPE_CHECKING:
@@ -20,7 +21,7 @@ class TrackTabs:
     def __init__(self, pack: "Pack", progress: "Progress", width: int) -> None:
         labels = {}
         for track in Track:
-            ids, own = track_ids(pack, track), progress._on_path if track is Track.LECTURE else progress
+            ids, own = track_ids(pack, track), on_path(progress) if track is Track.LECTURE else progress
             labels[track] = f"{track.value} {sum(map(own.won, ids))}/{len(ids)}"
         spare = width - len(" ".join(labels.values()))
         padding = " " * min(_MAX_PADDING, spare // (2 * len(labels)))

@@ -12,6 +12,7 @@ from textual.widgets import Static
 from levels.codex.entries import Entry, entries, search
 from levels.codex.page import Page, level_titles, lines, page, wrapped
 from levels.io.sanitize import clean
+from levels.player_data._attacks import on_path
 from tui._stylesheets import STYLES
 from tui.input.keymap import bindings
 from tui.look.rich_text import prose, styled_line
@@ -112,7 +113,7 @@ class CodexScreen(GameScreen, ClosesOnce[None]):
         self._level_rows: list[int] = []
 
     def compose(self) -> ComposeResult:
-        self._won = self.game.home.progress()._on_path.won
+        self._won = on_path(self.game.home.progress()).won
         yield Static(id="title")
         with Horizontal(id="middle"):
             with VerticalScroll(id="list", can_focus=False):

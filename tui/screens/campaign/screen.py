@@ -14,6 +14,7 @@ from levels.format._tracks import Track
 from levels.format.exam_file import EXAM
 from levels.format.today_file import today_id
 from levels.io.errors import LevelErrors
+from levels.player_data._attacks import on_path
 from levels.player_data.recorder import Busy
 from levels.player_data.transcript import TranscriptError
 from tui.input.keymap import bindings
@@ -60,7 +61,7 @@ class CampaignScreen(GameScreen):
     def compose(self) -> ComposeResult:
         game = self.game
         self._progress = game.home.progress()
-        self._overview = overview = Overview(game, self._progress._on_path)
+        self._overview = overview = Overview(game, on_path(self._progress))
         new = unseen(game.home, game.pack, game.lesson, overview.progress)
         self._lecture = Road(game.pack, overview.progress, overview.next, game.ascii, new)
         self._pages = {
@@ -125,8 +126,8 @@ class CampaignScreen(GameScreen):
 
     def _show_track(self, track: Track) -> None:
         self._track = track
-        if self._progress._attacks:
-            progress = self._progress._on_path if track is Track.LECTURE else self._progress
+        if on_path(self._progress) is not self._progress:
+            progress = on_path(self._progress) if track is Track.LECTURE else self._progress
             self._overview = Overview(self.game, progress)
         switch_track(self.game.pack, self.game.home, track)
         for road in (self._lecture, *self._pages.values()):

@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from levels.format.exam_file import BEFORE, EXAM, exam_seed
 from levels.format.today_file import short_level, today_day
+from levels.player_data._attacks import on_path
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Chapter, Pack
@@ -186,7 +187,7 @@ def complete(chapter: "Chapter", progress: "Progress", besides: str = "") -> boo
     def is_won(id: str) -> bool:
         successors = (chapter if id in chapter.names else shipped()).successors
         versions = (id, *(old for old, new in successors.items() if new == id))
-        return besides in versions or any(map(progress._on_path.won, versions))
+        return besides in versions or any(map(on_path(progress).won, versions))
 
     paths = (main_ids(chapter), *map(str.split, _RELEASED_PATHS.get(chapter.title, "").split(",")))
     return not any(paths) or any(all(map(is_won, path)) for path in paths if path)

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from levels.format.campaign import shipped
 from levels.phrases import plural
+from levels.player_data._attacks import on_path
 from tui.view.campaign.cards import main_path
 
 if TYPE_CHECKING:
@@ -49,7 +50,7 @@ def lesson_end(pack: "Pack", lesson: tuple[str, ...], cells: int) -> list[tuple[
 
 def best_stars(id: str, progress: "Progress") -> int:
     """The stars of a level, or of a retired version of it if that has more."""
-    return max(map(progress._on_path.stars, shipped().versions(id)))
+    return max(map(on_path(progress).stars, shipped().versions(id)))
 
 
 def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:

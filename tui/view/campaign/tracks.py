@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final
 
 from levels.format._tracks import Track
 from levels.format.campaign import page_topics
+from levels.player_data._attacks import on_path
 from tui.view.campaign._navigation import (
     current_track,
     listing_of,
@@ -50,7 +51,7 @@ def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], bes
     even if saving that failed. The levels after it take priority over any that were skipped earlier.
     """
     ids, besides = level_order(pack), pack.successors.get(besides, besides)
-    main, progress = main_path(pack), progress._on_path
+    main, progress = main_path(pack), on_path(progress)
     if besides in lesson:
         at = lesson.index(besides) + 1
         order = [*lesson[at:], *lesson[:at], *main]
