@@ -42,7 +42,7 @@ _LABELS: Final = {
 }
 _MAX_REMOVED: Final = 30
 _PREVIEW_ENDS: Final = 5
-_EVENTS: Final = {START: "starts", RESTART: "restarts", TIMER: "times out", DAWN: "sees the dawn"}
+_EVENTS: Final = {START: "starts", RESTART: "restarts", TIMER: "times out", DAWN: "finishes the last round"}
 
 
 def message_words(message: Letter, fields: Sequence[str] = ()) -> str:

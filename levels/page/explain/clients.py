@@ -10,6 +10,7 @@ from engine.checker._readable import readable
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.booleans import unboxed
 from engine.checker.setup import CLIENT_EVENTS, REPLY, REQUEST, Letter, Model
+from engine.checker.values import brief
 from engine.checker.world.history import History
 from engine.checker.world.history_records import Entry
 from engine.checker.world.linearizability import Operation
@@ -66,26 +67,29 @@ class ClientView:
     def _needed_outputs(self, goal: str) -> list[int]:
         """The indices in the history of the outputs that are needed to break a goal.
 
-        Each output is erased in turn, and stays erased if the last step still breaks the goal.
+        Each output is erased in turn, and stays erased if the last step breaks the goal for the same item.
+        One may be needed only until a later one is gone, so there are two passes.
         """
         entries, last = self._history.entries, self._story.steps[-1]
         outputs = [at for at, each in enumerate(entries) if each.letter.kind not in CLIENT_EVENTS]
-        kept = list(range(len(entries)))
-        for erased in outputs:
+        kept, item = list(range(len(entries))), self._broken_for(goal, list(entries))
+        for erased in (at for at in (*outputs, *outputs) if at in kept):
             fewer = [at for at in kept if at != erased]
             earlier = [entries[at] for at in fewer if self._steps[at] is not last]
-            if self._breaks(goal, [entries[at] for at in fewer]) and not self._breaks(goal, earlier):
+            is_same = item is not None and self._broken_for(goal, [entries[at] for at in fewer]) == item
+            if is_same and self._broken_for(goal, earlier) is None:
                 kept = fewer
         return [at for at in outputs if at in kept]
 
-    def _breaks(self, goal: str, entries: list[Entry]) -> bool:
+    def _broken_for(self, goal: str, entries: list[Entry]) -> str | None:
+        """The item for which these entries break a goal, as text; None if they do not."""
         trace = self._story.trace
         state = trace.states[-1]._replace(history=reduce(History.longer, entries, History(trace.world.setup)))
         try:
             failure = trace.world.violation(state)
         except CodeError:  # The level's author did not expect these entries without the others.
-            return False
-        return failure is not None and failure.goal == goal
+            return None
+        return brief(failure.item) if failure and failure.goal == goal else None
 
     def _client(self, request: Letter) -> Client:
         names, ticket = self._story.names, request.values[0]

@@ -1,8 +1,10 @@
 """Says what went wrong in a run of a typed protocol. Every sentence is computed from the run."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from itertools import groupby
+from operator import itemgetter
 
 from engine.cached import cached_property
 from engine.checker._readable import readable
@@ -95,7 +97,7 @@ class Narrator:
             START: "begins",
             TIMER: f"{self._timer(scene.call and scene.call.values[0])} runs out",
             RESTART: "restarts",
-            DAWN: "sees the dawn",
+            DAWN: "finishes the last round",
             DEATH: "stops for good",
             WAIT: "is waiting",
         }[scene.event]
@@ -105,21 +107,29 @@ class Narrator:
 
     def actions(self, scene: Scene, lines: slice = slice(None)) -> list[str]:
         """What a step's lines do, in order."""
-        story, found = self.story, list[str]()
-        places = range(len(scene.lines))[lines]
-        for at in places:
-            line = scene.lines[at]
-            own = story.program.variables[story.machine.role_ids[scene.process]]
-            found += filter(None, (self._assignment(scene, places, at, e) for e in line.assigned if e in own))
-            found += story.deeds_of_line(scene, line)
-            sends = [each for each in line.commands if isinstance(each, Send) and each.receiver != CLIENT]
-            for words, group in groupby(sends, lambda each: story.named(each.receiver, each.payload)):
-                found.append(f"sends {words} to {join_names([story.names[each.receiver] for each in group])}")
-            for timer in (each for each in line.commands if isinstance(each, RestartTimer | CancelTimer)):
-                verb = "starts" if isinstance(timer, RestartTimer) else "cancels"
-                found.append(f"{verb} the {self._timer(timer.key if story.service else None)}")
-            found += (f'prints "{each.text}"' for each in story.output(scene) if each.at == at)
+        places, found = range(len(scene.lines))[lines], list[str]()
+        actions = (each for at in places for each in self._line_actions(scene, places, at))
+        for words, group in groupby(actions, itemgetter(0)):
+            receivers = [receiver for _, receiver in group]
+            if any(receivers):
+                copies = (f"{name} {n} times" if n > 1 else name for name, n in Counter(receivers).items())
+                found.append(f"{words} to {join_names(list(copies))}")
+            else:
+                found += [words for _ in receivers]
         return list(map(self._cut, found))
+
+    def _line_actions(self, scene: Scene, places: range, at: int) -> Iterator[tuple[str, str]]:
+        """The words for each thing that a line does, and the receiver if that is to send a letter."""
+        story, line = self.story, scene.lines[at]
+        own = story.program.variables[story.machine.role_ids[scene.process]]
+        assignments = filter(None, (self._assignment(scene, places, at, e) for e in line.assigned if e in own))
+        yield from ((each, "") for each in (*assignments, *story.deeds_of_line(scene, line)))
+        for send in (each for each in line.commands if isinstance(each, Send) and each.receiver != CLIENT):
+            yield f"sends {story.named(send.receiver, send.payload)}", story.names[send.receiver]
+        for timer in (each for each in line.commands if isinstance(each, RestartTimer | CancelTimer)):
+            verb = "starts" if isinstance(timer, RestartTimer) else "cancels"
+            yield f"{verb} the {self._timer(timer.key if story.service else None)}", ""
+        yield from ((f'prints "{each.text}"', "") for each in story.output(scene) if each.at == at)
 
     def _assignment(self, scene: Scene, places: range, at: int, name: str) -> str:
         """The words for an assignment, as in "term = 2".

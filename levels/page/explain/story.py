@@ -4,6 +4,7 @@ The enemy's bookkeeping, such as holding a letter back, is left out. So is a ste
 depend on, unless it changes the variables of a service. `_scenes` builds the full list of steps.
 """
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -255,9 +256,13 @@ class Story:
 
     @property
     def mistake(self) -> tuple[int, str] | None:
-        """The line and the text of the error, if the run ends because the code raises one."""
+        """The line and the text of the error, if the run ends because the code raises one.
+
+        It has no advice to test a value first, which would only hide where the bad value came from.
+        """
         errors = (line.assigned.get(ERROR) for scene in self.scenes for line in scene.lines)
-        return next(filter(None, errors), None) or self.restart_mistake
+        found = next(filter(None, errors), None) or self.restart_mistake
+        return found and (found[0], re.sub(r"(?<=\)): (test|check) [^:]*$", "", found[1]))
 
     @property
     def restart_mistake(self) -> tuple[int, str] | None:

@@ -151,7 +151,7 @@ CAUSES = {
     "first-page-wrong-by-contents": r"`\(shop, amount\) not in paid` is false, with \(baker, 3\) in paid",
     "first-page-wrong-one-receipt": r"\d => line 19 => RECEIPT.*`number not in paid` is false",
     "first-page-wrong-counts-round": r"again.* pay\(baker, 3\).* n = 3",
-    "first-page-wrong-cancels-early": r"PAY => no other => a timeout => 23 cancels a timer in step 3",
+    "first-page-wrong-cancels-early": r"Anna sends its last PAY.* 23 cancels a timer in step 3",
     "first-page-wrong-receipt-first": r"off the smith.* step 2, Bank .* sends that RECEIPT",
     "council-wrong-late-call": r"differ in urns\[Anna\].* CALL in round 2",
     "same-page-wrong-same-words": r"LOG => (step )?\d => step => not in taken",

@@ -176,7 +176,7 @@ class ProtocolDetails(OrdersDetails):
         name = self.model.name(change.process)
         if change.after.round != change.before.round:
             is_dawn = change.after.round > self._machine.setup.rounds
-            return f"{name} sees the dawn" if is_dawn else f"Round {change.after.round} begins"
+            return f"{name} finishes the last round" if is_dawn else f"Round {change.after.round} begins"
         match change.after.step.cause:
             case Receive(Message(_, sender, _, letter)) if sender == CLIENT:
                 if letter.kind == DONE:

@@ -1,14 +1,17 @@
 """Explains why two statements have different results, by tracing both back to where their inputs differ."""
 
+import ast
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, NamedTuple
 
+from engine.checker._origins import level_variables
 from engine.checker.run._recording.executions import ABSENT
 from engine.checker.run._recording.sites import is_local
+from engine.checker.seals import words_in
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.copies import trail
-from levels.page.explain._why.dataflow import all_inputs, producer, source
+from levels.page.explain._why.dataflow import all_inputs, inputs, producer, source
 from levels.page.explain._why.histories import effect, origin
 from levels.page.explain._why.paths import differences, overlap
 from levels.page.explain._why.phrases import (
@@ -35,17 +38,40 @@ class Difference(NamedTuple):
 
 
 def differing_inputs(record: Record, pair: Differ) -> list[Difference]:
-    """Where the values that two statements depend on differ. What the enemy has set comes first."""
-    reads = all_inputs(record, pair.one), all_inputs(record, pair.other)
+    """Where the values that reached two statements differ. What the enemy has set comes first.
+
+    If both have the same code, only their arguments count, and not the conditions on the way to them.
+    """
+    sides = pair.one, pair.other
+    is_same_code = ast.dump(pair.one.site.node) == ast.dump(pair.other.site.node)
+    reads = [
+        inputs(record, each.evaluations).values if is_same_code else all_inputs(record, each) for each in sides
+    ]
     found = list[Difference]()
     for name in dict.fromkeys(each.name for each in reads[0]):
         these, those = ([each for each in side if each.name == name] for side in reads)
-        if those and (is_local(name) or record.is_variable(these[0].process, name)):
-            one, other = replace(these[0], path=()), replace(those[0], path=())
-            for path in differences(record.read(one), record.read(other)):
-                if any(overlap(path, each.path) for each in (*these, *those)):
-                    found.append(Difference(one.inside(*path), other.inside(*path)))
+        is_data = is_local(name) or record.is_variable(these[0].process, name)
+        if those and is_data and not _says_who(record, these[0]):
+            found += _differences(record, these, those)
     return sorted(found, key=lambda each: not any(set_by_enemy(record, side) for side in each))
+
+
+def _says_who(record: Record, value: Value) -> bool:
+    """Whether an input only names processes, as `OTHERS` does. Any two processes differ in that."""
+    is_input = value.name in level_variables(record.story.role(value.process))
+    return is_input and all(each in record.story.names for each in words_in(record.read(value)))
+
+
+def _differences(record: Record, these: list[Value], those: list[Value]) -> Iterator[Difference]:
+    """Compare what two statements read of one variable. Each may read an item of its own, like `picks[me]`."""
+    one, other = replace(these[0], path=()), replace(those[0], path=())
+    if len(these) == len(those) == 1 and not overlap(these[0].path, those[0].path):
+        if record.read(these[0]) != record.read(those[0]) and not is_member(these[0]):
+            yield Difference(these[0], those[0])
+        return
+    for path in differences(record.read(one), record.read(other)):
+        if any(overlap(path, each.path) for each in (*these, *those)):
+            yield Difference(one.inside(*path), other.inside(*path))
 
 
 def set_by_enemy(record: Record, value: Value) -> int:
@@ -77,7 +103,11 @@ def contrast(say: Phrases, difference: Difference) -> Phrase:
         when = f" in step {value.step}" * (difference.one.process == difference.other.process)
         text = "none" if held is ABSENT else shown(held, beside)
         sides.append([f"{say.names[value.process]} has ", Part(text, value), when])
-    return [f"{place_name(places[0])}: ", sides[0], ", and ", sides[1]]
+    if places[0].path != places[1].path:
+        places = [
+            replace(e, path=tuple("me" if k == say.names[e.process] else k for k in e.path)) for e in places
+        ]
+    return [f"{' and '.join(dict.fromkeys(map(place_name, places)))}: ", sides[0], ", and ", sides[1]]
 
 
 def origins(say: Phrases, difference: Difference) -> Iterator[Finding]:
@@ -103,18 +133,18 @@ def why_differ(say: Phrases, pair: Differ) -> Answer:
         finding(say.opening(step), ", and ", say.does(each), ".", step=step.number, line=each.line)
         for step, each in zip(steps, (pair.one, pair.other), strict=True)
     ]
-    inputs = differing_inputs(record, pair)
-    for difference in inputs[:_MAX_DIFFERENCES]:
+    differing = differing_inputs(record, pair)
+    for difference in differing[:_MAX_DIFFERENCES]:
         back = further_back(record, difference)
         link: Phrase = [" ", Part("Follow both back", back), "."] if back else ""
         found += (
             finding("They differ in ", contrast(say, difference), ".", link),
             *indented(origins(say, difference)),
         )
-    if more := inputs[_MAX_DIFFERENCES:]:
+    if more := differing[_MAX_DIFFERENCES:]:
         found.append(finding(f"They differ in {len(more)} more of the values that they read."))
-    if not inputs:
+    if not differing:
         found.append(finding("They do not read different values from the same variable or field."))
-    step = parting_step(record, inputs[0]) if inputs else 0
+    step = parting_step(record, differing[0]) if differing else 0
     title = f"Why do steps {steps[0].number} and {steps[1].number} differ?"
     return Answer(title, tuple(found), step or steps[1].number)

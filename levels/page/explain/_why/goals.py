@@ -35,7 +35,12 @@ def breaking_outputs(record: Record, clients: ClientView | None) -> list[Executi
     story = record.story
     if clients:
         entries = [(clients._steps[at], clients._history.entries[at].letter) for at in clients._conflict]
-        return [_giving(record, step, letter) for step, letter in entries]
+        cited = [_giving(record, step, letter) for step, letter in entries]
+        if clients._operations or not story.is_violation:
+            return cited
+        # The goal does not need a deed that repeats an earlier one, but the last step's may be the wrong one.
+        deeds = (each for each in record.outputs(story.steps[-1]) if each.site.command != REPLY)
+        return sorted({*cited, *deeds}, key=lambda each: (record.step_of(each).number, each.entry))
     if not (story.is_violation or story.trace.world.setup.rounds):
         return []
     needed = [each for step in story.steps for each in record.outputs(step)]

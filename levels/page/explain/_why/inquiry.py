@@ -92,17 +92,24 @@ class Inquiry:
     def line(self, step: int, line: int) -> Question | None:
         """The question of why a line runs in a step, or does not.
 
-        It is None unless the line begins a statement of that step's handler.
+        It is None unless the line begins a statement of that step's handler. In a loop, it is about the pass
+        that the summary cites, or else about the last.
         """
         scene = self.record.step(step)
         if ran := [each for each in self.record.executions(scene) if each.line == line]:
-            return Ran(ran[-1])
+            cited = {each.question for each in self.summary.links}
+            return next((Ran(each) for each in ran if Ran(each) in cited), Ran(ran[-1]))
         sites = tuple(each for each in self._sites(scene) if each.line == line)
         return (
             Never(scene.process, sites, f"run line {line} in step {step}", range(step, step + 1))
             if sites
             else None
         )
+
+    def output(self, step: int, index: int) -> Question | None:
+        """The question of why a step gives one of its outputs; None if it has fewer."""
+        outputs = self.record.outputs(self.record.step(step))
+        return Ran(outputs[index]) if index < len(outputs) else None
 
     def _sites(self, step: Scene) -> list[Site]:
         recording = self.record.recordings.get(step)

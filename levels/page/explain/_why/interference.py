@@ -13,7 +13,7 @@ from levels.page.explain._why.questions import END, Never, Ran, Trigger
 from levels.page.explain._why.record import is_idle, is_lie
 from levels.page.explain._why.statements import shared_seals
 from levels.page.explain.facts.faults import overtakings
-from levels.page.explain.story import HEAL, PARTITION, Scene, Sent, Story
+from levels.page.explain.story import DEATH, HEAL, PARTITION, Scene, Sent, Story
 
 _MAX_SPELLED_OUT: Final = 3
 """The most faults of one kind that are described in full.
@@ -138,12 +138,22 @@ def ignored(say: Phrases, readers: Collection[int]) -> Iterator[Finding]:
 
 def other_faults(say: Phrases) -> Iterator[Finding]:
     story = say.story
-    yield from deaths(say, story.steps)
-    if repeats := [each for each in story.steps if each.is_repeat]:
+    yield from deaths(say, (each for each in story.steps if each.event == DEATH and _is_missed(story, each)))
+    if repeats := [each for each in story.steps if each.is_repeat and not is_idle(each)]:
         yield finding("The enemy repeats a letter in ", steps_named(repeats), ".")
     if story.is_violation and (retries := list(filter(story.is_retry, story.steps))):
         yield finding("A client asks again in ", steps_named(retries), ".")
     yield from (finding(each, ".") for each in (*_partitions(story), *overtakings(story)))
+
+
+def _is_missed(story: Story, death: Scene) -> bool:
+    """Whether a death can matter. A stall does not need one of a process that had nothing left to do."""
+    if story.is_violation or story.service or story.trace.world.setup.rounds:
+        return True
+    before = story.trace.states[death.at]
+    is_due = death.process in (*before.timers, *(process for process, _ in before.agenda))
+    letters = (each for step in story.steps for each in step.sent if death.process in each.envelope[:2])
+    return is_due or not all(map(story.is_read, letters))
 
 
 def _partitions(story: Story) -> Iterator[str]:

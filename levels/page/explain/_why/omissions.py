@@ -23,7 +23,7 @@ from levels.page.explain._why.phrases import (
     steps_named,
 )
 from levels.page.explain._why.questions import Awaited, Never, Ran, Value
-from levels.page.explain._why.statements import behind, result_of, test_of, with_values
+from levels.page.explain._why.statements import behind, pass_of, result_of, test_of, with_values
 from levels.page.explain.story import DEATH, Scene
 
 _MAX_INDIRECT = 3
@@ -140,6 +140,7 @@ def _obstacle(say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Seq
             result,
             with_values(values),
             when,
+            pass_of(last),
             ".",
             _not_tested(say, last),
         ]
@@ -152,7 +153,8 @@ def _values_in(say: Phrases, test: Execution) -> list[Phrase]:
     direct = {resolved(record, each).name for each in reads(record, expressions)}
     others = (each for each in inputs(record, expressions).values if each.name not in direct)
     variables = say.places(each for each in others if record.is_variable(each.process, each.name))
-    return [*say.operands(expressions), *(say.value_behind(each, test) for each in variables[:_MAX_INDIRECT])]
+    variables = say.without_keys(variables, reads(record, expressions))[:_MAX_INDIRECT]
+    return [*say.operands(expressions), *(say.value_behind(each, test) for each in variables)]
 
 
 def _not_tested(say: Phrases, test: Execution) -> Phrase:

@@ -27,8 +27,8 @@ _MAX_LISTED: Final = 6
 _MAX_ENTRIES: Final = 2
 """The most entries of one collection that are shown separately. With more, the collection is shown instead."""
 _EVENTS: Final = {
-    START: "begins", TIMER: "times out", RESTART: "restarts", DAWN: "sees the dawn", DEATH: "stops for good",
-    WAIT: "is waiting",
+    START: "begins", TIMER: "times out", RESTART: "restarts", DAWN: "finishes the last round",
+    DEATH: "stops for good", WAIT: "is waiting",
 }  # fmt: skip
 
 
@@ -156,6 +156,11 @@ class Phrases:
             found += whole or (own if len(own) <= _MAX_ENTRIES else [replace(own[0], path=start)])
         return found
 
+    def without_keys(self, values: Sequence[Value], shown: Iterable[Value]) -> list[Value]:
+        """Leave out a variable whose value is already seen in a place such as "owl not in log"."""
+        members = [key.value for each in shown for key in each.path if isinstance(key, Member)]
+        return [each for each in values if each.path or not _is_word_in(self.record.read(each), members)]
+
     def _is_news(self, value: Value) -> bool:
         if is_local(value.name) or (
             self.record.is_variable(value.process, value.name) and not value.name.isupper()
@@ -236,6 +241,11 @@ class Phrases:
     def does(self, execution: Execution) -> Phrase:
         verb, what = self.action(execution)
         return [f"{verb}s ", Part(what, Ran(execution))]
+
+
+def _is_word_in(value: Any, members: Sequence[Any]) -> bool:
+    """A number may equal a member by chance, and would then be missed."""
+    return isinstance(value, str) and value in members
 
 
 def _call(name: str, arguments: Iterable[Any]) -> str:

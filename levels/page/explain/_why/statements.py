@@ -1,5 +1,6 @@
 """Explains why a line ran, and why a step happened."""
 
+import ast
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
@@ -37,6 +38,8 @@ def result_of(say: Phrases, execution: Execution) -> str:
     if execution is execution.recording.interrupted:
         has_error = step in say.record.discarded or (step is say.story.steps[-1] and say.story.mistake)
         if has_error and not say.story.restart_mistake:
+            if isinstance(execution.site.node, ast.Assert) and execution.outcome is False:
+                return " is false, so the assertion fails"
             return " begins a loop that takes too much work" if execution.overruns else " raises an error"
         return " is prevented by the crash" if step.crashed else " comes after the end of the run"
     if execution.unfinished_call:
@@ -44,6 +47,20 @@ def result_of(say: Phrases, execution: Execution) -> str:
     if execution.outcome is not None:
         return f" is {str(execution.outcome).lower()}"
     return " has nothing to loop over" * (execution.site.is_loop and not execution.body)
+
+
+def _passes(execution: Execution) -> Iterator[Execution]:
+    """The passes of the loops around a statement, innermost first, if they have more than one."""
+    while execution.parent:
+        if execution.site.branch == "turn" and execution.block[1:]:
+            yield execution
+        execution = execution.parent
+
+
+def pass_of(execution: Execution) -> str:
+    """The words for when a statement ran, as in " (pass 2 of line 4)"; "" outside a loop."""
+    passes = [f"pass {each.block.index(each) + 1} of line {each.line}" for each in _passes(execution)]
+    return f" ({', '.join(reversed(passes))})" if passes else ""
 
 
 def statement(say: Phrases, execution: Execution, without: str = "") -> Finding:
@@ -57,6 +74,7 @@ def statement(say: Phrases, execution: Execution, without: str = "") -> Finding:
         code(text),
         result_of(say, execution),
         with_values(say.operands(expressions, without)),
+        pass_of(execution),
         ".",
         step=say.record.step_of(execution).number,
         line=execution.line,
@@ -73,26 +91,31 @@ def latest(executions: Iterable[Execution]) -> list[Execution]:
 
 
 def behind(say: Phrases, execution: Execution) -> list[Finding]:
-    """The lines that computed a statement's local variables, and the results of its helpers."""
-    found = inputs(say.record, test_of(say, execution)[1]).statements
-    nearest = latest(each for each in found if each.evaluations)[:_MAX_BEHIND]
+    """The lines that computed a statement's local variables, and the results of its helpers.
+
+    A line in a loop comes with the others of its own pass.
+    """
+    found = [each for each in inputs(say.record, test_of(say, execution)[1]).statements if each.evaluations]
+    nearest = set(latest(found)[:_MAX_BEHIND])
+    passes = {next(_passes(each), None) for each in nearest} - {None}
+    nearest.update(each for each in found if next(_passes(each), None) in passes)
     return indented(statement(say, each) for each in sorted(nearest, key=lambda each: each.time))
 
 
 def reasons(say: Phrases, execution: Execution, without: str = "") -> list[Finding]:
     """A statement with its values, and the conditions and calls that let it run."""
     found = [statement(say, execution, without), *behind(say, execution)]
-    if conditions := sorted(latest((*guards(execution), *_callers(execution))), key=lambda each: each.time):
+    if conditions := sorted(latest((*guards(execution), *callers(execution))), key=lambda each: each.time):
         found.append(finding(f"Line {execution.line} is reached by way of:"))
         for each in conditions:
             found += indented(
-                [statement(say, each), *(() if each in _callers(execution) else behind(say, each))]
+                [statement(say, each), *(() if each in callers(execution) else behind(say, each))]
             )
     first = dict[str, Finding]()
     return [each for each in found if first.setdefault(each.text, each) is each]
 
 
-def _callers(execution: Execution) -> Iterator[Execution]:
+def callers(execution: Execution) -> Iterator[Execution]:
     """The statements whose helper calls led to this one, innermost first."""
     while execution.parent:
         if execution.site.call:

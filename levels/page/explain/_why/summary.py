@@ -6,20 +6,22 @@ from itertools import product
 from typing import Any, Final
 
 from engine.checker.parse.syntax import Template
-from engine.checker.run._recording.executions import Execution
+from engine.checker.run._recording.control import guards
+from engine.checker.run._recording.executions import ABSENT, Execution
 from engine.checker.setup import REPLY
 from engine.checker.world.goals import JAM, TIMER_FLOOD
 from levels.page.explain._why import interference
 from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.contrasts import contrast, differing_inputs, origins, parting_step
 from levels.page.explain._why.copies import copied_from, trail
-from levels.page.explain._why.dataflow import all_inputs, backward_slice
+from levels.page.explain._why.dataflow import all_inputs, backward_slice, reads
 from levels.page.explain._why.goals import Missing, breaking_outputs, given_by_others, living, missing_in
 from levels.page.explain._why.histories import origin
 from levels.page.explain._why.omissions import handled_events, more_events, not_run
 from levels.page.explain._why.phrases import (
     Phrase,
     Phrases,
+    code,
     finding,
     indented,
     joined,
@@ -29,7 +31,8 @@ from levels.page.explain._why.phrases import (
 )
 from levels.page.explain._why.questions import END, Differ, Never, Ran, Value
 from levels.page.explain._why.reversals import lost_entry, setbacks
-from levels.page.explain._why.statements import copied_seals, statement, with_values
+from levels.page.explain._why.statements import copied_seals, statement, test_of, with_values
+from levels.page.explain._why.stoppages import stoppage
 from levels.page.explain.clients import ClientView
 from levels.page.explain.story import Scene
 
@@ -44,7 +47,7 @@ class Summary:
 
     Attributes:
         step, label: where the board opens, and what happens there, as in "a crash".
-        further: the findings that are put after the enemy's moves.
+        stoppage, further: the findings that are put before and after all others.
         entry: the item of a log that is lost, or the value of a missing output; None if there is none.
         waiting: the processes whose output is missing.
         causes: the numbers of the steps that the failure depends on.
@@ -53,6 +56,7 @@ class Summary:
     step: Scene
     label: str = ""
     findings: list[Finding] = field(default_factory=list)
+    stoppage: list[Finding] = field(default_factory=list)
     further: list[Finding] = field(default_factory=list)
     entry: Any = None
     waiting: Sequence[int] = ()
@@ -86,7 +90,7 @@ def summarise(
         findings = [*crashes, *faults, *found.findings]
     else:
         findings = [*found.findings, *crashes, *faults]
-    return replace(found, findings=[*findings, *found.further])
+    return replace(found, findings=[*found.stoppage, *findings, *found.further])
 
 
 def _in_order(findings: Sequence[Finding], crashes: Sequence[Finding]) -> list[Finding]:
@@ -123,15 +127,30 @@ def _error(say: Phrases) -> Summary:
         held = f", {say.names[step.process]} restarts with ", joined(disk) or "nothing", " on disk."
         found.findings.append(finding("After ", steps_named([step]), held, step=step.number))
     elif failed := say.record.recordings[step].interrupted:
-        found.findings += finding(say.opening(step), ".", step=step.number), statement(say, failed)
+        found.findings += finding(say.opening(step), ".", step=step.number), *_bad_line(say, failed)
         found.causes = backward_slice(say.record, [failed]).steps
     return found
+
+
+def _bad_line(say: Phrases, failed: Execution) -> Iterator[Finding]:
+    """A statement that stops the code, the condition that led to it, and where its values come from."""
+    yield statement(say, failed)
+    conditions = (each for each in guards(failed) if each is failed.parent and each.outcome is not None)
+    yield from indented(statement(say, each) for each in conditions)
+    places = say.places(reads(say.record, test_of(say, failed)[1]))
+    for place in [each for each in places if say.record.read(each) is not ABSENT][:_MAX_VALUES]:
+        found = trail(say.record, place)
+        if any(each.recording is not failed.recording for each in found.statements):
+            first = found.statements[-1]
+            quote = f", line {first.line}: ", code(say.quotes.of_statement(first.site))
+            source = origin(say, found), quote if found.origin is None else ""
+            yield finding(say.value(place), " comes ", source, ".", depth=1)
 
 
 def _stall(say: Phrases, says: Template) -> Summary:
     """Summarise a run that lacks an output: every line that could give it, and what blocked each.
 
-    None of the lines is singled out.
+    It begins with the process that has stopped sending, if there is one.
     """
     record, missing, alive = say.record, missing_in(say.story, says), living(say.story)
     found = Summary(say.story.steps[-1], "the last step", waiting=missing.processes)
@@ -150,8 +169,11 @@ def _stall(say: Phrases, says: Template) -> Summary:
         found.findings.insert(0, finding(*fact))
         arguments = calls[0].arguments or ()
         found.entry = arguments if arguments[1:] else arguments[0]
+    found.stoppage = stoppage(say, first)
     found.findings += interference.ignored(say, alive)
-    found.further += more_events(say, first.process, handled_events(say, first), END - 1)
+    lost = (part for each in interference.losses(say, [first.process]) for part in each.parts)
+    if not (found.stoppage or any(isinstance(each.question, Never) for each in lost)):
+        found.further += more_events(say, first.process, handled_events(say, first), END - 1)
     if links := [Part(say.names[each.process], each) for each in others]:
         found.further.append(finding("The same can be asked of ", joined(links), "."))
     tests = (
@@ -276,7 +298,8 @@ def _variables(say: Phrases, execution: Execution) -> list[Phrase]:
     own = (
         each for each in all_inputs(say.record, execution) if say.record.is_variable(each.process, each.name)
     )
-    values = [say.value_behind(each, execution) for each in say.places(own)]
+    places = say.places(own)
+    values = [say.value_behind(each, execution) for each in say.without_keys(places, places)]
     if len(values) <= _MAX_VALUES + 1:
         return values
     return [*values[:_MAX_VALUES], Part(f"{len(values) - _MAX_VALUES} more", Ran(execution))]

@@ -11,7 +11,7 @@ from engine.checker.setup import CLIENT_EVENTS, DAWN, RESTART, START, TIMER, Blo
 from levels.page.explain.story import Scene, Sent, Story, as_call
 
 _MAX_VALUE: Final = 70
-_TRIGGERS: Final = {START: "begins", TIMER: "times out", RESTART: "restarts", DAWN: "sees the dawn"}
+_TRIGGERS: Final = {START: "begins", TIMER: "times out", RESTART: "restarts", DAWN: "finishes the last round"}
 
 
 class Fact(NamedTuple):

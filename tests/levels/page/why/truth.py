@@ -12,7 +12,7 @@ _SHORTHANDS = {
     "STEPS": r"(steps? \d+(?:, \d+)*(?: and \d+)?)(?: \(the last \d+ of \d+\))?",
     "LINE": r"^Line (\d+)(?:, `[^`]*`,)?",
 }
-_EVENTS = {"begins": "start", "times out": "timer", "restarts": "restart", "sees the dawn": "dawn"}
+_EVENTS = {"begins": "start", "times out": "timer", "restarts": "restart", "finishes the last round": "dawn"}
 _CHECKS = []
 
 
@@ -112,7 +112,7 @@ class Checker:
 
     # Steps and letters.
 
-    @claim(r"^In STEPS, (\w+) (begins|times out|restarts|sees the dawn)")
+    @claim(r"^In STEPS, (\w+) (begins|times out|restarts|finishes the last round)")
     def event(self, steps, who, verb):
         return all((self.name(e.process), e.event) == (who, _EVENTS[verb]) for e in self.steps(steps))
 

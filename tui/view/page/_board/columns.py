@@ -100,7 +100,7 @@ def legend(glyphs: Glyphs) -> list[tuple[str, str]]:
         ("[1 owl]", "an entry of a list, a set or a dictionary; equal entries have equal colours"),
         (f"[owl {glyphs.check}]", "an entry with the ticket of a client who has had a reply"),
         (glyphs.differs, "processes have different entries in this place"),
-        ("?", "the entry that the failure is about is missing here"),
+        ("none", "the entry that the failure is about is missing here"),
         ("(S1)", "on the Map, a process with that entry in none of its variables"),
         (f"S1{glyphs.wire_draft}", "a process that is cut off"),
         ("(O_O)", "a process for which the goal fails"),
@@ -114,6 +114,15 @@ def legend(glyphs: Glyphs) -> list[tuple[str, str]]:
         ),
         (f"[1][2] {glyphs.hollow} {glyphs.wall}", "a counter at 2, which your code compares with 3"),
     ]
+
+
+def _grew(old: Any, new: Any) -> bool:
+    """Whether an entry is a collection that has only gained items."""
+    if isinstance(old, tuple) and isinstance(new, tuple):
+        return new[: len(old)] == old
+    if isinstance(old, dict) and isinstance(new, dict):
+        return all(key in new and new[key] == item for key, item in old.items())
+    return isinstance(old, frozenset) and isinstance(new, frozenset) and old <= new
 
 
 def _mark(is_changed: bool) -> Span:
@@ -203,7 +212,7 @@ class Painter:
         for process, own, before in rows:
             if key not in own:
                 cells[process.number] = (
-                    (("  ?", "lie bold"),) if is_wanted and not process.is_down else self._nothing
+                    ((" none", "lie bold"),) if is_wanted and not process.is_down else self._nothing
                 )
                 continue
             text = texts[own[key]] + " " * (size - cell_len(texts[own[key]]))
@@ -248,7 +257,7 @@ class Painter:
     def _removed(self, rows: _Rows) -> Iterator[Column]:
         """Columns for the entries that the latest step has removed or overwritten."""
         gone = {
-            p.number: [e for e in before.values() if e not in now.values()]
+            p.number: [e for key, e in before.items() if e not in now.values() and not _grew(e, now.get(key))]
             for p, now, before in rows
             if now != before
         }

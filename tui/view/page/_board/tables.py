@@ -18,6 +18,7 @@ from tui.view.panels.lines import InkLine, Span, crop, fill, width_of
 
 _FACE: Final = len("›(o_o) ")
 _MIN_FOR_FACES: Final = 56
+_MAX_ALIGNED_TITLE: Final = 8
 
 
 class _Placed(NamedTuple):
@@ -49,7 +50,8 @@ def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _
     elif has_title:
         title += ":" * (drawn.variable.counts and column.key[0][:1].isalpha())
         is_narrow = key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
-        indent = max(0, cell_len(title) + (-1 - margin if margin else 1)) if is_narrow else 1
+        overhangs = margin and cell_len(title) > _MAX_ALIGNED_TITLE
+        indent = max(0, cell_len(title) + (-1 - margin if overhangs else 1)) if is_narrow else 1
         gap = margin + (indent + 1 - cell_len(title) if is_narrow else 2)
         style = "gold" if is_deed(drawn.variable.name) else "muted"
         heading = (" " * gap, style), (title, "plain under" if drawn.variable.is_on_disk else style), key

@@ -31,8 +31,8 @@ def _question(narrator: Narrator, step: Scene, subject: Cell | ChartRow | CodeLi
             return inquiry.line(step.number, number)
         case ChartRow(row=0):
             return inquiry.message(step.number)
-        case ChartRow(row=row) if row <= len(outputs := _outputs(story, step)):
-            return inquiry.line(step.number, outputs[row - 1][0])
+        case ChartRow(row=row):
+            return inquiry.output(step.number, row - 1)
         case Cell(process, name) if name == TIMERS:
             return Awaited(process, TIMER, step.number)
         case Cell(process, name) if not is_deed(name):
