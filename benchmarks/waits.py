@@ -7,14 +7,21 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from threading import Event
 from time import perf_counter
 
 from benchmarks.report import Figure
+from engine.oracle.question import SearchLimits
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
+from levels.page.rulings import rule, tidied
+from levels.stage.turns import Stopped
 from tests.levels.page.senate.samples import text_of
+from tui.view.page._progress import Progress, following
+from tui.view.page.film import win_film
 
 BASELINE_AIM = {
     "strategikon levels": 1 / 10,
@@ -30,6 +37,32 @@ def figures() -> Iterator[Figure]:
     for level, aim in ("senate", 25), ("bad-sensor", 15):
         solution = page_of(shipped().level(level)).solutions[0]
         yield Figure(f"challenge {level}, a win", _challenge(level, solution), aim, "s")
+    yield _why()
+    yield _picture()
+
+
+def _why() -> Figure:
+    with TemporaryDirectory() as home:
+        (file := Path(home, "protocol.txt")).write_text(_stall(), encoding="utf-8")
+        command = [sys.executable, "-m", "strategikon", "challenge", "senate", str(file)]
+        search, why = (cost_of([*command, *more], 1, STRATEGIKON_HOME=home)[0] for more in ([], ["--why", "1"]))
+    return Figure("--why on senate, as a part of the search", why / search, 0.2, "times", f"{why:.1f} s")
+
+
+def _picture() -> Figure:
+    """The elapsed time until the first attack on Raft has found nothing, and its sample run is recorded."""
+    page, stop, began = page_of(shipped().level("chronicle")), Event(), perf_counter()
+    text, times = tidied(page.solutions[0]), list[float]()
+
+    def show(progress: Progress) -> None:
+        if progress.contender and not times:
+            win_film(progress.contender)
+            times.append(perf_counter() - began)
+            stop.set()
+
+    with following(page, text, show), suppress(Stopped):
+        rule(page, text, SearchLimits(stop=stop.is_set), full_proof=False)
+    return Figure("chronicle, the picture of Raft", times[0], 3, "s")
 
 
 def _stall() -> str:

@@ -55,7 +55,18 @@ def inputs_note(page: Page) -> Iterator[str]:
 
 def proof_limit(page: Page) -> str:
     """A sentence that counts the inputs of a proof without showing them; "" if there are none."""
-    return f"“Proved” covers only {counted_inputs(page)}." if proved_inputs(page)[0] else ""
+    return f"{_coverage(page)}." if proved_inputs(page)[0] else ""
+
+
+def _coverage(page: Page) -> str:
+    """Inputs that are choices between two values leave no others, if every combination is tried."""
+    sets = proved_inputs(page)
+    values = [{each[name] for each in sets} for name in sets[0]]
+    are_choices = all(len(own) == 2 and all(map(str.isidentifier, own)) for own in values)
+    is_complete = are_choices and len({tuple(each.values()) for each in sets}) == 2 ** len(values)
+    if is_complete and not page.weathers[-1].setups[0].simulation.inputs:
+        return f"“Proved” covers {counted_inputs(page)}"
+    return f"“Proved” covers only {counted_inputs(page)}"
 
 
 def proof_scope(page: Page, *, in_full: bool = False) -> str:
@@ -63,7 +74,7 @@ def proof_scope(page: Page, *, in_full: bool = False) -> str:
     sets = proved_inputs(page)
     if not (names := list(sets[0])):
         return ""
-    start = f"“Proved” covers only {counted_inputs(page)}"
+    start = _coverage(page)
     listed = f"{', '.join(names)} = {'; '.join(', '.join(each.values()) for each in sets)}"
     choices = {name: dict.fromkeys(each[name] for each in sets) for name in names}
     if len(names) > 1 and len({tuple(each.values()) for each in sets}) == prod(map(len, choices.values())):

@@ -5,9 +5,11 @@ from contextlib import suppress
 
 from engine.checker.parse.program import Program
 from engine.checker.parse.syntax import CodeError
+from engine.grammar import upper
 from levels.page._cues import cues_of
 from levels.page.explain._edits import Edit, difference, edited_lines
 from levels.page.explain._versions import SideBySide, Version
+from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
 
@@ -27,8 +29,11 @@ def last_edit(before: Ruling | None, now: Ruling) -> Edit | None:
     old = before.program if before else target.starter if target else None
     if old is None or now.program is None or old.text == now.program.text:
         return None
-    text = ""
+    lines, text = edited_lines(old.text, now.program.text), ""
     if before and before.verdict.attack:
+        story = Story(old, before.verdict.attack)
+        if now.verdict.holds:
+            return Edit(lines, "", upper(Narrator(now.page, story).consequence))
         with suppress(CodeError):  # The new code may not even start with that attack's inputs.
-            text = difference(compared(Story(old, before.verdict.attack), now.program)).text
-    return Edit(edited_lines(old.text, now.program.text), text)
+            text = difference(compared(story, now.program)).text
+    return Edit(lines, text)

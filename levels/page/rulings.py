@@ -48,6 +48,7 @@ from levels.page._attack.hidden_flaws import hidden_flaw
 from levels.page._enemies import ON_PROGRESS, enemy_of
 from levels.page._line_ranks import with_lines, with_ranks
 from levels.page._too_expensive import require_enough_steps
+from levels.page._unsupported import further_unsupported
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule, weathers_earned
 from levels.stage.job_limits import run_search
@@ -318,17 +319,25 @@ def as_typed(ruling: Ruling, text: OrdersText) -> Ruling:
 
 
 def rule_file(
-    page: Page, file: str, limits: SearchLimits = DEFAULT_LIMITS, effort: int = 1, *, full_proof: bool = True
+    page: Page,
+    file: str,
+    limits: SearchLimits = DEFAULT_LIMITS,
+    effort: int = 1,
+    *,
+    full_proof: bool = True,
+    store: VerdictStore | None = None,
 ) -> Ruling:
     """Read a protocol from a file, and judge it with `rule`.
 
     Raises `LevelErrors` for a mistake in the code (an `ErrorInRun` if a run causes it), or `Stopped`.
     """
     text = read_text(file)
-    ruling = rule(page, tidied("\n".join(text.lines)), limits, effort=effort, full_proof=full_proof)
+    ruling = rule(page, tidied("\n".join(text.lines)), limits, store, effort=effort, full_proof=full_proof)
     if error := ruling.error:
-        errors = text.error(error.line, text.message_for(error, error.line))
-        raise ErrorInRun(errors.errors, ruling) if ruling.verdict.attack else errors
+        mistakes = error, *further_unsupported(page, ruling.text, ruling.mistake)
+        found = (text.error(each.line, text.message_for(each, each.line)) for each in mistakes)
+        errors = [each for own in found for each in own.errors]
+        raise ErrorInRun(errors, ruling) if ruling.verdict.attack else LevelErrors(errors)
     return ruling
 
 

@@ -115,6 +115,6 @@ def test_raft_wins_and_the_web_workers_end(browser: BrowserContext, url: str) ->
     tab.page.keyboard.press("Control+a")
     tab.page.evaluate(PASTE, text_of("raft-right"))
     tab.sees("answer(entry[1])")
-    tab.press("F2", "passed every test")
+    tab.press("F2", "Tested, not proved")
     while len(tab.page.workers) > 1:
         tab.page.wait_for_timeout(100)

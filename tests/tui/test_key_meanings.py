@@ -34,6 +34,7 @@ SYNONYMS = {
     "send it to a friend": {"to-a-friend", "dare", "dare-protocol"},
     "save an animation": {"save-animation", "win: save"},
     "explain why a process acted as it did": {"worlds", "ask-why"},
+    "read the details in words": {"describe", "win: details"},
     "read the story": {"story", "win: story"},
     "move the focus on": {"next-panel", "next-link"},
     "move the focus back": {"previous-panel", "previous-link"},

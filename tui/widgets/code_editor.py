@@ -213,13 +213,13 @@ class CodeEditor(TextArea):
         return spaces.replace(" " * _STEP, "\t") if "\t" in model else spaces
 
     def _align(self) -> None:
-        """After a colon at the end of a line, move a heading to the margin, or an `else` back to its `if`."""
+        """After a colon at the end of a line, move a heading or `def` left, or an `else` back to its `if`."""
         row, column = self.cursor_location
         line, lines = self.document[row], reversed(self.document.lines[:row])
         above = next(filter(str.strip, lines), "")
         if line[column:].strip():
             return
-        if _is_heading(line.strip()):
+        if _is_heading(line.strip()) or line.lstrip().startswith("def "):
             self.delete((row, 0), (row, len(_margin(line))))
         elif (
             _BRANCH.fullmatch(line) and _indent(line) == _indent(above) > _STEP and not _CONDITION.match(above)

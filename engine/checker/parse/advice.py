@@ -61,7 +61,7 @@ METHODS: Final[Mapping[str, str]] = {
 
 CONSTRUCTS: Final[Mapping[type | tuple[type, ...], str]] = {
     (ast.Import, ast.ImportFrom): "there is nothing to import: delete this line",
-    ast.FunctionDef: "define a helper function at the left margin, outside any heading",
+    ast.FunctionDef: "define a helper function at the left margin, outside any heading: move this one left",
     ast.Div: "there are only whole numbers here: write //",
     (
         ast.Pow,

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from engine.checker.parse import _portable, advice
 from engine.checker.parse.spelling import straightened
-from engine.checker.parse.syntax import CodeError, parse_python, refuse
+from engine.checker.parse.syntax import CodeError, IndentError, parse_python, refuse
 from engine.checker.setup import CLIENT_EVENTS, REQUEST, RESTART, START, TIMER, Block
 
 MAX_CHARACTERS: Final = 20_000
@@ -80,6 +80,8 @@ def outline_of(text: str, roles: Collection[str], events: Collection[str]) -> Ou
                 _add_constants(outline, node, next(iter(roles)))
             case ast.Import() | ast.ImportFrom():
                 refuse(node, "there is nothing to import: delete this line")
+            case ast.ClassDef(body=body) if not any(isinstance(each, ast.FunctionDef) for each in body):
+                refuse(node, "there are no classes: use a tuple, as in (rank, value), or a dictionary")
             case ast.ClassDef():
                 refuse(node, f"there are no classes: write a heading for each event, such as {example}")
             case ast.Expr(ast.Constant(str())):
@@ -126,6 +128,8 @@ def _parsed(lines: list[str], roles: Collection[str], example: str) -> list[ast.
         message, line = str(error), lines[error.line - 1]
         if line.startswith(" ") and HEADING.fullmatch(line.strip().removesuffix(":") + ":"):
             message = "a heading begins at the left margin: remove the spaces before it"
+        elif re.match(r" +def \w", line) and isinstance(error, IndentError):
+            message = advice.CONSTRUCTS[ast.FunctionDef]
         elif re.split(r"\W", line)[0].lower() in (*roles, "on", *STORES) and not HEADING.fullmatch(line):
             message = f"write a heading like {example}, with the colon"
         raise type(error)(message, error.line) from None
@@ -208,6 +212,8 @@ def _declared(body: Iterable[ast.stmt], otherwise: str) -> Iterator[tuple[str, a
                 refuse(node, advice.NAMES["self"])
             case ast.Assign([_, _, *_]):
                 refuse(node, "give each name its value on a line of its own")
+            case ast.FunctionDef():
+                refuse(node, advice.CONSTRUCTS[ast.FunctionDef])
             case ast.Pass() | ast.Expr(ast.Constant()):
                 pass
             case _:

@@ -23,7 +23,7 @@ _MAX_VALUE: Final = 44
 """The most characters of a value or message that are shown. A longer one is only named."""
 _MAX_ACTIONS: Final = 3
 _LITERALS: Final = (ast.Constant, ast.Tuple, ast.List)
-_TRIGGERS: Final = {START: "begins", RESTART: "restarts", DAWN: "sees the dawn", TIMER: "times out"}
+_TRIGGERS: Final = {START: "begins", RESTART: "restarts", DAWN: "finishes the last round", TIMER: "times out"}
 _PAST: Final = {"send": "sent", "call": "called", "start": "started", "cancel": "cancelled", "raise": "raised"}
 
 
@@ -33,6 +33,8 @@ class Edit(NamedTuple):
     lines: frozenset[int]
     """The edited lines of the new text."""
     text: str
+    cured: str = ""
+    """How that attack ended, if the new version wins. A step that merely differs may be beside the point."""
 
 
 class Difference(NamedTuple):

@@ -129,7 +129,7 @@ def test_the_edited_lines_include_the_place_of_a_deletion():
 def test_a_first_fix_is_an_edit_of_the_starter_and_the_same_text_is_none():
     text = f"# A note.\n{LEASE.target.starter.text}"
     ruling = Ruling(LEASE, text, read(LEASE, text))
-    assert (last_edit(None, ruling), last_edit(ruling, ruling)) == (({1}, ""), None)
+    assert (last_edit(None, ruling), last_edit(ruling, ruling)) == (({1}, "", ""), None)
 
 
 def test_plain_mode_tells_the_change_even_after_a_typo(play, tmp_path, monkeypatch):  # noqa: F811

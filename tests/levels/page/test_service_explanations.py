@@ -299,10 +299,10 @@ def test_a_hint_is_about_the_failure_on_screen():
     assert "in Crowd and Plague" in hint("concurrent", 1, 2)
 
 
-def test_the_report_has_the_steps_the_clients_the_board_and_then_the_cause():
+def test_the_report_has_the_cause_and_then_the_steps_the_clients_and_the_board():
     parts = report(ruling_of(scripted(USURPERS, OVERWRITE)))
     text = "\n".join(each if isinstance(each, str) else "\n".join(each) for each in parts)
-    order = r"\n  1\. .*The clients:.*\nx 47 .*\nx 12 .*State.*x\[1 47 owl \+\].*One machine.*S2 removes it"
+    order = r"One machine.*S2 removes it.*\n  1\. .*The clients:.*\nx 47 .*\nx 12 .*State.*x\[1 47 owl \+\]"
     assert re.search(order, text, re.DOTALL)
 
 

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from levels.page import rulings
 from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.rulings import rule, tidied
 from tests.levels.page import treaty
@@ -62,7 +63,21 @@ def test_json_has_the_answers_and_why_follows_the_same_links(file, inquiry, caps
             second.step,
             second.line,
         )
-    assert f"[#2] {second.title}" in " ".join(output("--why", "2").split())
+    assert " ".join(output("--why", "2").split()).startswith(second.title)
+
+
+def test_the_explanation_comes_first_and_why_needs_no_search(file, capsys, monkeypatch):
+    assert run(["challenge", "treaty", file]) == 1
+    explanation, _, rest = capsys.readouterr().out.partition("\n\n")
+    assert explanation.endswith("To ask about [#1], use --why 1.")
+    assert explanation.count("\n") < 15
+    assert rest.startswith("Calm: proved.")
+    monkeypatch.setattr(rulings, "_searched", {})
+    monkeypatch.setattr(rulings, "check", lambda *_: pytest.fail("searched again"))
+    assert run(["challenge", "treaty", file, "--why", "1"]) == 1
+    assert "Calm: proved." not in capsys.readouterr().out
+    with pytest.raises(pytest.fail.Exception):  # A verdict never rests on a file that can be edited.
+        run(["challenge", "treaty", file])
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from levels.format.campaign import shipped
+from levels.player_data._attacks import on_path
 from tests.levels.stages import at_stage
 from tests.tui.screens.attacker import break_it
 from tests.tui.screens.generals.test_exam import answer
@@ -84,7 +85,7 @@ async def play_everything(home, hands):
             assert level_of(you).id == id
             await win(you, level_of(you))
             seen = await go_on(you)
-            assert you.home.progress()._on_path.won(id)
+            assert on_path(you.home.progress()).won(id)
             assert (LessonEnd in seen) == (id == "your-own-lies")
         assert "Middleware" in seen[ChapterEnd]
         assert "I resign" in seen[PathEnd]

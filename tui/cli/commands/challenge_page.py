@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from textwrap import fill
-from typing import Final, TextIO
+from typing import Any, Final, TextIO
 
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker._simulator.workers import reusing_replies
@@ -13,6 +13,7 @@ from levels.cards.text.file import read_text
 from levels.cards.text.writing import command_for, create
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
+from levels.format.verdict_store import VerdictStore
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 from levels.page._inputs import proved_label
@@ -20,17 +21,32 @@ from levels.page._late_proofs import awaits_proof
 from levels.page.briefing import sections
 from levels.page.certify import level_mistake
 from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied
+from levels.player_data.home import Home
 from tui.cli._progress import show_progress, status
 from tui.cli.commands.output import print_json
 from tui.view.page._notes import PROVING, proof_note
 from tui.view.page._progress import Progress, following
-from tui.view.page._why.text import NoSuchLinkError
+from tui.view.page._why.text import NoSuchLinkError, hanging_indent
 from tui.view.page.report import as_object, report
 from tui.view.page.results import result_text, search_limit, section_lines
 from tui.view.panels.glyphs import UNICODE
 from tui.view.panels.lines import plain
 
 _WIDTH: Final = 79
+
+
+@dataclass(frozen=True)
+class _SavedRuns:
+    """Saves each verdict, so that --why needs no search. Only --why reads them: they can be edited."""
+
+    cache: VerdictStore
+    is_read: bool
+
+    def get(self, key: str) -> Any:
+        return self.cache.get(key) if self.is_read else None
+
+    def put(self, key: str, data: Any) -> None:
+        self.cache.put(key, data)
 
 
 def print_task(level: Level, *, as_json: bool, out: TextIO) -> int:
@@ -66,15 +82,16 @@ def check_file(
 ) -> int:
     """Attack a protocol, and print the result. `why` has the numbers of the links to follow in a failure."""
     page, is_printed = page_of(level), False
+    store = _SavedRuns(Home.default().verdicts, is_read=bool(why))
     try:
         with _ticking(page, tidied("\n".join(read_text(file).lines)), err):
-            ruling = rule_file(page, file, effort=effort, full_proof=as_json or effort > 1)
+            ruling = rule_file(page, file, effort=effort, full_proof=as_json or effort > 1, store=store)
         if awaits_proof(ruling):
-            if is_printed := bool(ruling.verdict.holds):
+            if is_printed := bool(ruling.verdict.holds) and not why:
                 _print_report(ruling, out)
                 print(f"\n{PROVING}", file=out, flush=True)
             with _ticking(page, ruling.text, err), reusing_replies():
-                ruling = replace(rule_file(page, file), follows_win=is_printed)
+                ruling = replace(rule_file(page, file, store=store), follows_win=is_printed)
     except ErrorInRun as stopped:
         with _following_links():
             if as_json:
@@ -129,6 +146,6 @@ def _ticking(page: Page, text: str, err: TextIO) -> Iterator[None]:
 def _print_report(ruling: Ruling, out: TextIO, why: Sequence[int] = ()) -> None:
     for part in report(ruling, _WIDTH, why):
         if isinstance(part, str):
-            print(fill(part, _WIDTH, subsequent_indent=" " * 5 if part.startswith(" ") else ""), file=out)
+            print(fill(part, _WIDTH, subsequent_indent=hanging_indent(part)), file=out)
         elif part:
             print(*part, sep="\n", file=out)

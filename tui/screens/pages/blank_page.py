@@ -42,7 +42,7 @@ from tui.screens.pages.run import FailureScreen, RunScreen
 from tui.screens.worker import Worker
 from tui.view.campaign.cards import card_of
 from tui.view.campaign.tracks import level_after_win
-from tui.view.page._notes import PROVING, never_ran
+from tui.view.page._notes import PROVING, mistake_list, never_ran
 from tui.view.page.report import paragraphs
 from tui.view.page.results import amounts, title_line, weathers
 from tui.view.panels.lines import InkLine, Tone, crop, width_of
@@ -268,6 +268,8 @@ class PageScreen(GameScreen):
             self.editor.go_to(last.wrong_line)
         if has_result:
             self.do_show_result()
+        elif mistakes := mistake_list(last):
+            self.app.push_screen(Notice("Python that is not available here", mistakes).add_class("-wide"))
 
     def do_show_result(self) -> None:
         last = self._results.last_result

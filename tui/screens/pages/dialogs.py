@@ -1,9 +1,8 @@
 """The dialogs of a blank page: the task with its reference, and a win."""
 
+import sys
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from functools import partial
-from itertools import cycle
 from typing import Final, Literal
 
 from textual.app import ComposeResult
@@ -17,10 +16,8 @@ from engine.oracle.question import SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.page._par import par_of
-from levels.page.briefing import Section, measure_meanings, sections
-from levels.page.caveats import caveats
+from levels.page.briefing import Section, sections
 from levels.page.explain._edits import Edit
-from levels.page.live import Film
 from levels.page.rulings import Ruling
 from levels.player_data._marks import OwnMark
 from levels.session.session import Session
@@ -28,39 +25,29 @@ from levels.stage.job_limits import job_limits
 from tui.look.rich_text import keys_line, styled_line
 from tui.screens.animator import Animator
 from tui.screens.dialogs import Notice
-from tui.screens.pages._pins import pins_of
+from tui.screens.pages._storm import FRAME_ROWS, MAX_ROWS, MIN_ROWS, Storm
 from tui.screens.pages.film_saving import save_film
 from tui.screens.window import Reading, titled_box
 from tui.screens.worker import BACKGROUND, Worker
 from tui.view.campaign._marks import MARKING
-from tui.view.page._board.animation import pacing, show_frame
-from tui.view.page._board.board import ProtocolBoard
-from tui.view.page._board.live import clock_board
 from tui.view.page._changes import changes
 from tui.view.page._marks import FIX_ALONE, attack_mark, is_marked_by_part
-from tui.view.page._notes import enemy_note, never_ran_note, scope_note
+from tui.view.page._notes import enemy_note
+from tui.view.page._win import detail_lines, name_lines, paragraph, score_line, verdict_line
 from tui.view.page.film import win_film
 from tui.view.page.results import (
     longer_offer,
     mark,
-    score_note,
-    score_table,
-    search_limit,
     section_lines,
-    unbroken,
     victory,
 )
 from tui.view.panels.glyphs import Glyphs
-from tui.view.panels.lines import InkLine, wrap
+from tui.view.panels.lines import InkLine
 from tui.widgets.drawn import Drawn
 
 _WIDTH: Final = 74
 _NOTICE_WIDTH: Final = 68
 _WIDE: Final = 100
-_FRAME_ROWS: Final = 3
-"""The rows that the victory dialog needs for its two borders and its keys."""
-_MIN_SHOW, _MAX_SHOW = 7, 20
-"""The least and the most rows for the board above the text of a win. A large cast gets more."""
 _TABS: Final = {"Task": slice(0, 3), "Language": slice(3, 4), "Records": slice(4, 5), "Rules": slice(5, 6)}
 _EDITING: Final = Section(
     "The editor",
@@ -74,6 +61,8 @@ _EDITING: Final = Section(
         ("ctrl+x, c, v", "cut, copy and paste; ctrl+x alone cuts the line"),
     ),
 )
+
+_DETAIL_KEYS: Final = (("d", "back"), ("p", "calm run"), ("y", "task"), ("up down", "scroll"))
 
 Next = Literal["edit", "calm", "live", "longer", "finale", "onward"]
 
@@ -153,9 +142,9 @@ class Briefing(Reading[int]):
 
 
 class Victory(Reading[Next]):
-    """The dialog after a win, with the protocol's name, the lesson and the scores.
+    """The dialog after a win, with the story, the protocol's name, the score and the stars.
 
-    Above them, the protocol runs in a storm, or the player's fix is shown.
+    Above them, the protocol runs in a storm, or the player's fix is shown. A key swaps it all for the details.
 
     Returns what the player wants next. Enter leads to the finale if that is due, and then to the next level.
     Only the first key of a binding is shown. The others are from earlier releases.
@@ -164,6 +153,7 @@ class Victory(Reading[Next]):
     BINDINGS = [
         ("enter", "first", "continue"),
         ("escape,e,q", "dismiss('edit')", "edit"),
+        ("d,space", "details", "details"),
         ("p,c", "dismiss('calm')", "calm run"),
         ("g", "dismiss('live')", "run live"),
         ("V", "save", "save"),
@@ -183,7 +173,7 @@ class Victory(Reading[Next]):
         edit: Edit | None = None,
     ) -> None:
         super().__init__()
-        self._change = edit.text if edit else ""
+        self._cured, self._shows_details = edit.cured if edit else "", False
         self._match, self._ruling, self._finale = match, ruling, ruling.page.file.finale
         self._is_finale_due = is_finale_due and self._finale is not None
         back = "edit" if all(each.earned for each in match.stars) else "improve"
@@ -196,16 +186,12 @@ class Victory(Reading[Next]):
         }[self._first]
         if self._finale and not self._is_finale_due:
             keys.append(("F", "finale"))
-        keys += [("g", "live"), ("V", "save"), ("p", "calm run")]
-        if not self._finale:  # Its key takes the last room in the line.
-            keys.append(("y", "story"))
+        keys += [("d", "details"), ("g", "live"), ("V", "save")]
         if self._first != "onward":
             keys.append(("n", onward))
         self.KEYS = tuple(keys)
         self.animator, self._worker = Animator(self), Worker(self)
-        self._show: tuple[Film, ProtocolBoard] | None = None
-        self._frames: Iterator[tuple[int, float]] = iter(())
-        self._time = 0
+        self._storm = Storm(self, self.animator, self._worker)
         self._mark: OwnMark | None = None
         self._is_marking = bool(match.level and is_marked_by_part(match.level))
         self._proof: tuple[str, str] = ("", "plain")
@@ -214,7 +200,7 @@ class Victory(Reading[Next]):
     @property
     def _headline(self) -> str:
         """The dialog's title. A fix alone does not win a page that opens with an attack."""
-        return "You win! " * bool(self._match.stars) + victory(self._ruling)
+        return "You win!" if self._match.stars else victory(self._ruling)
 
     def _show_proof(self, ruling: Ruling, note: str, style: str) -> None:
         """Show a note about the search for a proof. If `ruling` is a win too, it replaces the one shown."""
@@ -246,62 +232,58 @@ class Victory(Reading[Next]):
     def _begin(self, mark: OwnMark | None) -> None:
         self._mark, self._is_marking = mark, False
         self._show_text()
-        self._worker.start(self._prepare, self._play, BACKGROUND)
+        self._storm.start(self._ruling, is_shown=not self._ruling.page.target)
 
     def on_resize(self) -> None:
         self._show_text()
 
-    def _prepare(self, _: object) -> tuple[Film, ProtocolBoard]:
-        film = win_film(self._ruling)
-        return film, clock_board(film.clock)
-
-    def _play(self, prepared: tuple[Film, ProtocolBoard]) -> None:
-        film, board = prepared
-        self._show = film, replace(board, pins=pins_of(self.app, film.level))
-        timed = pacing(film)
-        self._frames = cycle(timed if self.animator.enabled else timed[-1:])
-        self._next_frame()
-
-    def _next_frame(self) -> None:
-        """Advance the animation, which loops. If animations are off, it stays on its last frame."""
-        self._time, seconds = next(self._frames)
-        if self.is_active:
-            self.query_one("#storm").refresh()
-        if self.animator.enabled and not (self.animator.manual or self._ruling.page.target):
-            self.set_timer(seconds, self._next_frame)
-
     def _picture(self, width: int, height: int) -> list[InkLine]:
-        page, glyphs = self._ruling.page, self.game.glyphs
-        if page.target:
-            return changes(page.target.starter.text, self._ruling.text, width, height - 1, glyphs)
-        return show_frame(page, *self._show, self._time, width, height, glyphs) if self._show else []
+        if target := self._ruling.page.target:
+            return changes(target.starter.text, self._ruling.text, width, height, self.game.glyphs)
+        return self._storm.frame(self._ruling, width, height)
 
     def _show_text(self) -> None:
-        """Update the text, and divide the height between it and the animation.
-
-        The animation keeps a row for each process, even if the text must then be scrolled.
-        """
-        lines = list(self._lines(self.game.glyphs, min(self.app.size.width - 6, _WIDE)))
-        spare, cast = self.app.size.height - _FRAME_ROWS - len(lines), self._ruling.page.file.page.cast
-        rows = max(min(spare, _MAX_SHOW), _MIN_SHOW, len(cast) + len(set(cast.values())) + 2)
-        if self._ruling.page.target:  # The history of its bug must not need scrolling.
-            rows = len(self._picture(_WIDE, max(spare, _MIN_SHOW + 1))) + 1
-        self.query_one("#storm").styles.height = rows
-        self.query_one(".dialog").border_subtitle = "up down: scroll for more" if spare < rows else ""
+        """Update the text, and give the picture the rest of the height."""
+        width = min(self.app.size.width - 6, _WIDE)
+        lines = list(self._details(width) if self._shows_details else self._lines(width))
+        spare = self.app.size.height - FRAME_ROWS - len(lines)
+        rows = 0 if self._shows_details or spare < MIN_ROWS else min(spare, MAX_ROWS)
+        if rows and self._ruling.page.target:
+            rows = min(spare, len(self._picture(width, spare)) + 1)
+        picture = self.query_one("#storm")
+        picture.display, picture.styles.height = bool(rows), rows
+        self.query_one(".dialog").border_subtitle = "up down: scroll for more" if spare < 0 else ""
         self.query_one("#win", Static).update(content_of(lines))
+        keys = _DETAIL_KEYS if self._shows_details else self.KEYS
+        self.query_one(".keys", Static).update(keys_line(*keys))
 
-    def _lines(self, glyphs: Glyphs, width: int = _WIDTH) -> Iterator[InkLine]:
-        def text(words: str, style: str = "plain") -> Iterator[InkLine]:
-            return (((each, style),) for each in wrap(" ".join(words.split()), width) if each)
+    def _lines(self, width: int) -> Iterator[InkLine]:
+        ruling, level = self._ruling, self._match.level
+        assert level is not None
+        yield from paragraph(level.text.won, width)
+        yield from name_lines(ruling, width)
+        yield from paragraph(score_line(ruling), width, "gold")
+        for each in self._standing():
+            yield from paragraph(each, width, "muted" if each == MARKING else "gold bold")
+        yield from paragraph(verdict_line(ruling), width, "gold" if ruling.tested else "loyal")
+        yield from paragraph(enemy_note(ruling), width, "gold bold")
+        yield from paragraph(self._proof[0], width, self._proof[1])
+        if self._finale and self._is_finale_due:
+            yield from paragraph(self._finale.story, width, "gold bold")
 
-        ruling, match = self._ruling, self._match
+    def _details(self, width: int) -> Iterator[InkLine]:
+        ruling, glyphs = self._ruling, self.game.glyphs
+        yield from detail_lines(ruling, self._match.run.now.winners, width, glyphs)
+        if self._cured:
+            cure = f"The enemy could not repeat this failure of your previous version: {self._cured}"
+            yield from ((), *paragraph(cure, width, "network"))
+        if target := ruling.page.target:
+            yield from ((), *changes(target.starter.text, ruling.text, width, sys.maxsize, glyphs))
+
+    def _standing(self) -> Iterator[str]:
+        """The sentences on the stars, and on the mark for homework."""
+        ruling, match, glyphs = self._ruling, self._match, self.game.glyphs
         assert match.level is not None
-        yield from text(enemy_note(ruling), "gold bold")
-        yield from text(*self._proof)
-        yield from text(never_ran_note(ruling), "gold")
-        if ruling.name:
-            yield ((ruling.name.title, "loyal bold"),)
-            yield from text(ruling.name.says)
         earned, count = sum(each.earned for each in match.stars), len(match.stars)
         stars = f"{glyphs.star * earned}{glyphs.star_open * (count - earned)} {earned} of {count} stars."
         if target := ruling.page.target:
@@ -315,28 +297,16 @@ class Victory(Reading[Next]):
             if any(each.until is None and each in match.level.hints_for(0) for each in ruling.page.file.hint):
                 stars += f" {self.game.keyring.key('page-hint')} in the editor has a hint."
         if self._is_marking:
-            yield from text(MARKING, "muted")
+            yield MARKING
         elif self._mark is None or self._mark.stars == earned:
-            yield from text(stars if count else FIX_ALONE, "gold bold")
+            yield stars if count else FIX_ALONE
         if self._mark:
-            yield from text(self._mark.sentence, "gold bold")
-        yield from text(self._change, "network")
-        yield from score_table(ruling, match.run.now.winners, width, glyphs)
-        meanings = measure_meanings(ruling.page)
-        unusual = (name for name in ruling.best if name not in ("letters", "hours"))
-        yield from text(" ".join(f"{upper(name)}: {meanings[name]}." for name in unusual), "muted")
-        yield from text(score_note(ruling), "gold")
-        yield from ((), *text(match.level.text.won), *[()] * bool(ruling.page.target))
-        verdicts = [
-            f"{mark(result, glyphs)[0]} {each.title}: {result}." for each, result in ruling.results.items()
-        ]
-        for row in (verdicts[:4], verdicts[4:]):  # Wrapping could separate a mark from its weather.
-            yield from text(" ".join(row), "gold" if ruling.tested else "loyal")
-        yield from text(scope_note(ruling))
-        limits = unbroken(ruling), search_limit(ruling), *caveats(ruling), longer_offer(ruling)
-        yield from text(" ".join(limits))
-        if self._finale and self._is_finale_due:
-            yield from ((), *text(self._finale.story, "gold bold"))
+            yield self._mark.sentence
+
+    def action_details(self) -> None:
+        self._shows_details = not self._shows_details
+        self._show_text()
+        self.query_one(VerticalScroll).scroll_home(animate=False)
 
     def action_longer(self) -> None:
         if longer_offer(self._ruling):
@@ -345,7 +315,7 @@ class Victory(Reading[Next]):
             self.game.keyboard.explain("Every run has been tried, so a longer attack would find nothing.")
 
     def action_save(self) -> None:
-        if self._show:
+        if self._storm.is_ready:
             save_film(self, self._worker, partial(win_film, self._ruling))
 
     def action_task(self) -> None:

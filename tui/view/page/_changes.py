@@ -11,13 +11,11 @@ from tui.view.panels.lines import InkLine, crop
 def changes(starter: str, fix: str, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
     """Draw the diff from `starter` to `fix`, without comments.
 
-    If it does not fit, it loses its context first, and then its removed lines.
+    If it does not fit, it loses its context first, and then its end.
     """
     old, new = ([line for line in without_comments(each).split("\n") if line] for each in (starter, fix))
     blocks = _blocks(old, new)
     diffs = [[e for each in blocks for e in _excerpt(each, context, glyphs.more)] for context in (2, 1, 0)]
-    diffs += [[each for each in diffs[-1] if each[0] in kept] for kept in (" +", "+")]
-    diffs = list(filter(None, diffs)) or [[]]
     lines = next((each for each in diffs if len(each) < height), diffs[-1])
     if len(lines) >= height:
         lines[max(0, height - 2) :] = ["@"]

@@ -3,9 +3,10 @@
 from itertools import groupby
 from typing import Final
 
-from engine.grammar import join_names
+from engine.grammar import full_stop, join_names
 from levels.page._enemies import is_stand_in, slower_warning
 from levels.page._inputs import counted_inputs, proof_limit, proof_scope
+from levels.page._unsupported import further_unsupported
 from levels.page.rulings import Ruling
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."
@@ -29,6 +30,14 @@ def never_ran_note(ruling: Ruling) -> str:
     if len(lines) == 1:
         return f"Line {lines[0]} never ran, so it is untested."
     return f"Lines {join_names(ranges)} never ran, so they are untested."
+
+
+def mistake_list(ruling: Ruling) -> list[str]:
+    """A sentence for each line of unsupported Python, if there are several."""
+    if not (ruling.mistake and (others := further_unsupported(ruling.page, ruling.text, ruling.mistake))):
+        return []
+    mistakes = sorted((ruling.mistake, *others), key=lambda each: each.line)
+    return [f"Line {each.line}: {full_stop(str(each))}" for each in mistakes]
 
 
 def enemy_note(ruling: Ruling) -> str:

@@ -10,7 +10,9 @@ from engine.checker.search.verdicts import Result
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 from levels.page._enemies import enemy_of, reporting_progress, slower_warning
-from levels.page.rulings import reporting, scores_if_won
+from levels.page._if_won import if_won
+from levels.page.briefing import bounds
+from levels.page.rulings import Ruling, reporting
 from tui.view.page.results import amounts
 
 _MAX_ERROR: Final = 400
@@ -23,13 +25,24 @@ class Progress:
     Attributes:
         results: by the number of the weather.
         part: how much of the simulator's work is done, from 0 to 1. It stays 0 if that `is_uncounted`.
-        score: a sentence on the calm run, once that has passed.
+        if_won: the name and the scores of a win, once the calm run has passed.
     """
 
     results: Mapping[int, Result] = field(default_factory=dict)
     part: float = 0
     is_uncounted: bool = False
-    score: str = ""
+    if_won: Ruling | None = None
+
+    @property
+    def score(self) -> str:
+        return f"If it holds: {amounts(self.if_won.scores)}." if self.if_won and self.if_won.scores else ""
+
+    @property
+    def contender(self) -> Ruling | None:
+        """`if_won`, once every weather has survived its first attack, and a long one is still to come."""
+        if self.if_won is None or len(self.results) < len(weathers := self.if_won.page.weathers):
+            return None
+        return self.if_won if "tested" in self.results.values() or any(map(bounds, weathers)) else None
 
     @property
     def percent(self) -> str:
@@ -49,16 +62,11 @@ def following(page: Page | None, text: str, show: Callable[[Progress], None]) ->
     def on_result(number: int, result: Result) -> None:
         # After a failure, harder weathers have no verdict.
         results = {at: each for at, each in now.results.items() if result != "fails" or at < number}
-        score = "" if result == "fails" else now.score if now.results else _score(page, text)
-        update(replace(now, results={**results, number: result}, score=score))
+        ruling = now.if_won if now.results or page is None else if_won(page, text)
+        update(replace(now, results={**results, number: result}, if_won=None if result == "fails" else ruling))
 
     with reporting(on_result), reporting_progress(lambda part: update(replace(now, part=part))):
         yield
-
-
-def _score(page: Page | None, text: str) -> str:
-    scores = scores_if_won(page, text) if page else {}
-    return f"If it holds: {amounts(scores)}." if scores else ""
 
 
 def slower_offer(page: Page, error: EnemyUnavailableError) -> list[str]:

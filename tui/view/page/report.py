@@ -1,6 +1,9 @@
 """The result of a typed protocol as plain text and as JSON."""
 
 from collections.abc import Iterator, Sequence
+from itertools import accumulate
+from textwrap import wrap
+from typing import Final
 
 from engine.checker._readable import readable
 from levels.page._inputs import proved_inputs
@@ -12,13 +15,16 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
 from tui.view.page._board.recorded import turning_point_picture
-from tui.view.page._notes import enemy_note, never_ran, never_ran_note, scope_note
+from tui.view.page._notes import enemy_note, mistake_list, never_ran, never_ran_note, scope_note
 from tui.view.page._why.subjects import promise_answer
-from tui.view.page._why.text import answer_objects, finding_lines, follow
+from tui.view.page._why.text import answer_objects, finding_lines, follow, hanging_indent
 from tui.view.page.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
 from tui.view.page.timeline import Timeline
 from tui.view.panels.glyphs import ASCII
 from tui.view.panels.lines import plain
+
+_MAX_EXPLANATION: Final = 15
+"""The most lines that come before the verdicts of a failure."""
 
 
 def steps(narrator: Narrator, folded: bool = False) -> Iterator[str]:
@@ -34,19 +40,14 @@ def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) ->
     """The verdict as plain text: paragraphs to wrap, and for a failing run, pictures as lists of lines.
 
     The pictures are drawn for `width`. The steps of a run begin with a space, or with a number of three digits.
-    With `why`, links have numbers, and the report ends with the answers that these numbers lead to.
+    A failure begins with its explanation. With `why`, its links have numbers, and if it has any itself, the
+    report is only the answer that they lead to.
     """
-    yield from warning_texts(ruling)
-    yield from (result_text(weather, result) for weather, result in ruling.results.items() if result != "fails")
-    yield from filter(None, [scope_note(ruling)])
     if ruling.verdict.attack and (narrator := narrator_of(ruling)):
-        yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
-        if note := effort_note(ruling):
-            yield note
-        yield from _failing_run(narrator, width)
-        yield from _explanation(narrator, why)
+        yield from _answer(narrator, why) if why else _failure(ruling, narrator, width, why is not None)
         return
-    yield headline(ruling)[0]
+    yield from _survived(ruling)
+    yield from mistake_list(ruling) or [headline(ruling)[0]]
     if ruling.lacks_proof:
         yield tried(ruling)
     if ruling.verdict.holds:
@@ -58,6 +59,35 @@ def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) ->
             yield " ".join(ruling.name.says.split())
 
 
+def _survived(ruling: Ruling) -> Iterator[str]:
+    yield from warning_texts(ruling)
+    yield from (result_text(weather, result) for weather, result in ruling.results.items() if result != "fails")
+    yield from filter(None, [scope_note(ruling)])
+
+
+def _failure(ruling: Ruling, narrator: Narrator, width: int, has_links: bool) -> Iterator[str | list[str]]:
+    """The explanation, the verdicts and the run. What a long explanation has to spare comes last."""
+    answer = promise_answer(narrator)
+    if has_links:
+        findings = list(map("".join, finding_lines(answer)))
+    else:
+        findings = ["  " * each.depth + each.text for each in answer.findings]
+    heights = accumulate(len(wrap(each, width, subsequent_indent=hanging_indent(each))) for each in findings)
+    first = max(1, sum(each < _MAX_EXPLANATION for each in heights))
+    yield from findings[:first]
+    if has_links and answer.links:
+        more = " There is more below the run." if findings[first:] else ""
+        yield f"To ask about [#1], use --why 1.{more}"
+    yield [""]
+    yield from _survived(ruling)
+    yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
+    yield from filter(None, [effort_note(ruling)])
+    yield from _failing_run(narrator, width)
+    if findings[first:]:
+        yield [""]
+        yield from findings[first:]
+
+
 def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
     """Describe a failing run: its relevant steps, any clients' timeline, and the board at the decisive step."""
     yield from steps(narrator, folded=True)
@@ -67,20 +97,13 @@ def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
         timeline = Timeline(narrator.story, narrator.clients, width, ASCII)
         drawn = (*timeline.heading(), *(row.line for row in timeline.rows()))
         yield ["", "The clients:", *(plain(each).rstrip() for each in drawn)]
-    yield ["", *(plain(each).rstrip() for each in turning_point_picture(narrator, width, ASCII)), ""]
+    yield ["", *(plain(each).rstrip() for each in turning_point_picture(narrator, width, ASCII))]
 
 
-def _explanation(narrator: Narrator, why: Sequence[int] | None) -> Iterator[str | list[str]]:
-    answer = promise_answer(narrator)
-    if why is None:
-        yield from ("  " * each.depth + each.text for each in answer.findings)
-        return
+def _answer(narrator: Narrator, why: Sequence[int]) -> Iterator[str]:
+    answer = follow(inquiry_of(narrator), promise_answer(narrator), why)
+    yield answer.title
     yield from map("".join, finding_lines(answer))
-    for number in why:
-        answer = follow(inquiry_of(narrator), answer, [number])
-        yield [""]
-        yield f"[#{number}] {answer.title}"
-        yield from map("".join, finding_lines(answer))
     if answer.links:
         yield f"To ask about [#1], use --why {','.join(map(str, (*why, 1)))}."
 

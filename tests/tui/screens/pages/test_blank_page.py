@@ -181,7 +181,9 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path, monkeyp
                 await run(you, text)
             is_tested = you.screen._ruling.tested  # After the proof in the background.
             won = "passed every test" if is_tested else "survived every run" if id == "road" else "holds"
-            assert f"You win! Your protocol {won}" in screen_text(you)
+            assert "You win!" in screen_text(you)
+            assert ("Tested, not proved" if is_tested else "Proved") in screen_text(you)
+            assert not you.screen.query_one("VerticalScroll").max_scroll_y
             assert not is_tested or id not in ALWAYS_PROVED
         assert you.home.progress().stars(id) == 3
         await you.press("escape")

@@ -23,8 +23,9 @@ async def test_raft_wins_and_two_deaths_stop_it(tmp_path):
         assert "asks again, with the same ticket" in screen_text(you)
         await you.press("enter")
         await run(you, RAFT)
-        assert "passed every test, but is not proved" in screen_text(you)
+        assert "Tested, not proved" in screen_text(you)
         assert "A leader and a log" in screen_text(you)
+        await you.press("d")
         assert "This protocol ◆ 4 ◆ 2 ◆ 6 16" in screen_text(you)
         assert you.home.progress().stars("chronicle") == 2
         await you.press("enter")

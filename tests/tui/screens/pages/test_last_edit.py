@@ -23,7 +23,10 @@ async def test_a_failure_a_replay_and_a_win_tell_the_change(tmp_path):
         await you.press("]")
         assert not on_screen(you, "of this attack")
         await you.press("escape f2")
-        assert all(on_screen(you, each) for each in ("of 3 stars", "of the previous attack, Anna begins"))
+        assert on_screen(you, "of 3 stars")
+        await you.press("d")
+        assert on_screen(you, "could not repeat this failure of your previous version:")
+        assert not on_screen(you, "Anna begins")
 
 
 async def test_the_rematch_stops_where_the_fix_acts_differently(tmp_path):

@@ -64,6 +64,7 @@ async def test_the_score_and_a_bar_appear_during_an_attack(tmp_path, enemies):
         finally:
             ends.set()
         await you.settled()
+        await you.press("d")
         assert "Line 4 never ran" in screen_text(you)
         await you.press("escape")
         assert you.says("Line 4 never ran")
@@ -81,7 +82,7 @@ async def test_a_tested_win_is_shown_at_once_and_proved_later(tmp_path, enemies)
         finally:
             ends.set()
         await you.settled()
-        assert "holds in every weather" in screen_text(you)
+        assert "Proved: no run" in screen_text(you)
         await you.press("escape")
         assert "✓ Calm ✓ Storm" in screen_text(you)
 

@@ -124,7 +124,8 @@ async def test_a_longer_attack_shows_its_failing_run_and_leaves_the_stars(tmp_pa
     answer(lambda _, options: TESTED if options.effort < 100 else None)
     async with player(tmp_path, level=LEVEL) as you:
         await you.press("enter f2")
-        assert "passed every test, but is not proved" in screen_text(you)
+        assert "Tested, not proved" in screen_text(you)
+        await you.press("d")
         assert "✓ Calm: proved. ~ Storm: tested." in screen_text(you)
         await you.press("L L")
         assert "Storm: your protocol fails" in screen_text(you)
@@ -166,7 +167,8 @@ async def test_a_proved_win_shows_its_whole_lesson_and_outlasts_a_syntax_error(t
     async with player(tmp_path, start="first-page") as you:
         await you.press("enter")
         await run(you, page_of(you.screen.match.level).solutions[0])
-        assert "an idempotency key." in screen_text(you)
+        assert "exactly-once processing." in screen_text(you)
+        await you.press("d")
         assert "Press L" not in screen_text(you)
         await you.press("escape")
         await run(you, "x = [1 2]")

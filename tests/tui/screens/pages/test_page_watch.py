@@ -74,7 +74,7 @@ async def test_a_missing_file_a_mistake_and_a_win_that_earns_no_stars(file):
         await save(you, file, STARTER.replace("votes.append", "otes.append").encode())
         assert you.says("Line 12: there is no name “otes”")
         await save(you, file, TWO_PHASE.encode())
-        assert "Your protocol holds" in screen_text(you)
+        assert "Proved: no run" in screen_text(you)
         await you.press("n")
         assert you.says("stars are not saved")
         await save(you, file, b"\0")

@@ -4,8 +4,11 @@ import pytest
 
 from levels.format._tracks import Track
 from levels.format.campaign import shipped
+from levels.format.page.page import page_of
+from tests.tui.screens.attacker import break_it
+from tests.tui.screens.pages.test_blank_page import run
 from tests.tui.screens.player import CampaignScreen, player
-from tests.tui.screens.test_main_path import level_of, win
+from tests.tui.screens.test_main_path import level_of
 from tui.screens.pages.dialogs import Victory
 from tui.view.campaign._navigation import track_ids
 
@@ -19,7 +22,9 @@ async def test_next_level_leads_through_every_real_bug_and_back_to_the_list(tmp_
         await you.press("tab enter")
         for id in ids:
             assert level_of(you).id == id
-            await win(you, level_of(you))
+            await break_it(you)
+            await you.press("enter enter")
+            await run(you, page_of(level_of(you)).solutions[0])
             await you.press("enter")  # The fix has met the player's attack, and now meets the enemy.
             assert isinstance(you.screen, Victory), you.shown()
             assert you.home.progress().stars(id) == 3

@@ -19,11 +19,14 @@ from levels.session.play import play
 from levels.session.position import Position, Step
 from levels.stage.known_results import KnownResult, assuming
 from levels.tasks.page import BlankPage
+from tui.platform import IN_BROWSER
+from tui.screens.pages._editor.contender import Contender
 from tui.screens.pages._editor.host import Host, report_error
 from tui.screens.pages._editor.proof import ProofSearch
 from tui.screens.pages._editor.results import Results
 from tui.screens.pages._editor.search_progress import SearchProgress, SlowerEnemyOffer
 from tui.screens.worker import Wait, Worker
+from tui.view.page._progress import Progress
 from tui.view.page.results import mark
 
 _T = TypeVar("_T")
@@ -47,6 +50,7 @@ class EnemySearch:
         self._screen, self._page, self._results = screen, page, results
         self._worker, self._proof, self._views = worker, proof, views
         self._progress: SearchProgress | None = None
+        self._contender: Contender | None = None
         self._is_slower = False
         """Whether the player has accepted the slower enemy, until they leave the level."""
 
@@ -103,6 +107,7 @@ class EnemySearch:
         label = f"{'Slower enemy. ' * self._is_slower}{doing} ({legend})"
         wait = Wait(label, has_bar=False, has_count=False)
         self._progress = progress = SearchProgress(text, wait, *self._views())
+        progress.on_report = partial(self._show_contender, progress)
 
         def work(limits: SearchLimits) -> _T:
             with slower_enemy(self._is_slower), progress.ticking(self._page):
@@ -112,7 +117,12 @@ class EnemySearch:
             self._is_slower = True
             self._start(text, doing, search, done)
 
+        def ended(result: _T) -> None:
+            self._close_contender()
+            done(result)
+
         def failed(error: Exception) -> None:
+            self._close_contender()
             if isinstance(error, EnemyUnavailableError):
                 self._screen.redraw()
                 self._screen.game.push_screen(SlowerEnemyOffer(self._page, error, with_slower_enemy))
@@ -120,5 +130,29 @@ class EnemySearch:
                 report_error(self._screen, error)
 
         self._proof.cancel()
-        self._worker.start(work, done, wait, failed)
+        self._contender = None
+        self._worker.start(work, ended, wait, failed)
+        self._screen.redraw()
+
+    def _show_contender(self, search: SearchProgress, progress: Progress) -> None:
+        """Show the protocol at work during the long attack, unless the player has turned to something else.
+
+        A browser runs only one job at a time, so it could not record the run.
+        """
+        screen, game = self._screen, self._screen.game
+        if search is not self.running or IN_BROWSER:
+            return
+        if self._contender:
+            self._contender.bar.refresh()
+        elif progress.contender and screen.is_active and search.text == tidied(screen.editor.text):
+            bar = partial(search.bar, self._page, glyphs=game.glyphs, has_score=False)
+            self._contender = Contender(progress.contender, bar, self._stop)
+            game.push_screen(self._contender)
+
+    def _close_contender(self) -> None:
+        if self._contender:
+            self._contender.dismiss(None)
+
+    def _stop(self) -> None:
+        self._worker.interrupt()
         self._screen.redraw()

@@ -28,6 +28,7 @@ class SearchProgress:
         self.text, self.wait, self._views = text, wait, (header, *others)
         self.results: Mapping[int, Result] = {}
         self._progress = Progress()
+        self.on_report: Callable[[Progress], None] = lambda _: None
 
     def ticking(self, page: Page | None = None) -> AbstractContextManager[None]:
         """A context in which a search reports its progress here, from any thread. The score needs `page`."""
@@ -41,8 +42,9 @@ class SearchProgress:
         self._progress, self.results = progress, progress.results
         for each in self._views:
             each.refresh()
+        self.on_report(progress)
 
-    def bar(self, page: Page, width: int, glyphs: Glyphs) -> InkLine:
+    def bar(self, page: Page, width: int, glyphs: Glyphs, has_score: bool = True) -> InkLine:
         """The progress bar, followed by the percentage and the score.
 
         The slower enemy does not count its steps ahead, so its bar counts weathers.
@@ -52,7 +54,8 @@ class SearchProgress:
         filled = int(length * (weathers if progress.is_uncounted else progress.part))
         bar = (glyphs.full * filled, "network"), (glyphs.empty * (length - filled), "line")
         percent = f" {progress.percent:>3}" if progress.percent else ""
-        return crop((*bar, (percent, "network"), (f"  {progress.score}", "plain")), width, glyphs)
+        score = f"  {progress.score}" if has_score else ""
+        return crop((*bar, (percent, "network"), (score, "plain")), width, glyphs)
 
 
 class SlowerEnemyOffer(Notice):

@@ -35,6 +35,11 @@ def finding_lines(answer: Answer) -> Iterator[tuple[str, str]]:
         yield "  " * finding.depth, "".join(texts)
 
 
+def hanging_indent(paragraph: str) -> str:
+    """What the further lines of a report's paragraph begin with."""
+    return " " * 5 if paragraph.startswith(" ") else ""
+
+
 def answer_objects(inquiry: Inquiry, first: Answer) -> list[dict[str, object]]:
     """An answer and those near it, for JSON. A link has the id of its answer, or None if that is left out."""
     found, ids = [(first, 0)], dict[Question | None, int]()

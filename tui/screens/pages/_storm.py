@@ -1,0 +1,64 @@
+"""The animation of a protocol in its hardest weather, above the text of a dialog."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import cycle
+from typing import Any, Final
+
+from levels.page.live import Film
+from levels.page.rulings import Ruling
+from tui.screens.animator import Animator
+from tui.screens.pages._pins import pins_of
+from tui.screens.window import Dialog
+from tui.screens.worker import BACKGROUND, Worker
+from tui.view.page._board.animation import pacing, show_frame
+from tui.view.page._board.board import ProtocolBoard
+from tui.view.page._board.live import clock_board
+from tui.view.page.film import win_film
+from tui.view.panels.lines import InkLine
+
+FRAME_ROWS: Final = 3
+"""The rows that a full-screen dialog needs for its two borders and its keys."""
+MIN_ROWS, MAX_ROWS = 5, 20
+
+
+class Storm:
+    """Records a sample run on `worker`, and plays it in a loop in the dialog's widget `#storm`."""
+
+    def __init__(self, dialog: Dialog[Any], animator: Animator, worker: Worker) -> None:
+        self._dialog, self._animator, self._worker = dialog, animator, worker
+        self._show: tuple[Film, ProtocolBoard] | None = None
+        self._frames: Iterator[tuple[int, float]] = iter(())
+        self._time = 0
+
+    @property
+    def is_ready(self) -> bool:
+        return self._show is not None
+
+    def start(self, ruling: Ruling, is_shown: bool = True) -> None:
+        def prepare(_: object) -> tuple[Film, ProtocolBoard]:
+            film = win_film(ruling)
+            return film, clock_board(film.clock)
+
+        def play(prepared: tuple[Film, ProtocolBoard]) -> None:
+            film, board = prepared
+            self._show = film, replace(board, pins=pins_of(self._dialog.app, film.level))
+            timed = pacing(film)
+            self._frames = cycle(timed if self._animator.enabled else timed[-1:])
+            if is_shown:
+                self._next_frame()
+
+        self._worker.start(prepare, play, BACKGROUND)
+
+    def _next_frame(self) -> None:
+        """If animations are off, the film stays on its last frame."""
+        self._time, seconds = next(self._frames)
+        if self._dialog.is_active:
+            self._dialog.query_one("#storm").refresh()
+        if self._animator.enabled and not self._animator.manual:
+            self._dialog.set_timer(seconds, self._next_frame)
+
+    def frame(self, ruling: Ruling, width: int, height: int) -> list[InkLine]:
+        if self._show is None:
+            return []
+        return show_frame(ruling.page, *self._show, self._time, width, height, self._dialog.game.glyphs)
