@@ -13,6 +13,7 @@ from tests.levels.page import treaty
 from tests.tui.screens.pages.test_blank_page import paste, run
 from tests.tui.screens.pages.test_page_verdicts import answer  # noqa: F401
 from tests.tui.screens.player import player
+from tui.screens.dialogs import Notice
 from tui.screens.pages._editor.contender import Contender
 from tui.screens.pages.blank_page import PageScreen
 from tui.screens.pages.dialogs import Victory
@@ -81,6 +82,16 @@ async def test_a_failing_run_takes_over(tmp_path, long_attack):
         await you.settled()
         assert you.app.screen_stack[-2:] == [page, you.screen]
         assert isinstance(you.screen, FailureScreen)
+
+
+async def test_the_picture_does_not_outlast_the_attack_under_another_dialog(tmp_path, long_attack):
+    async with player(tmp_path, start="treaty") as you:
+        page = await until_the_picture(you, treaty.NO_DISK)
+        await you.app.push_screen(Notice("On top", ["Anything."]))
+        long_attack.ends.set()
+        await you.settled()
+        await you.press("escape")
+        assert you.screen is page
 
 
 async def test_leaving_the_picture_stops_the_attack(tmp_path, long_attack):

@@ -29,7 +29,7 @@ class Contender(Reading[None]):
 
     def __init__(self, ruling: Ruling, bar: Callable[[int], InkLine], stop: Callable[[], None]) -> None:
         super().__init__()
-        self._ruling, self._stop = ruling, stop
+        self._ruling, self._stop, self._has_ended = ruling, stop, False
         self.animator = Animator(self)
         self._storm = Storm(self, self.animator, Worker(self))
         self.bar = Drawn(lambda width, _: [bar(width)], "still-trying")
@@ -51,6 +51,15 @@ class Contender(Reading[None]):
         spare = self.app.size.height - FRAME_ROWS - len(lines) - 1
         self.query_one("#storm").styles.height = max(MIN_ROWS, min(spare, MAX_ROWS))
         self.query_one("#win", Static).update(content_of(lines))
+
+    def end(self) -> None:
+        """Close now or, if another dialog is on top, as soon as that has closed."""
+        self._has_ended = True
+        self.dismiss(None)
+
+    def on_screen_resume(self) -> None:
+        if self._has_ended:
+            self.dismiss(None)
 
     def action_stop(self) -> None:
         self.dismiss(None)

@@ -151,7 +151,7 @@ class EnemySearch:
 
     def _close_contender(self) -> None:
         if self._contender:
-            self._contender.dismiss(None)
+            self._contender.end()
 
     def _stop(self) -> None:
         self._worker.interrupt()
