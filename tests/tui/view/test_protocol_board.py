@@ -133,7 +133,7 @@ def test_a_map_has_each_road_between_neighbours_and_marks_who_has_the_news():
         assert distance == 1 if names[other] in links[names[one]] else distance
     state, _, chart = text(turning_point_picture(told, 100, ASCII)).partition("Map")
     assert re.findall(r"\[(\w+)\]", chart) == [highlights(told).entry[0]]
-    assert state.count("?") == len(re.findall(r"\(\w+\)", chart)) == 8
+    assert state.count("none") == len(re.findall(r"\(\w+\)", chart)) == 8
     assert "announce" not in state, "it would only repeat a variable"
 
 

@@ -25,6 +25,7 @@ from levels.page.explain._why.phrases import (
     finding,
     indented,
     joined,
+    place_name,
     shown,
     step_links,
     steps_named,
@@ -144,7 +145,7 @@ def _bad_line(say: Phrases, failed: Execution) -> Iterator[Finding]:
             first = found.statements[-1]
             quote = f", line {first.line}: ", code(say.quotes.of_statement(first.site))
             source = origin(say, found), quote if found.origin is None else ""
-            yield finding(say.value(place), " comes ", source, ".", depth=1)
+            yield finding("The value of ", Part(place_name(place), place), " comes ", source, ".", depth=1)
 
 
 def _stall(say: Phrases, says: Template) -> Summary:

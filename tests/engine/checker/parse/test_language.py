@@ -1,5 +1,6 @@
 """What a Python student types by habit either means what it does in Python, or gets advice at its line."""
 
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -265,8 +266,8 @@ STATEMENTS = {
     "x = OTHERS - s": "turn the list into a set",
     "s += {1}": "join them with |",
     "x = s[0]": "write sorted(…)",
-    "x = max(l)": "test first that it has an item",
-    "n = x > 1": "test for None first",
+    "x = max(l)": "empty",
+    "n = x > 1": "not supported between instances of None and",
     "l += 1": "as in [item]",
     "l += me": "would add each character",
     "x = l.index({'a', 'b'})": "(the item is not in the list)",
@@ -370,8 +371,9 @@ def test_a_text_gets_advice_at_the_right_line(text, line, advice):
 def test_a_warning_does_not_stop_the_run(code, warning):
     ruling = rule(PAGE, protocol("committed = 0", code))
     assert (ruling.error, ruling.verdict.holds) == (None, False)
-    assert next(paragraphs(ruling)).startswith(f"Warning, line 4: {warning}")
-    assert as_object("treaty", ruling)["warnings"] == [next(paragraphs(ruling))]
+    *_, before_verdicts = takewhile(lambda each: not each.startswith("Calm: "), paragraphs(ruling))
+    assert before_verdicts.startswith(f"Warning, line 4: {warning}")
+    assert as_object("treaty", ruling)["warnings"] == [before_verdicts]
 
 
 def test_a_long_protocol_in_the_style_of_a_student_runs():

@@ -53,7 +53,7 @@ def test_a_run_ends_at_a_deed_that_its_handler_would_undo():
     protocol = "host, on start():\n    open()\n    send(Anna, HI)\n    close()\nvisitor, on HI():\n    pass\n"
     ruling = judged(protocol, never=IS_OPEN)
     assert_is_real(ruling.verdict.attack)
-    assert list(paragraphs(ruling))[1].strip() == "1. Bruno begins. Then: open()."
+    assert list(paragraphs(ruling))[-1].strip() == "1. Bruno begins. Then: open()."
 
 
 def test_the_order_of_deeds_in_a_handler_decides():

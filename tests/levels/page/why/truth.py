@@ -175,6 +175,11 @@ class Checker:
         lines = ["".join(each.removesuffix("\\").split()) for each in self._source[int(line) :][:12]]
         return "".join(code.removesuffix(" ...").split()) in "".join(lines)
 
+    @claim(r"comes from (\w+)'s STEPS, line (\d+)")
+    def value_made(self, who, steps, line):
+        [step] = self.steps(steps)
+        return self.name(step.process) == who and (int(line) in lines_of(step) or not self.is_logged(line))
+
     @claim(r"LINE runs in STEPS")
     def line_runs(self, line, steps):
         if self.is_logged(line):

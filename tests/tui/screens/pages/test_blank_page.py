@@ -84,7 +84,7 @@ async def test_treaty_is_won_by_keys_and_ends_with_the_players_own_protocol_bloc
         await you.strike("ctrl+a", "backspace")
         await type_in(you, TYPED)
         await you.press("f2")
-        assert "Your protocol holds" in screen_text(you)
+        assert "Proved: no run" in screen_text(you)
         assert "It has no score" in screen_text(you)
         assert you.home.progress().stars("treaty") == 1
 
