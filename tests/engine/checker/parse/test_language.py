@@ -309,6 +309,7 @@ def test_a_statement_gets_advice_at_its_last_line(code, advice):
     top = "" if code.endswith((",", "{")) else f"city, on PING(value):\n    pass\n{HELPERS}"
     line, message = mistake(protocol(MEMORY, code, top=top))
     assert advice in message
+    assert "): test " not in message, "a guard would only hide where the bad value came from"
     assert line == 4 + code.count("\n")
 
 
