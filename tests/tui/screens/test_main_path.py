@@ -15,7 +15,7 @@ from tests.tui.screens.reference_keys import win_stage
 from tui.screens.campaign.chapter_end import ChapterEnd
 from tui.screens.campaign.lesson_end import LessonEnd
 from tui.screens.campaign.path_end import PathEnd
-from tui.view.campaign.cards import main_path
+from tui.view.campaign.cards import exam_card, main_path
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -71,7 +71,21 @@ async def go_on(you):
 
 
 async def test_the_usual_keys_win_the_path_and_the_exam(tmp_path):
-    assert await play_everything(tmp_path, Keys) <= {*ARROWS, "space", "enter", "tab", "x"}
+    assert await play_everything(tmp_path, Keys) <= {*ARROWS, "space", "enter", "tab", "escape"}
+
+
+async def open_exam(you):
+    """A click on the ending opens it. Keys need no shortcut: it is the last entry of the title screen."""
+    if type(you.hands) is Keys:
+        await you.press("escape")
+        for _ in shipped().ids:
+            if you.screen.road.card.id == exam_card(shipped()).id:
+                break
+            await you.press("down")
+        await press_enter(you)
+    else:
+        await you.hands.key("x")
+        await you.settled()
 
 
 async def play_everything(home, hands):
@@ -90,8 +104,7 @@ async def play_everything(home, hands):
         assert "Middleware" in seen[ChapterEnd]
         assert "I resign" in seen[PathEnd]
         assert any("enter the ending" in text for text in seen.values())
-        await you.hands.key("x")
-        await you.settled()
+        await open_exam(you)
         await press_enter(you)
         for _ in range(10):
             await answer(you)
