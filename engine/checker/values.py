@@ -34,17 +34,19 @@ class Opaque:
 class FrozenDict(dict[Any, Any]):
     """A dictionary that is sorted by key. Nothing changes it after it is made."""
 
-    __slots__ = ("_hash",)
+    __slots__ = ("_hash", "_measures")
 
     def __init__(self, pairs: Iterable[tuple[Any, Any]] | Mapping[Any, Any] = ()) -> None:
         unsorted = dict(pairs)
         for key in _sorted(unsorted):
             self[key] = unsorted[key]
         self._hash: int | None = None
+        self._measures: tuple[int, int, int] | None = None
+        """Its size, `set_depth` and `nesting`, once they are known."""
 
     def __hash__(self) -> int:  # type: ignore[override]  # `dict` declares itself unhashable.
         if self._hash is None:
-            self._hash = hash(tuple(self.items()))
+            self._hash = sum(map(hash, self.items()))  # A sum, so that `_with_item` can update it.
         return self._hash
 
     @staticmethod
@@ -52,23 +54,38 @@ class FrozenDict(dict[Any, Any]):
         """Builds a dictionary from pairs that are already sorted by key."""
         made = dict.__new__(FrozenDict)
         made.update(pairs)
-        made._hash = None
+        made._hash = made._measures = None
         return made
 
     def _with_item(self, key: Any, item: Any) -> "FrozenDict":
-        """A copy with one item set. The others are not sorted again, and rarely measured again."""
-        if key not in self:
+        """A copy with one item set. The others are not sorted again, and rarely measured or hashed again."""
+        is_new, old = key not in self, self.get(key)
+        if old is item and not is_new:
+            return self
+        if is_new and self and _sort_key(key) < _sort_key(next(reversed(self))):
             pairs = list(self.items())
             pairs.insert(bisect(list(self), _sort_key(key), key=_sort_key), (key, item))
-            return self._of_sorted(pairs)
-        if (old := self[key]) is item:
-            return self
-        copy = self._of_sorted(self)
-        copy[key] = item
-        if len(self) > _FEW_ITEMS and (set_depth(old), nesting(old)) == (set_depth(item), nesting(item)):
-            size = size_of(self) - size_of(old) + size_of(item)
-            _cache_measure((size, set_depth(self), nesting(self), copy), 2 * len(self) + size_of(item))
+            copy = self._of_sorted(pairs)
+        else:
+            copy = self._of_sorted(self)
+            copy[key] = item
+        if len(self) > _FEW_ITEMS:
+            if self._hash is not None:
+                copy._hash = self._hash + hash((key, item)) - (0 if is_new else hash((key, old)))
+            copy._measures = self._measures_with(key, item)
         return copy
+
+    def _measures_with(self, key: Any, item: Any) -> tuple[int, int, int] | None:
+        """The measures after an item is set, or None if the old item may have been the only deep one."""
+        size, depth, levels, _ = _measure(self)
+        if key not in self:
+            size += 1 + size_of(key)
+            depth, levels = max(depth, 1 + set_depth(key)), max(levels, 1 + nesting(key))
+        elif set_depth(old := self[key]) <= set_depth(item) and nesting(old) <= nesting(item):
+            size -= size_of(old)
+        else:
+            return None
+        return size + size_of(item), max(depth, 1 + set_depth(item)), max(levels, 1 + nesting(item))
 
 
 _COLLECTIONS: Final = frozenset((tuple, frozenset, FrozenDict))
@@ -151,6 +168,8 @@ def nesting(value: Any) -> int:
 def _measure(collection: Any) -> tuple[int, int, int, Any]:
     size, nested, depth, levels, items = 1, 0, 0, 0, collection
     if type(collection) is FrozenDict:
+        if collection._measures:
+            return *collection._measures, collection
         size, items = 1 + len(collection), (*collection, *collection.values())
     for item in items:
         kind = type(item)
@@ -167,6 +186,8 @@ def _measure(collection: Any) -> tuple[int, int, int, Any]:
             size += 1
     if type(collection) is not tuple:
         depth += 1
+    if type(collection) is FrozenDict:
+        collection._measures = size + nested, depth, levels + 1
     return _cache_measure((size + nested, depth, levels + 1, collection), size + len(collection))
 
 

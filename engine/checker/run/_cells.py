@@ -16,6 +16,7 @@ from engine.checker.library import COLLECTIONS, FUNCTIONS, Misuse, call_method, 
 from engine.checker.parse._sharing.nodes import SHARING
 from engine.checker.parse._views import GENERATOR, VIEWS, cannot_be_compared, written
 from engine.checker.parse.syntax import CodeError
+from engine.checker.run._table import Table, can_be_table
 from engine.checker.run.call_frame import _LISTS_TOO_DEEP, Frame
 from engine.checker.values import FrozenDict, items_of, size_of
 
@@ -52,6 +53,7 @@ class Cell:
         version: rises whenever it is filled.
         view: what it is a view of, until it is changed itself.
         frozen: the value without cells, as of the frame's `_changes` number `frozen_at`.
+        table: takes the place of `content`, until something needs all of that.
     """
 
     __slots__ = (
@@ -62,6 +64,7 @@ class Cell:
         "frozen_parts",
         "is_used",
         "levels",
+        "table",
         "version",
         "view",
     )
@@ -74,11 +77,12 @@ class Cell:
         self.frozen: Any = None
         self.frozen_at = -1
         self.frozen_parts: list[Any] | None = None
+        self.table: Table | None = None
 
     def __bool__(self) -> bool:
         if self.view:
             return self.view.name not in VIEWS or bool(self.view.sources[0])
-        return bool(self.content)
+        return bool(self.table or self.content)
 
 
 def _parts(content: Any) -> Any:
@@ -132,6 +136,14 @@ def view(frame: Frame, levels: int, name: str, *sources: Any) -> Cell:
     return _look(frame, Cell(levels), name, sources, tuple(open(frame, "read", each) for each in sources))
 
 
+def _table(frame: Frame, value: FrozenDict) -> Cell:
+    """Does what `new` does for two levels, but leaves the items as they are until they are used."""
+    frame.charge(len(value))
+    cell = Cell(2)
+    cell.table = Table(value, lambda item: Cell(1, "", item) if type(item) in COLLECTIONS else item)
+    return cell
+
+
 def _versions(values: Sequence[Any]) -> int:
     return sum(each.version for each in values if type(each) is Cell)
 
@@ -151,6 +163,9 @@ def _look(frame: Frame, cell: Cell, name: str, sources: tuple[Any, ...], content
 def _content(frame: Frame, value: Any) -> Any:
     if type(value) is not Cell:
         return value
+    if table := value.table:
+        value.table, value.content = None, _with_parts(table.frozen, [table[key] for key in table])
+        value.frozen, value.frozen_parts = table.frozen, list(table.frozen.values())
     if value.view:
         name, sources, seen, _ = value.view
         frame.charge(1)
@@ -162,6 +177,8 @@ def _content(frame: Frame, value: Any) -> Any:
 
 def open(frame: Frame, how: How, value: Any) -> Any:
     """The content of a cell, whose items may be cells. Any other value is returned as it is."""
+    if how == "peek" and type(value) is Cell and value.table:  # For an index.
+        return value.table
     if type(value) is not Cell or not value.view or how == "peek":
         return _content(frame, value)
     name = value.view.name
@@ -207,6 +224,8 @@ def arguments(frame: Frame, function: str, *given: Any) -> Any:
 
 def freeze(frame: Frame, how: How, value: Any) -> Any:
     """An immutable copy of a value, without cells at any depth."""
+    if type(value) is Cell and value.table:
+        return _frozen(frame, value, 0)
     content = open(frame, how, value)
     return content if how == "compare" and type(content) is frozenset else _frozen(frame, value, 0)
 
@@ -214,6 +233,8 @@ def freeze(frame: Frame, how: How, value: Any) -> Any:
 def _frozen(frame: Frame, value: Any, depth: int) -> Any:
     if type(value) is not Cell:
         return value
+    if value.table:
+        return _frozen_table(frame, value, value.table, depth)
     content = _content(frame, value)
     if value.levels == 1 or not _parts(content):
         return content
@@ -233,6 +254,19 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
             value.frozen, value.frozen_parts = whole, parts
         value.frozen_at = frame._changes
     return value.frozen
+
+
+def _frozen_table(frame: Frame, cell: Cell, table: Table, depth: int) -> FrozenDict:
+    if cell.frozen_at != frame._changes:
+        if depth > (limit := frame.code.limits.nesting):
+            raise frame.error(_LISTS_TOO_DEEP.format(limit))
+        whole = table.frozen
+        for key, item in table.opened.items():
+            whole = whole._with_item(key, _frozen(frame, item, depth + 1))
+        frame.charge(len(whole))
+        frame._check_limits(whole, size_of(whole))
+        table.frozen, cell.frozen_at = whole, frame._changes
+    return table.frozen
 
 
 def _refrozen(cell: Cell, parts: list[Any]) -> Any:
@@ -281,8 +315,22 @@ def _put(frame: Frame, cell: Cell, content: Any) -> None:
     _save(frame)
 
 
+def _put_in_table(frame: Frame, cell: Cell, table: Table, key: Any, item: Any) -> None:
+    frame.charge(table.size_with(key, item))
+    table[key] = item
+    frame.charge(len(table))
+    cell.version, cell.frozen_at = cell.version + 1, -1
+    frame._changes += 1
+    _save(frame)
+
+
 def change(frame: Frame, method: str, owner: Any, *given: Any) -> Any:
     """Call one of the methods that change a value, and return its result."""
+    if method == "setdefault" and len(given) == 2 and type(owner) is Cell and (table := owner.table):
+        key, default = given
+        frame.charge(len(table))
+        _put_in_table(frame, owner, table, key, table[key] if key in table.frozen else default)
+        return table[key]
     content, values = _content(frame, owner), list(given)
     frame.charge(len(content) if type(content) in COLLECTIONS else 0)
     if method in ("extend", "update"):  # Those from a `*` are still in their cells.
@@ -310,8 +358,11 @@ def _by_value(frame: Frame, cell: Cell, method: str, given: list[Any]) -> tuple[
 
 def set_item(frame: Frame, owner: Any, key: Any, value: Any) -> None:
     """Performs `owner[key] = value` on a cell."""
-    item = open(frame, "read", value) if type(key) is slice else value
-    _put(frame, owner, with_item(_content(frame, owner), key, item))
+    if type(owner) is Cell and owner.table and type(key) is not slice:
+        _put_in_table(frame, owner, owner.table, key, value)
+    else:
+        item = open(frame, "read", value) if type(key) is slice else value
+        _put(frame, owner, with_item(_content(frame, owner), key, item))
 
 
 def update(frame: Frame, levels: int, operator: type[ast.AST], in_place: bool, old: Any, operand: Any) -> Any:
@@ -332,7 +383,9 @@ def load(frame: Frame, names: Sequence[str], levels: Sequence[int], shared: Shar
     `shared` is None if a caller gave only the player's variables.
     """
     for name, count in zip(names, levels, strict=True):
-        frame.names[name] = new(frame, count, frame.names.get(name))
+        value: Any = frame.names.get(name)
+        is_table = count == 2 and not frame.logs_all and not shared and can_be_table(value)
+        frame.names[name] = _table(frame, value) if is_table else new(frame, count, value)
     frame._in_cells = tuple(name for name in names if "." not in name)
     for (variable, *keys), source in shared or ():
         if isinstance(source, str):
@@ -381,7 +434,8 @@ def sharing(frame: Frame, names: Sequence[str], *values: Any) -> Shared:
     """
     places = dict[Cell, tuple[Path, Any]]()
     shared = tuple(_shared_places((), zip(names, values, strict=True), places))
-    frame.charge(len(shared) + len(places) // 8)
+    unopened = sum(len(each.table) - len(each.table.opened) for each in places if each.table)
+    frame.charge(len(shared) + (len(places) + unopened) // 8)
     return shared
 
 
@@ -399,7 +453,9 @@ def _shared_places(
             yield (*owner, key), (*first_owner, first_key)
         else:
             places[value] = owner, key
-            if value.levels > 1 and _parts(content := value.content):
+            if value.table:
+                yield from _shared_places((*owner, key), FrozenDict(value.table.opened).items(), places)
+            elif value.levels > 1 and _parts(content := value.content):
                 inner = content.items() if type(content) is FrozenDict else enumerate(content)
                 yield from _shared_places((*owner, key), inner, places)
 
