@@ -25,6 +25,7 @@ from engine.checker._simulator.compiled import compiled_attacker
 from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.counterexample import Counterexample, trace_of
 from engine.checker.search._edge_cases import EdgeSetup, edge_setups, edge_weather
+from engine.checker.search._few_clients import with_fewest_clients
 from engine.checker.search._judging import judged_from
 from engine.checker.search.calm_runs import abridged
 from engine.checker.search.fault_models import (
@@ -219,7 +220,10 @@ class _Driver:
         self._prover.states += sum(len(each.states) for each in traces)
         self._prover.saturated.update(*(world.saturated_deeds for world in worlds))
         failed = [each for each in traces if each.failure]
-        if failed := [each for each in failed if each.world.setup in weather] or failed:
+        if usual := [each for each in failed if each.world.setup in weather]:
+            shortest = min(usual, key=lambda each: len(each.moves))
+            return with_fewest_clients(shortest, self._orders) if self._options.shortens else shortest
+        if failed:
             return min(failed, key=lambda each: len(each.moves))
         if late := next((each.late_violation for each in runs if each.late_violation), None):
             if weather[0].enemy.traitors:

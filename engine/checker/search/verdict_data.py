@@ -9,6 +9,7 @@ from engine.checker.run.booleans import unboxed
 from engine.checker.run.typed_machine import TypedMachine
 from engine.checker.seals import Seal
 from engine.checker.search._edge_cases import EdgeSetup, edge_weather
+from engine.checker.search._few_clients import FewClients, with_clients
 from engine.checker.search.verdicts import Result, Verdict
 from engine.checker.setup import Letter, Narrow, Orders, Setup
 from engine.checker.values import FrozenDict, items_of
@@ -80,6 +81,8 @@ def _place_of(world: World, setups: Sequence[Setup]) -> dict[str, Any]:
     if isinstance(setup := world.setup, EdgeSetup) and setup.weather[0] in setups:
         first = setups.index(setup.weather[0])
         return {"edge": [first, first + len(setup.weather), setup.index, setup.keeps_ignored]}
+    if isinstance(setup, FewClients) and setup.usual and setup.service:
+        return {"script": [setups.index(setup.usual), len(setup.service.script)]}
     return {"world": _worlds(setups).index((setup, world.focus))}
 
 
@@ -88,6 +91,9 @@ def _world_at(place: Mapping[str, Any], setups: Sequence[Setup], orders: Orders)
         start, stop, index, keeps_ignored = place["edge"]
         edge = edge_weather(setups[start:stop], orders)[index]
         return World(edge.keeping_ignored if keeps_ignored else edge, orders)
+    if "script" in place:
+        index, clients = place["script"]
+        return World(with_clients(setups[index], clients), orders)
     setup, focus = _worlds(setups)[place["world"]]
     return World(setup, orders, focus)
 

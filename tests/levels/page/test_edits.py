@@ -9,6 +9,7 @@ from levels.page._attack.progress import position_after
 from levels.page._attack.rematch import rematch, what_changed
 from levels.page._last_edit import compared, last_edit
 from levels.page.explain._edits import difference, edited_lines
+from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.live import same_attack
 from levels.page.rulings import Ruling, read, rule, tidied
@@ -138,3 +139,11 @@ def test_plain_mode_tells_the_change_even_after_a_typo(play, tmp_path, monkeypat
     for name, text in {"old": treaty.STARTER, "typo": "city, on", "new": treaty.NO_DISK}.items():
         Path(name).write_text(text, encoding="utf-8")
     assert play("treaty", "run old", "run typo", "run new").count("of the previous attack") == 1
+
+
+def test_a_winning_edit_is_credited_only_with_the_failure_that_is_gone():
+    before, now = (rule(treaty.PAGE, tidied(text)) for text in (treaty.NO_DISK, treaty.PAGE.solutions[0]))
+    edit = last_edit(before, now)
+    assert now.verdict.holds
+    assert not edit.text
+    assert edit.cured == Narrator(treaty.PAGE, Story(before.program, before.verdict.attack)).consequence

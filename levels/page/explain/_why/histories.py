@@ -9,6 +9,7 @@ from typing import Any, Final
 from engine.checker._origins import level_variables
 from engine.checker.run._recording.executions import ABSENT
 from engine.checker.run._recording.sites import is_local
+from engine.checker.setup import RESTART, START
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.copies import Trail, trail
 from levels.page.explain._why.dataflow import is_field, source
@@ -106,12 +107,24 @@ def _written(say: Phrases, value: Value, change: Change) -> Iterator[Finding]:
         yield finding(
             f"{value.name} is in memory, so it starts again from line {line}: ", quote, ".", line=line
         )
+        yield from _idle_restart(say, value, step.number)
         return
     yield finding(say.opening(step), f", and {effect(value, change)}.", step=step.number)
     execution = change.write.execution
     targets = getattr(execution.site.node, "targets", ())
     only_stores = bool(targets) and all(isinstance(each, ast.Subscript) for each in targets)
     yield from reasons(say, execution, without=value.name * only_stores)
+
+
+def _idle_restart(say: Phrases, value: Value, crash: int) -> Iterator[Finding]:
+    """Name the lines that can set a value at a restart. A restart that changes nothing is not shown."""
+    steps = say.record.steps_of(value.process, range(crash + 1, value.step + 1))
+    if not steps or any(each.event == RESTART for each in steps):
+        return
+    for site in say.record.writers(value.process, value.name):
+        if {START, RESTART} & set(events_of(say, value.process, [site])):
+            quote = code(say.quotes.of_line(site.line))
+            yield finding(f"The restart leaves it so, despite line {site.line}: ", quote, ".", line=site.line)
 
 
 def _items(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[Finding]:

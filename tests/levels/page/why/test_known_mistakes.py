@@ -5,19 +5,23 @@ from pathlib import Path
 
 import pytest
 
+from engine.checker.search.verdict_data import from_data, to_data
 from levels.page.explain._why.inquiry import inquiry_of
+from levels.page.explain._why.questions import Value
 from levels.page.rulings import rule, tidied
 from tests.levels.page import samples
 from tests.levels.page.why.test_truth import checked, text_of
 from tui.view.page.report import report
 from tui.view.page.results import narrator_of
 
-FILES = {each.stem.partition("-wrong-")[0]: each for each in Path(__file__).with_name("protocols").iterdir()}
+FOLDER = Path(__file__).with_name("protocols")
+FILES = {each.stem.partition("-wrong-")[0]: each for each in sorted(FOLDER.iterdir())}
 
 
 @cache
-def ruling_on(level):
-    return rule(samples.page_for(level), tidied(FILES[level].read_text(encoding="utf-8")), full_proof=False)
+def ruling_on(level, name=None):
+    file = FOLDER / f"{level}-wrong-{name}.txt" if name else FILES[level]
+    return rule(samples.page_for(level), tidied(file.read_text(encoding="utf-8")), full_proof=False)
 
 
 def summary_of(level):
@@ -79,3 +83,19 @@ def test_a_list_that_only_grows_has_lost_nothing():
 
 def test_the_post_that_is_cited_is_the_one_on_the_board_that_is_wrong():
     assert "Ash gets request(29, 1), and calls post(1)" in summary_of("head-count")
+
+
+def test_a_fault_free_failure_has_only_the_clients_that_it_needs():
+    ruling = ruling_on("head-count", "equal-deltas")
+    run = ruling.verdict.attack
+    assert sum(move.kind == "request" for move in run.moves) == 2
+    assert narrator_of(ruling).text.startswith("Ash's board is left at 1, but the changes add up to 2.")
+    saved = from_data(to_data(ruling.verdict, ruling.setups), ruling.setups, ruling.program.orders)
+    assert (saved.attack.moves, saved.attack.failure.goal) == (run.moves, run.failure.goal)
+
+
+def test_a_value_that_a_crash_reset_names_the_restart_that_could_have_set_it():
+    inquiry = inquiry_of(narrator := narrator_of(ruling_on("ticket-office")))
+    last = narrator.story.steps[-1]
+    text = text_of(inquiry.answer(Value(last.process, "n", last.number, 0)).findings)
+    assert "The restart leaves it so, despite line 6: `n = limit`." in text
