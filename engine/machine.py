@@ -25,17 +25,14 @@ Measure = Literal["lies", "captures", "letters", "crashes", "steps", "gold", "wo
 RULES: Final = 5
 """The current rules version. A saved game records its version and is replayed under it.
 
-Version 2 added a missing rule to reliable-broadcast and to pbft, and ends an asynchronous stage as soon as a
-safety property is violated. Since version 3, the Paxos mutant `promise-below-promise` keeps its promise. Since
-version 4, protocols cancel and restart their timers (`Machine.timer_commands`). Since version 5, the timers of
-a running PBFT cluster follow the paper.
+`engine._versions` lists what each version has changed.
 """
 
 LEVEL_RULES: Final = 4
 """The version under which most games are saved, so that older releases read them."""
 
 CARD_RULES: Final = 6
-"""The version of a game of cards with a star for short orders, or of a blank page in a pack of format 4 to 6.
+"""The version of a game of cards with a star for short orders, or of a blank page in a pack from format 4.
 
 Older releases would score these wrongly.
 """

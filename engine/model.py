@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Final, Generic, TypeVar
 
 from engine._slots import open_slots, slot_choice
+from engine._versions import RulesVersion
 from engine.configuration import Choice, Configuration, Phase, Slot
 from engine.events import (
     Answer,
@@ -335,7 +336,7 @@ class Model(Transitions[Configuration]):
         for process, event in events:
             states[process], commands = self.machine.step(process, states[process], event)
             self._sort_commands(process, commands, outbox, asks, decides, timers)
-            if self.machine.rules > 3 and self.machine.timing is Timing.ASYNC:
+            if self.machine.timing is Timing.ASYNC and RulesVersion(self.machine.rules).cancels_timers:
                 running = [key for owner, key in timers if owner == process]
                 commands = self.machine.timer_commands(process, states[process], event, running)
                 self._sort_commands(process, commands, outbox, asks, decides, timers)

@@ -4,6 +4,7 @@ from contextlib import suppress
 from copy import copy
 from typing import Any
 
+from engine._versions import RulesVersion
 from engine.agents import Cast, agent_for
 from engine.model import Model
 from engine.run import Run
@@ -29,7 +30,8 @@ def play(model: Model, cast: Cast) -> Run[Any]:
     try:
         return _play(model, cast)
     except ScriptError:
-        if model.machine.rules < 4 or not any(isinstance(a, Script) and a.steps for a in cast.values()):
+        is_scripted = any(isinstance(agent, Script) and agent.steps for agent in cast.values())
+        if not (is_scripted and RulesVersion(model.machine.rules).cancels_timers):
             raise
         earlier = copy(model.machine)
         earlier.rules = 3

@@ -7,6 +7,7 @@ toss; or a property of final states could fail because some run never ends.
 from collections.abc import Callable
 from typing import Any, Final
 
+from engine._versions import RulesVersion
 from engine.agents import Agent, Loyal, agent_for
 from engine.configuration import Choice, Configuration, Phase
 from engine.machine import Timing
@@ -70,7 +71,7 @@ def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answe
             already=question.reached if _attacks_invariant(question) else None,
             least=_step_bound(question),
             # The oracle in a saved game must reproduce the line that it found originally.
-            newest=model.machine.rules > 1,
+            newest=RulesVersion(model.machine.rules).has_newer_oracle,
         )
     except RandomChoiceError:
         return Answer("unknown", CHANCE)
@@ -122,8 +123,8 @@ def _step_bound(question: Question) -> Callable[[Configuration], int] | None:
         loads = [0] * len(processes)
         for message in now.wire:
             loads[message.receiver] += 1
-        # Since version 4 of the rules a timer may be cancelled, and then takes no step.
-        for process, _ in now.timers if model.machine.rules < 4 else ():
+        # A timer that can be cancelled may never take a step.
+        for process, _ in () if RulesVersion(model.machine.rules).cancels_timers else now.timers:
             loads[process] += 1
         if now.phase is Phase.NETWORK:
             # The delivery has been picked, but the message stays in transit until the network has chosen.

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from importlib import import_module
 from typing import Any, Final
 
+from engine._versions import RulesVersion
 from engine.machine import Machine
 
 _SOLVERS: Final = {
@@ -35,7 +36,7 @@ def solver_modules(machine: Machine) -> Iterator[str]:
     for kind in type(machine).__mro__:
         for name in _SOLVERS.get(vars(kind).get("id", ""), ()):
             # Saved games with rules version 1 predate the breaks, and must replay with the same line.
-            if not (machine.rules == 1 and name.startswith("breaks.")):
+            if not name.startswith("breaks.") or RulesVersion(machine.rules).has_newer_oracle:
                 yield f"engine.oracle.{name}"
 
 

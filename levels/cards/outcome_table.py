@@ -14,7 +14,7 @@ from levels.format.orders.night import Night, OutcomeRow
 
 
 class Mark(NamedTuple):
-    """A step that a cell lists."""
+    """A step that a cell lists. `is_lie` marks any letter that a traitor wrote, even a true one."""
 
     text: str
     is_lie: bool
@@ -61,7 +61,8 @@ class FilledTable(NamedTuple):
 
 
 def _words(cell: Cell) -> str:
-    return " ".join([*(each.text + " (a lie)" * each.is_lie for each in cell.marks), cell.says]).strip()
+    marks = (f"{each.text} (from a traitor)" if each.is_lie else each.text for each in cell.marks)
+    return " ".join([*marks, cell.says]).strip()
 
 
 def outcome_table(night: Night, trace: Trace) -> FilledTable | None:

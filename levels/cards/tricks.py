@@ -73,7 +73,7 @@ class Trick(NamedTuple):
         """An instruction to use this trick, without a full stop."""
         world, state, move = trace.world, trace.states[self.at], self.move
         if self.takes_back(trace):
-            return "Take back this lie"
+            return "Take back this letter"
         if move.kind == "kill":
             return f"Stop {night.name(world.machine.names[move.subject])} for good"
         letters = [_letter_text(night, world, number) for number in state.road]

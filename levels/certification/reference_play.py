@@ -11,6 +11,9 @@ from levels.session.play import play
 from levels.stage.agents import reference_script
 from levels.stage.task import Task
 
+_MAX_DISPATCHES = 200
+"""The most in a night, whose reference computes its moves and so never runs out of them."""
+
 
 class NoReference(ValueError):
     """A stage has no reference. The message is one sentence, and `cause` is its part before the remedy."""
@@ -58,6 +61,8 @@ def _stage(session: LevelSession, reference: Reference) -> None:
     answers = _by_task if isinstance(session.playing.model, Task) else _Run(reference).answers
     dispatched = 0
     while session.status == "playing":
+        if session.level.has_nights and dispatched > _MAX_DISPATCHES:
+            raise Refused("the stage offers no move that leads to its goal.")
         for place, label in answers(session, reference, dispatched).items():
             session.commit(play(session.step.position, moves.Draft(place, label), answers=False))
         session.play(moves.Dispatch())

@@ -6,6 +6,7 @@ Among its wins, stage 0 is the attack, and each later stage is a weather with fa
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
+from levels.classroom._numbers import out_of
 from levels.classroom.night_marks import NightMark, SetNights
 from levels.format.level import Level
 from levels.io.problems import Problem
@@ -21,7 +22,7 @@ class PartMark(NightMark):
 
     @property
     def amount(self) -> str:
-        return f"{round(self.points, 2):g} of {round(self.maximum, 2):g}"
+        return out_of(round(self.points, 2), round(self.maximum, 2))
 
     @property
     def text(self) -> str:

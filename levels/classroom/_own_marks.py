@@ -30,7 +30,9 @@ def own_mark(home: Home, id: str) -> OwnMark | None:
     if not (attempts := [each for file in files if (each := cache[file][1])]):
         return None
     mark, sources = _mark(pack, attempts)
-    return OwnMark(mark.attempt.solved, mark.attempt.stars, mark.points, _told(pack, mark, sources))
+    return OwnMark(
+        mark.attempt.solved, mark.attempt.stars, mark.points, _told(pack, mark, sources), pack.max_points_of(id)
+    )
 
 
 def marked_progress(home: Home) -> Progress:

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any, Final
 
+from levels._formats import PackFormat
 from levels.classroom._attack_marks import has_attack
 from levels.classroom._attack_spoilers import without, without_spoilers
 from levels.classroom.archive import archive_of
@@ -44,7 +45,7 @@ def assignment_of(pack: Pack, key: bytes, student: str, name: str = "") -> bytes
     levels = [assigned_level(pack, id, key, student) for id in pack.ids]
     about: dict[str, Any] = {"format": 1, "student": student}
     if name:
-        about["name"] = name if pack.format > 1 else without_joiners(name)
+        about["name"] = name if PackFormat(pack.format).keeps_joiners else without_joiners(name)
     about |= {"pack": pack.id, "pack_digest": pack.digest, "version": VERSION}
     about["digest"] = digest_of(pack.id, levels)
     files = level_files(levels, pack.move_hints) | head_files(pack.head)

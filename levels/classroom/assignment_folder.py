@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
 
+from levels._formats import PackFormat
 from levels.classroom.assignment import SUFFIX, _mark, _stem, assigned_level, assignment_of, file_names
 from levels.classroom.identity import same_id
 from levels.classroom.pack import Assignment, Pack, digest_of, open_pack, read_assignment
@@ -80,7 +81,9 @@ def _with_versions_of(assignment: Pack, best: Pack, pack: Pack, key: bytes) -> P
         for version in (best.level(level.id), *versions(level)):
             theirs = version if level.id in pack.alike else variant(version, key, assignment.student)
             if theirs.play_digest in given:
-                earlier._loaded[level.id] = pack._for_play(version) if pack.format > 2 else version
+                earlier._loaded[level.id] = (
+                    pack._for_play(version) if PackFormat(pack.format).marks_each_night else version
+                )
                 break
     earlier.digest = digest_of(pack.id, earlier.levels)
     return earlier

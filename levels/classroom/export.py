@@ -6,7 +6,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
+from levels._formats import PackFormat
 from levels.classroom._attack_marks import has_attack, parts_text, progress_text
+from levels.classroom._numbers import out_of
 from levels.classroom.assignment import submission_name
 from levels.classroom.grading import graded
 from levels.classroom.grading._level_mark import LevelMark, level_mark
@@ -48,13 +50,14 @@ class ExportResult:
     """The result of an export.
 
     `results` describes each level, and `told` the file. `attempts` maps level IDs to the exported attempt, or
-    None. Its `won` and `stars` are those of the level's mark.
+    None. Its `won` and `stars` are those of the level's mark. `total` has the sum of the marks, in a sentence.
     """
 
     file: Path
     results: tuple[str, ...]
     told: str
     attempts: "Mapping[str, Attempt | None]"
+    total: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +121,7 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
     marks = {id: _mark(pack, every) for id, every in replayed.items() if every}
     started = [each for id, (_, sources) in marks.items() for each in _to_export(pack, replayed[id], sources)]
-    every = home.plays(outdated=True) if pack.format > 1 else {}
+    every = home.plays(outdated=True) if PackFormat(pack.format).is_separate else {}
     outdated = [each for level in pack.levels for each in _outdated(level, every, attempts[level.id])]
     started[:0] = outdated
     by_student = f" by {home.student}" if home.student else ""
@@ -147,13 +150,15 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
             f"{message} It has no student ID: set one with strategikon whoami ID, "
             "then press {hand-in} or run export again."
         )
-    return ExportResult(file, results, message, attempts | {id: _counted(*each) for id, each in marks.items()})
+    total = f"Total: {out_of(sum(mark.points for mark, _ in marks.values()), pack.max_points)} points"
+    counted = attempts | {id: _counted(*each) for id, each in marks.items()}
+    return ExportResult(file, results, message, counted, total)
 
 
 def _mark(pack: Pack, every: Sequence[Attempt]) -> tuple[LevelMark, Sequence[Attempt]]:
     """The mark that `grade` gives for the attempts at one level, and the attempts that it comes from."""
     level, results = pack.level(every[0].transcript.header.level), []
-    if (pack.format == 1 or level.exam) and (best := _best(level, every)):
+    if (level.exam or not PackFormat(pack.format).is_separate) and (best := _best(level, every)):
         every = [best]
     for each in every:
         assert each._graded is not None
@@ -171,7 +176,7 @@ def _counted(mark: LevelMark, sources: Sequence[Attempt]) -> Attempt:
 def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
     """A level's result in words, with its points from format 2 on."""
     attempt, told, parts = mark.attempt, _counted(mark, sources).told, ""
-    if pack.format == 1:
+    if not PackFormat(pack.format).gives_shares:
         return told
     if not attempt.counts:
         told = "played from an earlier file that does not count"
@@ -180,12 +185,12 @@ def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
         parts = f" ({parts_text(pack.night_marks(level.id, attempt.wins))})"
     if any(each._has_slower_win for each in sources):
         parts += ", but against the slower enemy: grading uses the usual one, and may give fewer"
-    return f"{told}, {mark.points} of {pack.max_points_of(attempt.level)} points{parts}"
+    return f"{told}, {out_of(mark.points, pack.max_points_of(attempt.level))} points{parts}"
 
 
 def _to_export(pack: Pack, every: Sequence[Attempt], sources: Sequence[Attempt]) -> Sequence[Attempt]:
     level = pack.level(every[0].transcript.header.level)
-    if pack.format == 1 or level.exam:
+    if level.exam or not PackFormat(pack.format).is_separate:
         return sources
     needed = *sources, _best(level, every)
     return [each for at, each in enumerate(every) if each in needed or at >= len(every) - MAX_ATTEMPTS]

@@ -5,11 +5,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
+from levels._formats import PackFormat
 from levels.classroom._attack_marks import has_attack, has_fix
+from levels.classroom._copied_answers import has_own_cases
+from levels.classroom._numbers import points_text
 from levels.classroom.assignment import SUFFIX, file_names, submission_name
 from levels.classroom.pack import Pack, round_points
 from levels.format.page.page import page_of
 from levels.io.file_errors import file_error
+from levels.io.problems import join_words
 from levels.page._par import par_of
 from levels.page.proofs import RULE_TEXTS
 from levels.phrases import count
@@ -36,12 +40,12 @@ Moves are saved. Your best attempt at this file counts; in an exam, your first.
 Upload that file to your course, unchanged. The game sends nothing itself.
 Late uploads may lose points. If your course keeps several, the best counts."""
 
-_STARS: Final = (
-    "The stars are for the goal, for the best possible solution without a wrong answer, and for using no help."
-)
+_STARS: Final = "The stars are for the goal, for the best possible solution, and for using no help."
+_FREE_ANSWERS: Final = "Wrong answers and undo cost nothing."
+_COSTLY_ANSWERS: Final = "In {levels}, a wrong {what} costs the second star, but only in that attempt."
 _BETS: Final = "If a level starts with a bet, losing it costs the third star."
 _SHARES: Final = "Each {stage} that you win earns its share, even if you do not finish the level."
-_OWN_CASES: Final = "Your cases are randomised, so a friend's answers may not fit."
+_OWN_CASES: Final = "In {levels}, your cases are randomised, so a friend's answers may not fit."
 _PAGES: Final = (
     "On a blank page, the stars are for a win, for one record and for all records, and tries and hints are "
     "free."
@@ -94,7 +98,7 @@ def course_instructions(pack: Pack, access: Access, student: str = "YOUR-ID", fi
     due = f" Due {pack.due:%A} {pack.due.day} {pack.due:%B %Y, %H:%M} {pack.due.tzinfo}." if pack.due else ""
     return _paragraphs(
         f"# {title}",
-        f"{count(len(pack.ids), 'level')}, maximum mark {pack.max_points}.{due}\n"
+        f"{count(len(pack.ids), 'level')}, maximum mark {points_text(pack.max_points)}.{due}\n"
         f"Download your own file, `{file}`. Don't unzip it.",
         _BROWSER.format(page=f"<{access.page}>") if access.page else "",
         _terminal(access.install, file) if access.install or not access.page else "",
@@ -113,24 +117,31 @@ def _points(pack: Pack) -> str:
     if parts and not all(level.exam for level in pack.levels):
         nights = [level.has_nights for level in pack.levels if not (level.exam or level.is_page)]
         lines += [f"A level gives {' and '.join(parts)}.", _STARS if per_star and nights else ""]
+        lines += _mistakes(pack) if per_star else ()
         lines += [_BETS if per_star and any(level.bet for level in pack.levels) else ""]
         blank = [level for level in pack.levels if level.is_page and not has_attack(level)]
-        lines += [(_PAGES + _WEATHERS.format(_amount(pack.share([0], 1))) * (pack.format > 1)) if blank else ""]
+        gives_shares = PackFormat(pack.format).gives_shares
+        if blank:
+            lines += [_PAGES + (_WEATHERS.format(_amount(pack.share([0], 1))) if gives_shares else "")]
         lines += {RULE_TEXTS.get(page_of(level).proofs, "") for level in pack.levels if has_fix(level)}
         if any(par_of(page_of(level)) for level in blank):
             lines += [_PAR]
         if any(not page_of(level).records for level in blank):
             lines += [_NO_RECORDS]
-        if pack.format > 1 and any(map(has_attack, pack.levels)):
+        if gives_shares and any(map(has_attack, pack.levels)):
             help = "take a hint from the enemy" if pack.move_hints else "skip ahead to the fix"
             lines += [_ATTACKS, _HALF_ATTACK.format(help=help), *_parts(pack)]
         if any(level.is_marked_by_night for level in pack.levels):
             lines += [_NIGHTS, _HALF if pack.move_hints else "", *_set_nights(pack)]
         elif any(level.has_nights and not level.counts_tricks for level in pack.levels):
             lines += [_FREE_TRIES]
-        if pack.format > 1:
+        if gives_shares:
             lines += [_SHARES.format(stage="stage or night" if any(nights) else "stage")]
-            lines += ["" if all(nights) else _OWN_CASES, _ALL_ATTEMPTS if per_star else ""]
+            dealt = [level.id for level in pack.levels if has_own_cases(level)]
+            lines += [
+                _OWN_CASES.format(levels=join_words(dealt, "and")) if dealt else "",
+                _ALL_ATTEMPTS if per_star else "",
+            ]
         else:
             lines += [_WHOLE_LEVELS]
         lines += ["" if pack.move_hints else "Hints never give the move."]
@@ -139,10 +150,21 @@ def _points(pack: Pack) -> str:
     return "**Points:** " + "\n".join(filter(None, lines)) if lines else ""
 
 
+def _mistakes(pack: Pack) -> Iterator[str]:
+    """What a wrong answer costs, in the levels that have neither cards nor a page."""
+    levels = [level for level in pack.levels if not (level.exam or level.is_page or level.has_nights)]
+    for free, what in ((False, "answer"), ("except-decisions", "decision")):
+        if costly := [level.id for level in levels if level.free == free]:
+            yield _COSTLY_ANSWERS.format(levels=join_words(costly, "and"), what=what)
+    if levels and all(level.free is True for level in levels):
+        yield _FREE_ANSWERS
+
+
 def _set_nights(pack: Pack) -> Iterator[str]:
     for id in (each for each in pack.nights if pack.level(each).has_nights):
         worth = (
-            f"night {each.number} is worth {round(each.maximum, 2):g}" for each in pack.night_marks(id, ())
+            f"night {each.number} is worth {points_text(round(each.maximum, 2))}"
+            for each in pack.night_marks(id, ())
         )
         yield f"In {id}, {', '.join(worth)}."
 
@@ -150,12 +172,12 @@ def _set_nights(pack: Pack) -> Iterator[str]:
 def _parts(pack: Pack) -> Iterator[str]:
     for level in filter(has_attack, pack.levels):
         marks = pack.night_marks(level.id, ())
-        worth = (f"the {each.title.lower()} is worth {round(each.maximum, 2):g}" for each in marks)
+        worth = (f"the {each.title.lower()} is worth {points_text(round(each.maximum, 2))}" for each in marks)
         yield f"In {level.id}, {' and '.join(worth)}."
 
 
 def _amount(points: float) -> str:
-    return f"{points:g} point{'' if points == 1 else 's'}"
+    return f"{points_text(points)} point{'' if points == 1 else 's'}"
 
 
 def general_instructions() -> str:

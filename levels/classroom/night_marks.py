@@ -6,6 +6,7 @@ from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
+from levels.classroom._numbers import out_of
 from levels.format.field_types import Table
 from levels.format.level import Level
 from levels.io.problems import Problem, join_words
@@ -73,7 +74,7 @@ class NightMark(NamedTuple):
             why = "won; a hint gave you a move: no third star, and half points"
         if self.win and self.win.is_long:
             why += "; no second star: shorter orders exist"
-        points = f"{round(self.points, 2):g} of {round(self.maximum, 2):g}"
+        points = out_of(round(self.points, 2), round(self.maximum, 2))
         return f"Night {self.number}, {self.title}: {points} ({why})"
 
 

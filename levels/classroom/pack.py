@@ -17,6 +17,7 @@ from pydantic import Field, PlainValidator, ValidationInfo, model_validator
 
 from engine.checker._releases import Release
 from engine.machine import LEVEL_RULES
+from levels._formats import NEWEST_PACK, UPGRADED_RELEASES, PackFormat
 from levels.classroom._attack_marks import has_attack, has_fix, part_marks, weight_problems
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, deadline_text, local_deadline, zone_named
@@ -98,8 +99,8 @@ class Points(Table):
 class PackTables(Table):
     """`pack.toml`."""
 
-    format: Literal[1, 2, 3, 4, 5, 6] = Field(
-        description="6 for new homework. A pack that says less stays in that format, and grades as it did."
+    format: Literal[1, 2, 3, 4, 5, 6, 7] = Field(
+        description="7 for new homework. A pack that says less stays in that format, and grades as it did."
     )
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title = Field(description="The name that students see.")
@@ -193,10 +194,10 @@ class Pack(campaign.Pack):
         self.digest = digest_of(self.id, self.levels)
 
     def _for_play(self, level: Level) -> Level:
-        level, dealer = self.with_proof_rule(level.as_homework()), self.id if self.format > 1 else ""
+        level, dealer = self.with_proof_rule(level.as_homework()), self.id if self._format.is_separate else ""
         if level.has_nights:
-            level = replace(level, counts_lines=self.format > 2 and not level.counts_tricks)
-        if self.format > 2:
+            level = replace(level, counts_lines=self._format.marks_each_night and not level.counts_tricks)
+        if self._format.marks_each_night:
             level = replace(level, hints=tuple(h for h in level.hints if not getattr(h, "outline", False)))
         if level.has_nights and (table := self.nights.get(level.id)):
             from levels.format.orders.stages import with_nights
@@ -215,24 +216,29 @@ class Pack(campaign.Pack):
 
         if self.single:
             return with_proof_rule(level, "optional")
-        if self.format < 4:
+        if not self._format.accepts_tests:
             return with_proof_rule(with_current_playbook(level), "to win", "python", self._releases)
         rule: ProofRule = "required" if self.needs_proof else "optional"
         return with_proof_rule(
-            level, rule, "python" if self.format < 5 or self.upgraded else "compiled", self._releases
+            level,
+            rule,
+            "compiled" if self._format.has_compiled_enemy and not self.upgraded else "python",
+            self._releases,
         )
 
     @property
     def _releases(self) -> tuple[Release, ...]:
-        """The releases whose rules count on its pages, newest first. Only format 6 has those of 0.7.0."""
-        if self.format < 4 or self.upgraded:
-            return Release.V0_6, Release.V0_5, Release.V0_4
-        return {4: (Release.V0_6, Release.V0_5), 5: (Release.V0_6,), 6: (Release.V0_7,)}[self.format]
+        """The releases whose rules count on its pages, newest first."""
+        return UPGRADED_RELEASES if self.upgraded else self._format.releases
 
-    def in_format(self, format: Literal[1, 2, 3, 4, 5, 6], *, move_hints: bool = True) -> "Pack":
+    @property
+    def _format(self) -> PackFormat:
+        return PackFormat(self.format)
+
+    def in_format(self, format: Literal[1, 2, 3, 4, 5, 6, 7], *, move_hints: bool = True) -> "Pack":
         """The same levels in this format. `move_hints` can only switch those hints off."""
         other = copy(self)
-        other.upgraded = format > 1 and (self.upgraded or self.format < format)
+        other.upgraded = PackFormat(format).is_separate and (self.upgraded or self.format < format)
         other.format, other.move_hints = format, self.move_hints and move_hints
         other._loaded = {id: other._for_play(level) for id, level in self._loaded.items()}
         return other
@@ -264,7 +270,7 @@ class Pack(campaign.Pack):
             due["time_zone"] = self.due.tzinfo.key
         points = {name: round_points(value) for name, value in self._points}
         # Older releases reject the keys that they do not know, so format 1 gets only those that it needs.
-        recorded = (level for level in self.levels if self.format > 1 or _needs_record(level))
+        recorded = (level for level in self.levels if self._format.records_all_rules or _needs_record(level))
         # Nights never depend on their references, and `rules` would need a version for the omitted ones too.
         rules = {level.id: level.stage_rules for level in recorded if not level.set_nights}
         nights = {id: table.model_dump(exclude_none=True) for id, table in self.nights.items()}
@@ -275,10 +281,10 @@ class Pack(campaign.Pack):
             "order": list(self.ids),
             **due,
             **({} if self.move_hints else {"move_hints": False}),
-            **({"needs_proof": True} if self.needs_proof and self.format > 3 else {}),
+            **({"needs_proof": True} if self.needs_proof and self._format.accepts_tests else {}),
             **({"upgraded": True} if self.upgraded else {}),
             "points": points,
-            **({"nights": nights} if nights and self.format > 2 else {}),
+            **({"nights": nights} if nights and self._format.marks_each_night else {}),
             **({"rules": rules} if rules else {}),
         }
 
@@ -347,10 +353,12 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         path = file = os.path.dirname(file) or "."
     if not os.path.exists(path):
         raise file_error(file, "there is no such file or folder")
-    lines = 'format = 6, id = "week-1" and title = "Week 1"'
+    lines = f'format = {NEWEST_PACK}, id = "week-1" and title = "Week 1"'
     files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(PackTables, source, newest=6, no_format="begin the file with format = 6")
+    tables = tables_of(
+        PackTables, source, newest=NEWEST_PACK, no_format=f"begin the file with format = {NEWEST_PACK}"
+    )
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))
@@ -375,11 +383,11 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         if id not in ids
     ]
     unknown += _wrong_rules(tables, levels.values())
-    fix = "write format = 6, unless this homework is already handed out"
-    if "needs_proof" in tables.model_fields_set and tables.format < 4:
+    fix = f"write format = {NEWEST_PACK}, unless this homework is already handed out"
+    if "needs_proof" in tables.model_fields_set and not PackFormat(tables.format).accepts_tests:
         unknown.append(Problem(("needs_proof",), f"format {tables.format} does not have this key: {fix}", True))
     unknown += _unwinnable_pages(tables, levels.values())
-    if tables.nights and tables.format < 3:
+    if tables.nights and not PackFormat(tables.format).marks_each_night:
         unknown.append(Problem(("nights",), f"format {tables.format} cannot set nights: {fix}", True))
     elif not errors:
         nights = dict(tables.nights)
@@ -396,10 +404,12 @@ def _unwinnable_pages(tables: PackTables, levels: Iterable[Level]) -> Iterator[P
     for level in filter(has_fix, levels):
         from levels.format.page.page import page_of  # Only packs with pages need the checker.
 
-        if has_attack(level) and (tables.format < 5 or tables.upgraded):
+        if has_attack(level) and (tables.upgraded or not PackFormat(tables.format).marks_attacks):
             # Such packs use the slower enemy, which `check` has not tried on the flaw.
             key, fix = (
-                ("upgraded", "set it in a new pack") if tables.upgraded else ("format", "write format = 6")
+                ("upgraded", "set it in a new pack")
+                if tables.upgraded
+                else ("format", f"write format = {NEWEST_PACK}")
             )
             yield Problem(
                 (key,), f"“{level.id}” opens with an attack, which earlier formats cannot mark: {fix}"
@@ -408,8 +418,10 @@ def _unwinnable_pages(tables: PackTables, levels: Iterable[Level]) -> Iterator[P
         if all(each.setups[0].provable for each in page_of(level).weathers):
             continue
         why = f"nobody could win “{level.id}”, because it is only tested"
-        if tables.format < 4:
-            yield Problem(("format",), f"{why}, and format {tables.format} needs proofs: write format = 6")
+        if not PackFormat(tables.format).accepts_tests:
+            yield Problem(
+                ("format",), f"{why}, and format {tables.format} needs proofs: write format = {NEWEST_PACK}"
+            )
         elif tables.needs_proof:
             yield Problem(("needs_proof",), f"{why}: remove this line, or set that level in another pack")
 
@@ -440,7 +452,8 @@ def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source)
             found[name] = own[name]
         elif (source_file := shipped.source(id)) is not None:
             earlier = _FORMAT_5_LEVELS / name
-            found[name] = (earlier if tables.format < 6 and earlier.is_file() else source_file).read_bytes()
+            is_earlier = earlier.is_file() and not PackFormat(tables.format).has_display_keys
+            found[name] = (earlier if is_earlier else source_file).read_bytes()
         elif advice := dict(misnamed_levels(own)).get(id):
             problems.append(Problem(("order", i), advice))
         else:

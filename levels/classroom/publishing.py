@@ -6,6 +6,8 @@ from io import BytesIO
 from pathlib import Path
 from typing import Final
 
+from engine.checker._releases import CURRENT
+from levels._formats import NEWEST_PACK, PackFormat
 from levels.classroom._attack_marks import has_attack, has_fix
 from levels.classroom.archive import archive_of
 from levels.classroom.assignment import _students_data, head_files, level_files, readable_text
@@ -59,22 +61,25 @@ def public_pack(pack: Pack, *, for_play: bool = True) -> bytes:
 
 def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]:
     """What the lecturer should know about the solutions in students' files, and about earlier releases."""
-    if pack.format < 4 and (ids := [level.id for level in pack.levels if has_fix(level)]):
+    format = PackFormat(pack.format)
+    if not format.accepts_tests and (ids := [level.id for level in pack.levels if has_fix(level)]):
         yield (
             f"in format {pack.format}, a protocol that is only tested does not win {join_words(ids)}. "
-            f"For new homework, write format = 6 in {PACK_FILE}"
+            f"For new homework, write format = {NEWEST_PACK} in {PACK_FILE}"
         )
-    elif pack.format < 6 and (ids := [level.id for level in pack.levels if has_fix(level)]):
-        is_slower = pack.format == 4 or pack.upgraded
-        enemy = "slower enemy of version 0.5.0" if is_slower else "weaker enemy of version 0.6.0"
+    elif CURRENT not in format.releases and (ids := [level.id for level in pack.levels if has_fix(level)]):
+        is_slower = pack.upgraded or not format.has_compiled_enemy
+        enemy = (
+            "slower enemy of version 0.5.0" if is_slower else f"weaker enemy of version {format.releases[0]}"
+        )
         yield (
             f"in format {pack.format}, the {enemy} judges {join_words(ids)}. "
-            f"For new homework, write format = 6 in {PACK_FILE}"
+            f"For new homework, write format = {NEWEST_PACK} in {PACK_FILE}"
         )
     if earlier_releases and (ids := [level.id for level in pack.levels if is_newer(level.data)]):
         yield f"earlier releases cannot open this homework, because of the newer format of {join_words(ids)}"
         earlier_releases = False
-    if earlier_releases and pack.format > 2:
+    if earlier_releases and format.marks_each_night:
         yield f"earlier releases cannot open this homework, because it has format {pack.format}"
         earlier_releases = False
     if ids := [level.id for level in pack.levels if has_attack(level)]:
@@ -90,7 +95,7 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
         )
         if earlier_releases:
             yield "earlier releases cannot read scrambled solutions, so their hints give no move in a night"
-    if earlier_releases and pack.format == 1 and (ids := list(pack.head.get("rules", ()))):
+    if earlier_releases and not format.records_all_rules and (ids := list(pack.head.get("rules", ()))):
         yield f"earlier releases may play {join_words(ids)} with different timer rules: upgrade them"
 
 

@@ -14,7 +14,7 @@ from levels.format.campaign import shipped
 FOLDER = Path(__file__).parent
 
 # These entries link to levels that are explained in entries of their own.
-_OVERVIEWS = ("platform-goals", "kinds-of-middleware")
+_OVERVIEWS = ("heterogeneity", "platform-goals", "kinds-of-middleware")
 
 
 @dataclass(frozen=True, slots=True)

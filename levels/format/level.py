@@ -10,6 +10,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, PrivateAttr, field_validator, model_validator
 
+from engine._versions import RulesVersion
 from engine.machine import LEVEL_RULES, RULES, Timing
 from levels.format._nudges import is_nudge
 from levels.format.board import BoardTable
@@ -196,7 +197,9 @@ class Stage(StageTables):
         """Whether its rules depend on its `[reference]`, which students' copies leave out."""
         latest = self.scenario.with_rules_at_most(RULES)
         return (
-            not self.task and leaves_rules_open(latest) and as_written(latest, self.cast, self.goal).rules > 3
+            not self.task
+            and leaves_rules_open(latest)
+            and RulesVersion(as_written(latest, self.cast, self.goal).rules).cancels_timers
         )
 
     @property

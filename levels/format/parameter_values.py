@@ -9,6 +9,7 @@ from collections.abc import Generator, Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from typing import Any
 
+from engine._versions import RulesVersion
 from engine.orders import ORDERS
 from engine.protocol_spec import Parameter
 from levels.io.problems import Problem, join_words
@@ -189,6 +190,6 @@ def _row(path: Path, parameter: Parameter, row: Any) -> Iterator[Problem]:
 
 def current_parameters(parameters: Mapping[str, Any], rules: int) -> dict[str, Any]:
     """Translate parameters from an earlier version of the rules (`engine.machine.RULES`)."""
-    if rules < 3 and parameters.get("mutant") == "promise-below-promise":
+    if not RulesVersion(rules).mutant_keeps_its_promise and parameters.get("mutant") == "promise-below-promise":
         return {**parameters, "mutant": "lower-promise"}
     return dict(parameters)

@@ -8,7 +8,6 @@ from contextlib import suppress
 from itertools import product
 from typing import Final
 
-from engine.checker._releases import Release
 from engine.oracle.question import SearchLimits
 from levels.format.page.page import Page
 from levels.format.verdict_store import VerdictStore
@@ -71,7 +70,7 @@ class Claims:
             return 0 if has_all_stars and mistake_in(self._page, saved.text) else len(page.weathers)
         if page.enemy and (failure := saved_ruling(page, saved)):  # Only in a pack do weathers earn points.
             return failure.earned
-        return len(page.weathers) - 1 if page.release == Release.V0_4 and self._may_omit_failures else 0
+        return len(page.weathers) - 1 if self._may_omit_failures and not page.release.accepts_tests else 0
 
     def _lacks_a_star(self, win: Ruling) -> bool:
         return len(win.records) < len(win.best) and self._stars > 1 + bool(win.records)
@@ -79,7 +78,7 @@ class Claims:
 
 def slower_win(page: Page, judge: Callable[[Page], Ruling]) -> Ruling | None:
     """A win against the slower enemy, which `judge` uses, under a release that let it stand in."""
-    pages = (each for each in (page, *earlier_pages(page)) if each.release >= Release.V0_6)
+    pages = (each for each in (page, *earlier_pages(page)) if each.release.has_compiled_enemy)
     return next((each for each in map(judge, pages) if each.verdict.holds), None)
 
 

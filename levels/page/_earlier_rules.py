@@ -15,7 +15,7 @@ from levels.format.page.page import Page, Weather
 @lru_cache(maxsize=32)
 def under_release(page: Page, release: Release) -> Page:
     """The page, judged only by the rules of this release. In 0.4.0, only a proof won."""
-    if release == Release.V0_4:
+    if not release.accepts_tests:
         proofs = "to win" if page.proofs == "optional" else page.proofs
         page = replace(page, proofs=proofs, weathers=tuple(map(_with_listed_inputs, page.weathers)))
     return replace(page, releases=(release,))

@@ -11,8 +11,6 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Final
 
-from engine.checker._releases import Release
-
 if TYPE_CHECKING:  # Exporting homework without pages does not load the checker.
     from engine.checker._simulator.attacker import EnemyKind
     from levels.format.page.page import Page
@@ -32,7 +30,7 @@ def slower_enemy(is_wanted: bool = True) -> Iterator[None]:
 
 
 def enemy_of(page: Page) -> EnemyKind:
-    return "python" if _IS_SLOWER.get() or page.release < Release.V0_6 else page.enemy or "compiled"
+    return "python" if _IS_SLOWER.get() or not page.release.has_compiled_enemy else page.enemy or "compiled"
 
 
 def is_stand_in(enemy: EnemyKind, page: Page) -> bool:

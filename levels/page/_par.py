@@ -3,13 +3,12 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from engine.checker._releases import Release
 from levels.format.page.page import Page
 
 
 def par_of(page: Page) -> Mapping[str, int]:
     """Par for each measure that has one. Packs before format 6 have none, so that their marks stay the same."""
-    par = page.file.records.par if page.release >= Release.V0_7 else {}
+    par = page.file.records.par if page.release.has_par else {}
     return {name: par[name] for name in page.records if name in par}
 
 

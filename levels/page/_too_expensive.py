@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from typing import Final
 
-from engine.checker._releases import Release
 from engine.checker._simulator.attacker import Weather
 from engine.checker._simulator.schedule import steps_of_a_tested_win
 from engine.checker.parse.syntax import CodeError
@@ -17,7 +16,7 @@ MIN_SHARE: Final = 0.004
 
 def require_enough_steps(verdict: Verdict, weathers: Sequence[Weather], options: Options) -> None:
     """Raise `CodeError` if a win rests on too few simulated steps."""
-    if not verdict.holds or options.release < Release.V0_7 or options.enemy != "compiled":
+    if not verdict.holds or not options.release.limits_padding or options.enemy != "compiled":
         return
     results = zip(verdict.results, weathers, strict=False)
     is_tested = any(result == "tested" and not is_calm(weather[0]) for result, weather in results)

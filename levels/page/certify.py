@@ -5,7 +5,6 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import permutations
 
-from engine.checker._releases import Release
 from engine.checker.parse.program import Program
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.typed_machine import IN_PROTOCOL
@@ -57,7 +56,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
 
     Raises `Stopped` if the limits cancel a search, with a `Problem` that says which.
     """
-    if page.release >= Release.V0_6 and (clashes := list(name_clashes(page.file))):
+    if page.release.checks_name_clashes and (clashes := list(name_clashes(page.file))):
         yield from clashes
         return
     if page.target:
@@ -71,7 +70,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
             rulings.append(rule(page, tidied(table.text), limits))
     every = [starter, *rulings]
     errors = [each.verdict.error for each in every if each.verdict.error]
-    if page.release >= Release.V0_5:
+    if page.release.checks_goals_and_cheats:
         errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
         errors += _name_errors(page, rulings)
     if errors:
@@ -87,7 +86,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
                 ("protocol", at, "text"), f"this protocol should {expected}, but it {summary(ruling)}"
             )
     solutions = [each.program for each in rulings if each.verdict.holds and each.program]
-    if page.release >= Release.V0_5:
+    if page.release.checks_goals_and_cheats:
         yield from _cheat_problems(page, solutions, limits)
     if not page.solutions:
         yield Problem(("page",), "nothing shows that this page can be won: add a [[protocol]] that wins")

@@ -38,7 +38,7 @@ def with_proof_rule(
     page = page_of(level)
     if (page.proofs, page.enemy, page.releases) == (rule, enemy, releases):
         return level
-    if releases[0] < Release.V0_7 and (not page.target or page.target.table.fix):
+    if not releases[0].has_edge_cases and (not page.target or page.target.table.fix):
         # Edge cases and par do not count then, and an earlier release would reject a student's copy with them.
         data = {key: each for key, each in without_par(level.data).items() if key != "edge_case"}
         if page.target:  # It would also reject these texts.

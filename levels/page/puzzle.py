@@ -69,7 +69,7 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
     attack. Raises `NoPuzzleError`.
     """
     page, text = page_of(level), shared_text(text)
-    if puzzle_release(text, page.scored, page.public) == Release.V0_5:
+    if not puzzle_release(text, page.scored, page.public).has_python_semantics:
         page = under_release(page, Release.V0_5)
     elif page.file.edge_case:  # A puzzle can have only the usual inputs.
         page = under_release(page, Release.V0_6)

@@ -380,6 +380,10 @@ def _judged(
     return result
 
 
+_FIRST_CACHED: Final = Release.V0_6
+"""The release whose cache keys do not name it."""
+
+
 def _cache_key(
     page: Page, program: Program, simulation: Simulation, limits: SearchLimits, options: Options
 ) -> str:
@@ -390,7 +394,7 @@ def _cache_key(
     asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
     asked += f" {options.enemy} {options.full_proof}"
     outside_digest: tuple[object, ...] = simulation.playbook, brief(simulation.inputs)
-    if options.release != Release.V0_6:
+    if options.release is not _FIRST_CACHED:
         asked += f" {options.release}"
         outside_digest += (page.file.edge_case,)
     attacks = hashlib.sha256(repr(outside_digest).encode()).hexdigest()[:16]

@@ -18,6 +18,7 @@ class OwnMark(NamedTuple):
     stars: int
     points: int | float
     text: str
+    maximum: float
 
     @property
     def sentence(self) -> str:

@@ -7,7 +7,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
-from engine.machine import CARD_RULES, RULES
+from engine._versions import RulesVersion
+from engine.machine import CARD_RULES, LEVEL_RULES, RULES
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.earlier_versions import version_for_game
 from levels.format.level import Level
@@ -236,7 +237,7 @@ def level_for_transcript(header: Header, level: Level) -> Level:
     if not level.move_hints:
         form = replace(form, move_hints=False)
     if form.has_nights:
-        form = replace(form, counts_lines=header.rules >= CARD_RULES)
+        form = replace(form, counts_lines=RulesVersion(header.rules).scores_lines_and_tests)
     if level.is_page:
         from levels.format.page.page import page_of
         from levels.page.proofs import with_proof_rule
@@ -314,7 +315,7 @@ def _replay_as_played(
     found = replay_session(
         transcript, LevelSession(level, seed, workings=workings(level, seed)), watch, results
     )
-    while found.line and transcript.header.rules == 4:
+    while found.line and transcript.header.rules == LEVEL_RULES:
         stage, rules = found.match.step.position.stage, list(level.stage_rules)
         if not level.stages[stage].rules_in_doubt:
             break

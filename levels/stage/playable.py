@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from engine._versions import RulesVersion
 from engine.agents import Agent
 from engine.agents import Cast as Agents
 from engine.machine import Timing
@@ -75,7 +76,7 @@ class PlayableStage(Turns):
         model, goal = self.model, self.stage.goal
         if not isinstance(model, Model) or run.over or goal.measure == "steps":
             return False
-        if model.machine.timing is not Timing.ASYNC or model.machine.rules == 1:
+        if model.machine.timing is not Timing.ASYNC or not RulesVersion(model.machine.rules).stops_at_violation:
             return False
         promise = find_property(model, goal.name)
         verdict = promise.judge(model, run.now)

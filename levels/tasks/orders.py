@@ -54,6 +54,9 @@ It sends the player's drafted letters instead if they work, or if the night is `
 _TRICKS_IN_A_TRY: Final = 12
 
 _TRIES_BEFORE_SUGGESTION: Final = 3
+_MAX_MOVES: Final = 200
+"""Far more moves than any night needs. A solution that gets here is going round in circles."""
+_NO_MOVE: Final = Explanation("no solution", "The board offers no move that leads to the enemy's attack.")
 _NO_SOLUTION: Final = Explanation("no solution", "This file has no solution that wins the night.")
 
 
@@ -346,6 +349,8 @@ class StandingOrders(Task[OrdersState]):
     def solve(self, turns: Turns, start: Run[Any], patience: SearchLimits) -> Solution:
         run, states = start, 0
         while not run.over:
+            if len(run.picks) - len(start.picks) > _MAX_MOVES:
+                return Solution("unknown", "none", None, _NO_MOVE, states)
             if (action := self._best(run.now)) is None:
                 verdict = self.verdicts(run.now.orders, patience)
                 states = verdict.states

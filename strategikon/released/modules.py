@@ -10,6 +10,7 @@ from types import ModuleType
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from strategikon.released._listing import search_path
 from strategikon.released._spellings import OLD_SPELLINGS
 from strategikon.released._warn import warn
 from strategikon.released.members import restore_members
@@ -292,10 +293,17 @@ class Finder:
             spec = None
         if spec is None:
             # A package that is gone still has to be imported before its modules.
-            return ModuleSpec(name, None, is_package=True) if had_modules else None
+            return _package_spec(name, None, None) if had_modules else None
         loader: Any = _Redirect(_current_name(spec.name))
-        is_package = had_modules or spec.submodule_search_locations is not None
-        return ModuleSpec(name, loader, origin=spec.origin, is_package=is_package)
+        if had_modules or spec.submodule_search_locations is not None:
+            return _package_spec(name, loader, spec.origin)
+        return ModuleSpec(name, loader, origin=spec.origin)
+
+
+def _package_spec(name: str, loader: Any, origin: str | None) -> ModuleSpec:
+    spec = ModuleSpec(name, loader, origin=origin)
+    spec.submodule_search_locations = search_path(name)
+    return spec
 
 
 class _LeftoverFinder:

@@ -4,7 +4,6 @@ Three students submit: one solved everything, one edited the file, and one copie
 """
 
 import csv
-import re
 import shlex
 import zipfile
 from io import StringIO
@@ -64,7 +63,7 @@ def collected(monkeypatch: pytest.MonkeyPatch, homes: Path) -> None:
 def test_classroom_guide_works_from_empty_folder_to_marks(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "homes" / "ada"))
-    # With this key, Ada and Bob have different variants of who-lied.
+    # With this key, Ada and Bob have different variants of three-all.
     Path("course.key").write_text("a key of the tests 4\n", encoding="utf-8")
     printed: dict[str, str] = {}
     for step in steps(PAGE):
@@ -103,7 +102,7 @@ def test_classroom_guide_works_from_empty_folder_to_marks(tmp_path, monkeypatch,
     options = ["--levels", "week-3.pack", "--roster", "students.csv", "--key-file", "course.key"]
     assert "3 marks withheld: ada, bob and cleo" in summary
     cases = Path("decisions.csv").read_text("utf-8").replace("\nbob,,", "\nbob,confirmed,")
-    Path("decisions.csv").write_text(re.sub(r"\n(ada|cleo),,", r"\n\1,accepted,", cases), encoding="utf-8")
+    Path("decisions.csv").write_text(cases.replace("\ncleo,,", "\ncleo,accepted,"), encoding="utf-8")
     assert run(to_gradebook) == 0
     assert f"\n    {capsys.readouterr().err.splitlines()[-1]}\n" in text(PAGE)
     marks = Path("import.csv").read_text("utf-8-sig")

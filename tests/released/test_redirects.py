@@ -1,5 +1,6 @@
 """Old variable names and class members behave as they did: they can be read, assigned and overridden."""
 
+import pkgutil
 from dataclasses import replace
 from importlib import import_module
 from unittest.mock import patch
@@ -11,7 +12,7 @@ from engine.protocols.oral.oral_messages import OralMessages
 from engine.timing.asynchronous import Asynchronous
 from engine.timing.synchronous import Rounds
 from levels.classroom import variants
-from strategikon.released.moved import REMOVED
+from strategikon.released.moved import MOVED, REMOVED
 from tests.released.test_old_names import python
 from tui.view.panels.prose import Prose
 
@@ -154,3 +155,13 @@ story.CALM = "quiet"
 print(reload(story).CALM, _scenes.CALM)
 """
     assert python("-c", code) == "calm calm\n"
+
+
+@pytest.mark.parametrize(
+    ("package", "child"), [("engine.standing_orders", "setup"), ("levels.standing_orders", "tricks")]
+)
+def test_a_moved_package_lists_its_modules_under_their_old_names(package, child):
+    found = {each.name: each.ispkg for each in pkgutil.iter_modules(import_module(package).__path__)}
+    assert found[child] is False
+    assert {old.split(".")[2] for old in MOVED if old.startswith(f"{package}.")} <= found.keys()
+    assert all(import_module(f"{package}.{name}") for name in found)

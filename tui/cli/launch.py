@@ -185,8 +185,13 @@ def _show_of_report(file: str) -> "Presentation":
 
 
 def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
+    from levels.codex.entries import entries
+    from tui.view.hall._talk import Talk
     from tui.view.hall.show import NothingToVoteOn, show_for
 
+    entry = next((each for each in entries() if each.id == name), None)
+    if entry and not (pack.has(name) or os.path.exists(name)):
+        return Talk(entry, home)
     if name.lower().endswith((".csv", ".jsonl")):
         raise CommandError("present takes a level, or the report that `grade --html` writes, not this file")
     if is_path(name, pack):

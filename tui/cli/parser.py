@@ -102,8 +102,9 @@ def present(level: str, plain: bool, **options: Any) -> int:
     The audience votes by show of hands or by phone, and the game plays out every option. LEVEL is a
     built-in level's ID or a level file. An unfinished presentation resumes where you left off.
 
-    LEVEL can also be a running cluster, such as raft-cluster, or a scenario file with a clock. Given the
-    report of `grade --html`, it shows the class's most common mistakes in standing orders, without names.
+    LEVEL can also be a codex entry, such as eight-fallacies, a running cluster, such as raft-cluster, or a
+    scenario file with a clock. Given the report of `grade --html`, it shows the class's most common mistakes
+    in standing orders, without names.
     """
     return present_level(level, plain=plain, **options)
 

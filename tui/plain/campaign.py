@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from engine.grammar import quantity
 from engine.oracle.question import DEFAULT_LIMITS
+from levels.classroom._numbers import out_of
 from levels.format import campaign as packs
 from levels.format._tracks import Track
 from levels.format.campaign import Card, Pack
@@ -36,7 +37,7 @@ from tui.plain.game import PlainGame
 from tui.plain.page_list import choose_page
 from tui.plain.present import pick_and_present
 from tui.view.campaign import path_end
-from tui.view.campaign._marks import MARKING, mark_summary
+from tui.view.campaign._marks import MARKING
 from tui.view.campaign._navigation import next_in_track, switch_track
 from tui.view.campaign._path_attack import is_path_attack, record_attack
 from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
@@ -147,8 +148,7 @@ def campaign(
         for left in unfinished:
             texts.append(f"resume {title_of(pack, left.level_id)} ({quantity(left.moves, 'move')} so far)")
         if homework is not None:
-            summary = score_summary if game.scripted else mark_summary
-            game.item("", summary(homework, progress, "The last number"))
+            game.item("", score_summary(homework, progress, "The last number"))
             texts.append("save your submission")
         else:
             texts.append("present a level to a class")
@@ -292,7 +292,7 @@ def _submit(game: PlainGame, homework: "Homework", home: Home) -> None:
     except (NothingPlayed, NotWritten) as problem:
         game.say(f"{problem}.")
         return
-    for line in (*written.results, written.told):
+    for line in (*written.results, written.total, written.told):
         game.item("", line)
 
 
@@ -350,8 +350,14 @@ def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str
 
 
 def _menu_line(level: Card, progress: Progress, main: Collection[str], scripted: bool) -> str:
-    title = level.title + " (optional)" * (level.id not in main)
-    if not scripted and (mark := (marks_of(progress) or {}).get(level.id)):
+    title = level.title if level.id in main else f"{level.title} (optional)"
+    mark = (marks_of(progress) or {}).get(level.id)
+    if mark and not (scripted and mark.solved):
         return f"{title}  {mark.text}"
-    extra = ", and a right prediction" * progress.small_star(level.id)
-    return f"{title}  won, {progress.stars(level.id)} of 3 stars{extra}" if progress.won(level.id) else title
+    if not progress.won(level.id):
+        return title
+    # Scripts get the released wording, and then the points.
+    line = f"{title}  won, {progress.stars(level.id)} of 3 stars"
+    if progress.small_star(level.id):
+        line += ", and a right prediction"
+    return f"{line}, {out_of(mark.points, mark.maximum)} points" if mark else line

@@ -267,6 +267,7 @@ class PlainGame(Narrator):
         cost = {"hint": " (may cost a star)", "oracle": " (costs a star)"} if match.asking_costs else {}
         cost |= {"hint": " (may halve this night's points)"} if _hint_may_halve(match) else {}
         cost |= {"hint": ""} if match.step.position.next_hint_is_free else {}
+        cost |= {"forge": " N"}
         cost |= {"impossible": " (nobody can do this)"} if board.terms else {}
         offered = board.moves if self.scripted or match.step.position.has_failed else board.moves - {"claim"}
         words += [word + cost.get(word, "") for word, move in _MOVES.items() if move in offered]
@@ -361,7 +362,7 @@ class PlainGame(Narrator):
             self.print_panels([panel for panel in board.panels if not panel.body.LOG])
         else:
             level = match.step.position.origin.level
-            self._help(board.panels if word == "help" else (), listed=bool(level and level.has_nights))
+            self._help(match, board.panels if word == "help" else (), listed=bool(level and level.has_nights))
 
     def _pick(self, match: Session, number: int, wanted: str) -> None:
         """Pick the choice with this number. `wanted` is the value in a range, or what to do with a letter."""
@@ -470,13 +471,16 @@ class PlainGame(Narrator):
                 else:
                     watching.play(moves.Redo())
 
-    def _help(self, panels: tuple[Panel, ...], *, listed: bool = False) -> None:
+    def _help(self, match: Session, panels: tuple[Panel, ...], *, listed: bool = False) -> None:
         """With `listed`, the prompt has the commands, and most of the general ones do not apply."""
         if listed:
             self.say("Type one of the commands below. You can also type board or codex.")
         else:
             self.say("Type the number of a choice, or a command.")
-            self.say(f"Commands: {WORDS}.")
+            working = _working(match)
+            self.say(f"Commands: {', '.join(working)}.")
+            if others := [word for word in WORDS.split(", ") if word not in working]:
+                self.say(f"These do nothing here: {', '.join(others)}.")
         for panel in panels:
             self.say(f"{panel.title}. {template(without_pointing(panel.help))}")
 
@@ -518,6 +522,15 @@ class PlainGame(Narrator):
             match.play(moves.Claim())
         elif match.missed is not None:
             self.say(WATCH_PROMPT)
+
+
+def _working(match: Session) -> list[str]:
+    """Those of `WORDS` that can be used now."""
+    board, position = board_of(match), match.step.position
+    works = {word: move in board.moves for word, move in _MOVES.items()}
+    works |= {"watch": match.missed is not None, "move on": position.may_move_on, "goto": "undo" in board.moves}
+    works["worlds"] = bool(position.viewers or _pair(board))
+    return [word for word in WORDS.split(", ") if works.get(word.removesuffix(" N"), True)]
 
 
 def _pair(board: Board) -> Panel | None:

@@ -28,9 +28,12 @@ _TRICKS: Final = ("capture", "delay", "copy", "crash", "lie", "step")
 _PAGES: Final = ("code", "story")
 _ALWAYS: Final = (*_PAGES, "save", "live")
 _DARE: Final = "dare"
-_COMMANDS: Final = {
-    "writing": "add a (or a1, to insert), delete a1, change a1, up a1, down a1, ",
-    "attacking": "capture N, delay N, crash N, step N (all moves in step N), ",
+_USAGE: Final = {
+    "add": "add a (or a1, to insert)",
+    **{word: f"{word} a1" for word in _EDITS[1:]},
+    **{word: f"{word} N" for word in ("capture", "delay", "crash")},
+    "step": "step N (all moves in step N)",
+    **{word: f"{word} N" for word in ("copy", "lie")},
 }
 
 
@@ -51,14 +54,24 @@ class OrdersCommands:
 
     @property
     def words(self) -> str:
-        copies = self._now.phase == "attacking" and self._night.setups[0].enemy.asynchronous
-        lies = any(isinstance(each, Trick) and each.kind == "lie" for each in self._actions)
-        others = ", ".join(_PAGES if self._night.typed else _ALWAYS) + f", {_DARE} (a friend)" * may_dare(
-            self._position
-        )
-        claim = "no attack can work" if self._night.futile else "no orders can hold"
-        others = f"{CLAIM.label} ({claim}), " * self._task.offers_claim(self._now) + others
-        return _COMMANDS.get(self._now.phase, "") + "copy N, " * copies + "lie N, " * lies + others
+        """The commands that work in this position."""
+        kinds: set[str] = {each.kind for each in self._actions if isinstance(each, Edit | Trick)}
+        if kinds.intersection(_TRICKS):
+            kinds.add("step")
+        words = [usage for word, usage in _USAGE.items() if word in kinds]
+        if self._task.offers_claim(self._now):
+            words.append(
+                f"{CLAIM.label} ({'no attack can work' if self._night.futile else 'no orders can hold'})"
+            )
+        panels = {each.id for each in board_of(self._position).panels}
+        words += (each for each in _PAGES if each in panels)
+        if not self._task.why_no_file():
+            words.append("save")
+        if not self._task.why_not_live():
+            words.append("live")
+        if may_dare(self._position):
+            words.append(f"{_DARE} (a friend)")
+        return ", ".join(words)
 
     def knows(self, answer: str) -> bool:
         claims = (self._night.level_has_claim or self._night.claim) and answer in (CLAIM.label, "i")

@@ -80,8 +80,10 @@ class CompiledAttacker:
         self._machine, self._workers, self._on_steps = machine, workers, on_steps
         self._unreached = dict(enumerate(translation.lines))
         self._setup_data, self._seeds = cache(setup_data), count(1)
-        self._targeted_seeds = count(-1, -1)
-        """Separate seeds for the targeted jobs, so that all others keep the seeds that they had in 0.6.0."""
+        self._own_seeds = dict.fromkeys(schedule.TARGETED_SHARES, count(-1, -1)) | {
+            "staleReplies": count(2**30)
+        }
+        """Separate seeds for each release's new strategies, so that the older ones keep theirs."""
         self._has_tried_outages = False
         self.steps, self.saturated = 0, set[str]()
 
@@ -124,10 +126,7 @@ class CompiledAttacker:
     def _failures(
         self, jobs: Sequence[Job], is_longer: bool = False, **more: object
     ) -> Iterator[tuple[Job, Counterexample]]:
-        seeds = [
-            next(self._targeted_seeds if job.strategy in schedule.TARGETED_SHARES else self._seeds)
-            for job in jobs
-        ]
+        seeds = [next(self._own_seeds.get(job.strategy, self._seeds)) for job in jobs]
         messages = (
             {
                 **job._asdict(),

@@ -10,8 +10,11 @@ from typing import Final
 
 from engine.checker._simulator.host import EnemyUnavailableError
 
-OLDEST: Final = (2, 4, 5)
-"""The oldest version that the simulator has been tested on. Any later Deno 2 will do."""
+OLDEST: Final = (2, 9, 0)
+"""Before this version, a worker needs a permission to kill itself, and so outlives a game that is killed.
+
+Any later Deno 2 will do.
+"""
 
 
 def find_deno() -> str:

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
 from typing import Final, NamedTuple
 
-from engine.checker._releases import Release
 from engine.checker._simulator.attacker import Weather
 from engine.checker._simulator.candidates import is_divided
 from engine.checker.search.fault_models import includes, is_calm, is_timely
@@ -50,6 +49,8 @@ ballots, in the fault model whose traitors can tell any lie.
 """
 TARGETED_SHARES: Final = {"races": 0.2, "stalling": 0.15, "underLoad": 0.15, "lookalikes": 0.15}
 """The steps of each strategy that follows the longer attack, as a share of that attack's steps."""
+STALE_REPLIES_SHARE: Final = 0.05
+"""The same for the strategy "staleReplies", which comes last."""
 STRINGS_PER_STEP: Final = 200
 LONGER_STRINGS_PER_STEP: Final = 2
 """How many extra strings a job may make for each step that it was given, before it ends.
@@ -132,16 +133,20 @@ def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]
 def targeted(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
     """The jobs that follow the longer attack. They aim at situations that its runs rarely reach."""
     steps, strategies = _longer_steps(effort, has_failed), _targeted_strategies(weather)
-    return _in_turn(
+    jobs = _in_turn(
         _jobs(setup, strategy, _share(setup, weather, int(steps * TARGETED_SHARES[strategy])))
         for setup in weather
         for strategy in strategies
     )
+    if weather[0].enemy.asynchronous and weather[0].release.attacks_with_stale_replies:
+        each = int(steps * STALE_REPLIES_SHARE) // len(weather)
+        jobs += _in_turn(_jobs(setup, "staleReplies", each) for setup in weather)
+    return jobs
 
 
 def _targeted_strategies(weather: Weather) -> tuple[str, ...]:
     first, enemy = weather[0], weather[0].enemy
-    if first.release < Release.V0_7:
+    if not first.release.has_targeted_attacks:
         return ()
     if first.service:
         return ("underLoad",) if enemy.asynchronous else ()
@@ -158,7 +163,7 @@ def _longer_steps(effort: int, has_failed: bool) -> int:
 
 def max_strings(job: Job, is_longer: bool) -> int:
     """The number of strings after which a job ends, or 0 for no limit."""
-    if job.setup.release < Release.V0_7:
+    if not job.setup.release.limits_padding:
         return 0
     return job.steps * (LONGER_STRINGS_PER_STEP if is_longer else STRINGS_PER_STEP)
 

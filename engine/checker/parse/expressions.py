@@ -111,7 +111,7 @@ class ExpressionChecker(ABC):
         return replace(scope, depth=scope.depth + 1)
 
     def _value(self, node: ast.AST, scope: Scope) -> ast.expr:
-        if self._words._release >= Release.V0_7:
+        if self._words._release.has_extended_syntax:
             node = without_keywords(node, self._outline.helpers)
         return at(node, self._expression(as_in_python(node), self._deeper(node, scope)))
 
@@ -189,7 +189,7 @@ class ExpressionChecker(ABC):
 
     def _operator(self, operator: N, place: ast.AST) -> N:
         if isinstance(operator, ast.Invert | ast.Pow | ast.LShift | ast.RShift):
-            return operator if self._words._release >= Release.V0_7 else refuse_construct(operator, place)
+            return operator if self._words._release.has_extended_syntax else refuse_construct(operator, place)
         return checked_operator(operator, place)
 
     def _name(self, node: ast.AST, name: str, scope: Scope) -> ast.expr:

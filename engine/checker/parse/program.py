@@ -117,7 +117,7 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
 
     `public` are the constants that the code may read. Raises `CodeError`.
     """
-    with any_letters(setup.release < Release.V0_6):
+    with any_letters(not setup.release.has_python_semantics):
         outline = outline_of(text, setup.roles, events_of(setup))
     letters = _letters(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
@@ -147,7 +147,7 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
 
 
 def _checker(outline: Outline, words: Words) -> Checker:
-    if words._release < Release.V0_6:
+    if not words._release.has_python_semantics:
         from strategikon.released._language import EarlierChecker
 
         return EarlierChecker(outline, words)
@@ -248,7 +248,7 @@ def _with_handlers(
     """
     first_values = {name: cast(ast.expr, role.variables[name].body[0]) for name in words.variables}
     bodies, sharing = [each.body for each in handlers.values()], None
-    if words._release >= Release.V0_6:
+    if words._release.has_python_semantics:
         bodies, sharing = with_cells(first_values, role.kept, list(handlers.values()))
     if sharing:
         line = min(each.lineno for each in first_values.values())

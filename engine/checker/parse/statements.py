@@ -7,7 +7,6 @@ from difflib import get_close_matches
 from functools import partial
 from typing import Any, Final
 
-from engine.checker._releases import Release
 from engine.checker.library import CHANGES
 from engine.checker.parse._calls import CallChecker
 from engine.checker.parse._changes import Extend, root_of
@@ -55,7 +54,7 @@ class Checker(CallChecker):
 
     def _split(self, node: ast.stmt) -> Iterator[ast.stmt]:
         """Yields the simpler statements that a statement stands for, or else the statement itself."""
-        if self._words._release >= Release.V0_7 and (parts := simpler_statements(node, self._commands)):
+        if self._words._release.has_extended_syntax and (parts := simpler_statements(node, self._commands)):
             yield from (each for part in parts for each in self._split(part))
             return
         match node:

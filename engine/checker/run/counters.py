@@ -8,7 +8,6 @@ import ast
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from engine.checker._releases import Release
 from engine.checker.setup import ANY, CRASHES, Setup
 
 MIN_COUNT: Final = 3
@@ -32,7 +31,7 @@ def repeat_limit(setup: Setup) -> int:
     A goal usually compares that count with a number, a constant, or the items of an input. The limit is two
     above them all, so that one call too many breaks the goal before the limit is reached.
     """
-    if setup.release == Release.V0_4:
+    if not setup.release.counts_as_goals_need:
         return 2
     codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
     literals = [node.value for code in codes for node in code.nodes if isinstance(node, ast.Constant)]
@@ -55,7 +54,7 @@ def crash_limit(setup: Setup) -> CrashLimit:
         for name in role.knows:
             needs += _needed_counts(role.variables[name].body[0], is_test=False)
     highest = max([1, *filter(None, needs)])
-    if setup.release == Release.V0_4:
+    if not setup.release.counts_as_goals_need:
         return CrashLimit(1, is_exact=None not in needs and highest == 1)
     if None in needs or highest > MAX_COUNT:
         return CrashLimit(min(MAX_COUNT, max(MIN_COUNT, highest)), is_exact=False)

@@ -11,7 +11,6 @@ from engine.cached import cached_property
 from engine.checker._origins import IN_PROTOCOL as IN_PROTOCOL
 from engine.checker._origins import level_variables
 from engine.checker._readable import field_texts
-from engine.checker._releases import Release
 from engine.checker.parse.syntax import Action, Code, CodeError
 from engine.checker.run.booleans import boxed, unboxed
 from engine.checker.run.call_frame import Frame, Meter, Statement, _new_tuple, is_out_of_room
@@ -137,7 +136,9 @@ class TypedMachine(OrdersMachine):
 
         A field named `round` or `sender` gets a dot, to keep it apart from the built-in name.
         """
-        return f".{field}" if field in ("round", "sender") and self.setup.release > Release.V0_4 else field
+        return (
+            f".{field}" if field in ("round", "sender") and self.setup.release.allows_any_field_name else field
+        )
 
     @cached_property
     def boxes_booleans(self) -> bool:
@@ -167,7 +168,9 @@ class TypedMachine(OrdersMachine):
     def after_crash(self, process: int, state: Variables) -> Variables:
         role = self._roles[process]
         kept = {name: value for name, value in zip(role.variables, state, strict=True) if name in role.kept}
-        if CRASHES in kept and (CRASHES in level_variables(role) or self.setup.release < Release.V0_6):
+        if CRASHES in kept and (
+            CRASHES in level_variables(role) or not self.setup.release.counts_only_visible_crashes
+        ):
             kept[CRASHES] = min(self._crash_limit, kept[CRASHES] + 1)
         try:
             return self.first_values(process, tuple(kept.items()))

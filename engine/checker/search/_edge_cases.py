@@ -22,7 +22,7 @@ class EdgeSetup(Setup):
 
 def edge_cases(setup: Setup, release: Release) -> tuple[Setup, ...]:
     """The level's edge cases, if they count under the rules of this release."""
-    return setup.simulation.edge_cases if release >= Release.V0_7 else ()
+    return setup.simulation.edge_cases if release.has_edge_cases else ()
 
 
 def edge_setups(weather: Sequence[Setup]) -> list[EdgeSetup]:

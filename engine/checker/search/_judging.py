@@ -1,6 +1,5 @@
 """Judges a fault-free run within the limits of a verdict."""
 
-from engine.checker._releases import Release
 from engine.checker.search.asynchronous.progress import (
     MAX_LETTERS,
     MAX_TIMEOUTS,
@@ -25,7 +24,7 @@ def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
         return run
     patient = limits._replace(timeouts=PATIENCE * MAX_TIMEOUTS, letters=PATIENCE * MAX_LETTERS)
     longer = follow(world, start, patient)
-    if world.setup.release < Release.V0_6:
+    if not world.setup.release.watches_finished_work:
         return run if longer.trace.failure else longer
     fails_either_way = run.trace.failure and longer.trace.failure
     return run if fails_either_way and longer.trace.ending != "quiet" else longer

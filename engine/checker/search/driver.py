@@ -90,7 +90,7 @@ def check(
 def _attacker(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> AbstractContextManager[Attacker]:
-    if options.release == Release.V0_4:
+    if not options.release.accepts_tests:
         from strategikon.released.enemy._first_attacker import FirstAttacker
 
         return nullcontext(FirstAttacker(orders, replace(limits, states=limits.states * STATE_FACTOR)))

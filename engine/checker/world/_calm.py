@@ -11,7 +11,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from engine.checker._releases import Release
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.call_frame import is_out_of_room
 from engine.checker.world.goals import JAM, TIMER_FLOOD
@@ -57,7 +56,7 @@ def follow(
     world: World, start: State, limits: Limits, in_turn: bool = False, on_step: Callable[[], None] | None = None
 ) -> CalmRun:
     """Runs a protocol without faults from `start`, and judges its goals. See `calm_steps` for `in_turn`."""
-    if world.setup.release < Release.V0_6:
+    if not world.setup.release.watches_finished_work:
         from strategikon.released._calm import follow_until_done
 
         return follow_until_done(world, start, limits, in_turn, on_step)

@@ -7,7 +7,6 @@ from typing import Any, Final
 
 from engine.cached import cached_property
 from engine.checker._origins import level_variables
-from engine.checker._releases import Release
 from engine.checker.parse.program import calls_in
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.machine import Variables
@@ -225,7 +224,12 @@ class Goals(Reactions, Clients):
         That is the state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment.
         """
         yield self._view(state, self._names_read)
-        if when == "never" and self.setup.typed and self.setup.rounds and self.setup.release > Release.V0_4:
+        if (
+            when == "never"
+            and self.setup.typed
+            and self.setup.rounds
+            and self.setup.release.judges_every_moment
+        ):
             for moment in moments(self.setup, self.variables(state)):
                 yield self.machine.view(moment, tuple(state.down), state.crashes)
 

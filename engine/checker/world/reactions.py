@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from functools import cache, lru_cache
 from typing import Any, Final, NamedTuple
 
-from engine.checker._releases import Release
 from engine.checker.run.machine import LineResult, Variables, machine_of, outcome_of
 from engine.checker.run.typed_machine import CACHED_RUNS, TypedMachine
 from engine.checker.setup import (
@@ -107,7 +106,7 @@ class Reactions:
 
         The next output may undo it, as `leave()` undoes `enter()`, so "never" goals must see these points too.
         """
-        if self.setup.release == Release.V0_4:
+        if not self.setup.release.judges_every_moment:
             return ()
         process, local, _, _ = cause
         role = self.setup.roles[self.machine.role_ids[process]]

@@ -26,6 +26,7 @@ from collections.abc import Hashable
 from functools import lru_cache
 from typing import Any
 
+from engine._versions import RulesVersion
 from engine.actions import Delivery, Expiry
 from engine.configuration import Configuration, Phase
 from engine.events import Message, Receive
@@ -110,7 +111,7 @@ def _learning_is_irrelevant(model: Model, counts: bool) -> bool:
 
 def _certain_timers(model: Model, now: Configuration) -> int:
     """The number of timers that are certain to expire. From rules version 4 on, any may be cancelled."""
-    return len(now.timers) if model.machine.rules < 4 else 0
+    return 0 if RulesVersion(model.machine.rules).cancels_timers else len(now.timers)
 
 
 def _step_cost(model: Model, now: Configuration, after: Configuration, expired: bool) -> int:

@@ -7,6 +7,7 @@ A traitorous commander can prevent anyone from delivering.
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
+from engine._versions import RulesVersion
 from engine.configuration import Configuration
 from engine.events import Command, Decide, Event, Receive, Send, Start
 from engine.fast_replace import replace
@@ -120,7 +121,7 @@ class ReliableBroadcast(Machine):
             state = replace(state, readies=_with_vote(state.readies, sender, word.order))
         for order in ORDERS:
             enough = _count(state.echoes, order) >= self.echoes or _count(state.readies, order) >= self.support
-            if enough and state.echoed is None and self.rules > 1:
+            if enough and state.echoed is None and RulesVersion(self.rules).echoes_when_ready:
                 state = replace(state, echoed=order, echoes=_with_vote(state.echoes, process, order))
                 commands = (*commands, *self._broadcast(process, Word("echo", order)))
             if enough and state.readied is None:

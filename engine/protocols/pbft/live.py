@@ -11,6 +11,7 @@ and its view change. Before rules version 5, the primary timed out like a backup
 from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
+from engine._versions import RulesVersion
 from engine.events import Command, Event, Receive, RestartTimer, SetTimer, Timeout
 from engine.fast_replace import replace
 from engine.protocols.pbft.messages import PrePrepare, Replica, Requests, ViewChange
@@ -64,10 +65,11 @@ class LiveMixin(_Pbft):
 
     def _suspects(self, process: int, state: Replica) -> bool:
         """Whether a timeout starts the next view change."""
-        return self._has_quorum(state) and (self.rules < 5 or not self._leads(process, state))
+        is_exempt = RulesVersion(self.rules).has_pbft_timers_of_the_paper and self._leads(process, state)
+        return self._has_quorum(state) and not is_exempt
 
     def _timer_key(self, process: int, state: Replica) -> str | _Longer:
-        if self.rules < 5:
+        if not RulesVersion(self.rules).has_pbft_timers_of_the_paper:
             return f"view {state.view}"
         name = f"view {state.view}" if self._suspects(process, state) else _RESEND
         failures = sum(view not in state.good_views for view in range(1, state.view))

@@ -19,6 +19,7 @@ from collections.abc import Mapping
 from itertools import permutations
 from typing import Any, Final
 
+from engine._versions import RulesVersion
 from engine.configuration import Configuration
 from engine.events import Command, Decide, Event, Receive, Send, SetTimer, Start, Timeout
 from engine.fast_replace import replace
@@ -227,7 +228,7 @@ class Pbft(Machine):
 
     def _join_view_change(self, process: int, state: Replica, commands: list[Command]) -> Replica:
         """Join the earliest later view once f + 1 others request one, since one of them must be loyal."""
-        if self.rules == 1:
+        if not RulesVersion(self.rules).joins_any_later_view:
             # In version 1, f + 1 replicas had to want the same view.
             asked = [view for view, _, _ in state.changes if view > state.view]
             wanted = [view for view in asked if asked.count(view) > self.faults]

@@ -2,7 +2,8 @@
 
 from typing import Literal
 
-from engine.machine import CARD_RULES
+from engine._versions import RulesVersion
+from levels._formats import PackFormat
 from levels.classroom.pack import Pack
 from levels.format.level import Level
 from levels.player_data.transcript import Header
@@ -10,9 +11,11 @@ from levels.player_data.transcript import Header
 
 def earlier_format(header: Header, played: Level, pack: Pack) -> Literal[1, 2] | None:
     """The format that an attempt is from, if that marks the level differently from this pack."""
-    if pack.format > 1 and not header.deal:
+    pack_format = PackFormat(pack.format)
+    if pack_format.is_separate and not header.deal:
         return 1
-    if pack.format > 2 and played.has_nights and not played.counts_tricks and header.rules < CARD_RULES:
+    is_by_night = pack_format.marks_each_night and played.has_nights and not played.counts_tricks
+    if is_by_night and not RulesVersion(header.rules).scores_lines_and_tests:
         return 2
     return None
 

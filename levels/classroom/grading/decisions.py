@@ -9,6 +9,7 @@ from hashlib import sha256
 from itertools import combinations
 from typing import Final
 
+from levels.classroom._numbers import points_text
 from levels.classroom.clock import END_OF_DAY, ISO_TIME, end_of_minute
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.homework import Homework
@@ -54,6 +55,7 @@ class Decisions:
         lines: the line of each case, and of "mark", "extension" and "late".
         work: the fingerprints of the attempts that "mark" and "late" were made for.
         comments: the whole text of the rows with those two decisions.
+        _released: the cases of copying that the decisions about the other students have settled.
     """
 
     cases: dict[str, str] = field(default_factory=dict)
@@ -63,6 +65,7 @@ class Decisions:
     lines: dict[str, int] = field(default_factory=dict)
     work: dict[str, frozenset[str]] = field(default_factory=dict)
     comments: dict[str, str] = field(default_factory=dict)
+    _released: set[str] = field(default_factory=set, repr=False)
 
     def key(self, student: str, word: str) -> str:
         """Identifies a decision from run to run. A different value makes it a new decision."""
@@ -96,6 +99,8 @@ class Decisions:
 
     def ruling(self, case: str) -> str:
         """The decision on a case. A mark settles the cases that were in the file when it was set."""
+        if case in self._released:
+            return "accepted"
         return self.cases.get(case, "undecided") or ("undecided" if self.mark is None else "mark")
 
 
@@ -198,7 +203,7 @@ def _mark(text: str, homework: Homework) -> float:
     if re.fullmatch(r"[1-9]\d*[.,]\d{3}", text) and points * 1000 <= homework.max_points:
         raise ValueError(f"“{text}” could be {points:g} or {points * 1000:g}: write it without three decimals")
     if homework.expected and points > round(homework.max_points, 6):
-        raise ValueError(f"the mark {text} is too high: the maximum is {homework.max_points:g}")
+        raise ValueError(f"the mark {text} is too high: the maximum is {points_text(homework.max_points)}")
     return points
 
 

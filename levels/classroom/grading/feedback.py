@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
+from levels.classroom._numbers import out_of
 from levels.classroom.grading._feedback_folder import update_folder
 from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.grader import UNCHECKED
@@ -116,7 +117,7 @@ def _lines(homework: Homework, result: Result) -> Iterator[str]:
         if row.verdict == "pending":
             yield f"{homework.title_of(row.level) if row.level else 'Part of your submission'}: not graded yet"
         elif row.level:
-            points = f"{row.points:g} of {homework.max_points_of(row.level):g}"
+            points = out_of(row.points, homework.max_points_of(row.level))
             yield f"{homework.title_of(row.level)}: {points} ({_explanation(row)})"
             yield from (f"    {night}" for night in row.nights if row.points)
         elif row.decision:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any, Final
 
+from levels.classroom._numbers import points_text
 from levels.classroom.grading.cells import Cell, table
 from levels.classroom.grading.marks import Mark
 from levels.classroom.grading.results import FIELDS, Result
@@ -74,7 +75,8 @@ def _lines(result: Result, width: int) -> Iterator[str]:
         remarks = "".join(f"; {text}" for text in (row.late, row.decision) if text)
         if row.level:
             stars = "*" * row.stars if row.solved else "-"
-            yield f"  {row.level:<{width}}  {stars:<3}  {row.points:>4g}  {row.verdict}: {row.reason}{remarks}"
+            points = points_text(row.points)
+            yield f"  {row.level:<{width}}  {stars:<3}  {points:>4}  {row.verdict}: {row.reason}{remarks}"
         else:
             detail = f"{row.file}: {row.reason}" if row.student and row.file else row.reason
             yield f"  {row.verdict}: {detail}{remarks}"

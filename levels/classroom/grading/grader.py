@@ -9,8 +9,8 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
+from engine._versions import RulesVersion
 from engine.checker._simulator.host import EnemyUnavailableError
-from engine.machine import CARD_RULES
 from levels.classroom._attack_marks import has_attack
 from levels.classroom.grading._attack_searches import FixSearches
 from levels.classroom.grading._downloads import parse_path
@@ -245,7 +245,12 @@ class Grader:
             )
         except Refused as refused:
             return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
-        if played.has_nights and header.rules >= CARD_RULES and self.homework.pack and not header.pack:
+        if (
+            played.has_nights
+            and RulesVersion(header.rules).scores_lines_and_tests
+            and self.homework.pack
+            and not header.pack
+        ):
             replayed = with_lines_waived(replayed)
         attempt = with_result(attempt, replayed)
         if tries and searches:
@@ -400,7 +405,7 @@ def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: 
 
 def _was_won_by_tests(header: Header, searches: Searches | None) -> bool:
     """Whether a claim may be honest, because the campaign or a pack of format 4 accepted a tested protocol."""
-    may_accept = not header.pack or header.rules >= CARD_RULES
+    may_accept = not header.pack or RulesVersion(header.rules).scores_lines_and_tests
     return may_accept and isinstance(searches, PageSearches) and searches.lacks_proof
 
 

@@ -4,6 +4,7 @@ import re
 from datetime import datetime, timedelta
 from typing import Final, NamedTuple
 
+from levels.classroom._numbers import out_of
 from levels.classroom.clock import days_rounded_up, elapsed
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading.homework import Homework
@@ -100,5 +101,5 @@ def penalty_warning(text: str, homework: Homework) -> str:
         return ""
     percent = points * 100 if points < 1 else points
     return (
-        f"--late-penalty deducts {points:g} of {maximum:g} points a day. For a percentage, write {percent:g}%"
+        f"--late-penalty deducts {out_of(points, maximum)} points a day. For a percentage, write {percent:g}%"
     )

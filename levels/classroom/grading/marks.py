@@ -178,6 +178,18 @@ class Marks:
             len(self._players[each]) > owners for each in entry.attempt.traits
         )
 
+    def _sharers(self, attempt: Attempt) -> set[str]:
+        return set[str]().union(*(self._players.get(trait, ()) for trait in attempt.traits))
+
+    def _copy_evidence(self, attempt: Attempt) -> list[str]:
+        """The students who have submitted an attempt, and the fingerprints of all that exactly they share."""
+        students = self._sharers(attempt)
+        entries = (
+            (each for id in students for each in self._people[same_id(id)].entries) if all(students) else ()
+        )
+        shared = {each.attempt.fingerprint for each in entries if self._sharers(each.attempt) == students}
+        return [*sorted(students), *sorted({attempt.fingerprint, *shared})]
+
     def _points(self, attempt: Attempt) -> int | float:
         return self.homework.points_of(attempt) if attempt.counts else 0
 
@@ -262,8 +274,7 @@ class Marks:
 
     def _row(self, person: _Person, name: str, chosen: _Entry, plays: int) -> Mark:
         attempt, graded = chosen.attempt, chosen.graded
-        players = (self._players.get(trait, set()) for trait in attempt.traits)
-        same = sorted(set().union(*players) - {person.id} - person.teammates)
+        same = sorted(self._sharers(attempt) - {person.id} - person.teammates)
         nights = self.homework.nights_of(attempt)
         parts = f"; {text}" if (text := parts_text(nights)) else halved_remark(nights)
         reason = attempt.reason + parts + (f"; same file as {join_names(same)}" if same else "")

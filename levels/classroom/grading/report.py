@@ -6,6 +6,7 @@ from html import escape
 from typing import Final
 
 from levels.classroom._attack_marks import has_attack, has_fix
+from levels.classroom._numbers import points_text
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.insights import Insight
 from levels.classroom.grading.marks import Mark
@@ -114,7 +115,7 @@ def _students(
             rows.setdefault(mark.student or mark.file, {})[mark.level] = mark
     for student, own in rows.items():
         cells = "".join(_cell(homework, own.get(level.level)) for level in levels)
-        total = totals.get(student) or f"{sum(mark.points for mark in own.values()):g}"
+        total = totals.get(student) or points_text(sum(mark.points for mark in own.values()))
         yield f"<tr><td>{_student_label(next(iter(own.values())))}</td>{cells}<td>{_text(total)}</td></tr>"
     yield "</tbody></table></div>"
 
@@ -127,7 +128,7 @@ def _cell(homework: Homework, mark: Mark | None) -> str:
     stars = f"{'★' * mark.stars}{'☆' * (3 - mark.stars)}" if mark.solved else "not solved"
     odd = f' <span class="odd">{mark.verdict}</span>' if mark.verdict in _VERDICTS else ""
     odd += f" <small>{_text(mark.decision)}</small>" if mark.decision else ""
-    points = f" <small>({mark.points:g} point{'s' * (mark.points != 1)})</small>"
+    points = f" <small>({points_text(mark.points)} point{'s' * (mark.points != 1)})</small>"
     odd += " <small>tested</small>" if mark.tested else ""
     late = " <small>late</small>" if mark.late else ""
     level = homework.level(mark.level)

@@ -8,6 +8,8 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import Final, NamedTuple
 
+from levels.classroom._numbers import out_of, points_text
+from levels.classroom.grading._copies import released_cases
 from levels.classroom.grading.cells import Cell
 from levels.classroom.grading.decisions import Decisions
 from levels.classroom.grading.graded import Attempt
@@ -123,14 +125,14 @@ class Result:
             return "not graded yet"
         if self.total is None:
             return "withheld until the lecturer has reviewed it" if self.status == "withheld" else "no mark"
-        parts = [f"{self.total:g} of {self.maximum:g}"]
+        parts = [out_of(self.total, self.maximum)]
         if self.status == "overridden":
             parts.append("set by the lecturer")
         elif self.decisions.extension:
             parts.append(f"with a {self.decisions.extension / timedelta(days=1):.3g}-day extension")
         if self.penalty:
             days = count(self.late_days, "late day")
-            parts.append(f"{self.penalty:g} deducted for {days}, according to {self.late.source}")
+            parts.append(f"{points_text(self.penalty)} deducted for {days}, according to {self.late.source}")
         if self.omits_late_work:
             parts.append("later work does not count, because it would not raise the mark after its penalty")
         return "; ".join(parts)
@@ -159,23 +161,29 @@ def results_of(
     marks: Marks, decisions: Mapping[str, Decisions], statuses: Mapping[str, str], per_day: float
 ) -> Iterator[Result]:
     """A result for each student, and for each file without one. `statuses` come from Moodle's worksheet."""
-    uncombined = copy(marks)
-    uncombined._combines = False
-    for person in marks._people.values():
-        own = decisions.get(person.id, Decisions())
-        status = statuses.get(person.id, "")
-        result = _Submissions(marks, person, own, status, per_day).best()
-        if (
-            per_day
-            and result.total is not None
-            and any(e.partner for e in marks._choose(person.entries).values())
-        ):
-            # A late attack or fix may cost more than it adds.
-            other = _Submissions(uncombined, person, own, status, per_day).best()
-            result = max(result, other, key=lambda each: each.total or 0)
-        yield result
+    people = list(marks._people.values())
+    first = [_result(marks, each, decisions.get(each.id, Decisions()), statuses, per_day) for each in people]
+    for person, result in zip(people, first, strict=True):
+        if released := released_cases(result, first):
+            yield _result(marks, person, replace(result.decisions, _released=released), statuses, per_day)
+        else:
+            yield result
     for rows in marks._unowned_rows():
         yield Result(rows, _maximum(marks.homework, rows))
+
+
+def _result(
+    marks: Marks, person: _Person, own: Decisions, statuses: Mapping[str, str], per_day: float
+) -> Result:
+    status = statuses.get(person.id, "")
+    result = _Submissions(marks, person, own, status, per_day).best()
+    if per_day and result.total is not None and any(e.partner for e in marks._choose(person.entries).values()):
+        # A late attack or fix may cost more than it adds.
+        uncombined = copy(marks)
+        uncombined._combines = False
+        other = _Submissions(uncombined, person, own, status, per_day).best()
+        return max(result, other, key=lambda each: each.total or 0)
+    return result
 
 
 class _Submissions:
@@ -231,7 +239,7 @@ class _Submissions:
         return replace(
             best,
             rows=rows,
-            cases=list({case.code: case for each in options for case in each.cases}.values()),
+            cases=list({(case.code, case.row.level): case for each in options for case in each.cases}.values()),
             times=list(self._times.values()),
             work=_fingerprints(self._entries),
             omits_late_work=omitted,
@@ -265,10 +273,19 @@ class _Submissions:
                 kept = [each for each in pool if not any(_disqualifies(case, each) for case in confirmed)]
                 pool = kept if len(kept) < len(pool) else []
 
+    def _joined(self, case: Case) -> Case:
+        """Gives a shared attempt the code of the whole copy, unless the decisions file lists it on its own."""
+        if case.attempt is None or not case.row.same_as or case.code in self._own.cases:
+            return case
+        return case._replace(code=_case_code("copy", *self._marks._copy_evidence(case.attempt)))
+
     def _result(self, entries: Sequence[_Entry]) -> Result:
         homework, own = self._marks.homework, self._own
         evidence = list(self._marks._rows_of(self._person, entries))
-        cases = [*self._file_cases, *(case for case in _cases(evidence) if case.attempt is not None)]
+        cases = [
+            *self._file_cases,
+            *(self._joined(case) for case in _cases(evidence) if case.attempt is not None),
+        ]
         rulings = {case.row: own.ruling(case.code) for case in cases}
         rows = [
             replace(_apply_decisions(row, cases, own, homework), decision=rulings.get(row, ""))

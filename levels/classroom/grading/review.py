@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from levels.classroom.grading.decisions import work_code
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.lateness import LECTURER
-from levels.classroom.grading.results import Result
+from levels.classroom.grading.results import Case, Result
 from levels.io.sanitize import clean
-from levels.phrases import count
+from levels.phrases import count, join_names
 
 
 def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str = "") -> list[str]:
@@ -34,7 +34,7 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
                         # An empty cell would let the earlier mark settle this case unseen.
                         "decision": "" if own.mark is None else "undecided",
                         "name": row.name,
-                        "problem": ": ".join(filter(None, (row.level or row.file, row.reason))),
+                        "problem": _problem([each for each in result.cases if each.code == code]),
                         "case": code,
                     }
                 )
@@ -64,6 +64,16 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
     if file.is_new:
         notes.append(f"{clean(file.path)}: created, so no earlier decisions were applied")
     return [*notes, f"{clean(file.path)}: added {count(len(added), 'case')}"] if added else notes
+
+
+def _problem(parts: Sequence[Case]) -> str:
+    """Describes a case, which has a part for each level of a copied file."""
+    row = parts[0].row
+    if len(parts) == 1:
+        return ": ".join(filter(None, (row.level or row.file, row.reason)))
+    edited = [each.row.level for each in parts if each.row.verdict == "edited"]
+    text = f"{count(len(parts), 'level')}: same file as {join_names(row.same_as)}"
+    return f"{text}; edited: {join_names(edited)}" if edited else text
 
 
 def _outdated(result: Result) -> Iterator[tuple[str, str]]:

@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from levels.classroom._numbers import points_text
 from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
@@ -86,8 +87,8 @@ def ledger_summary(homework: Homework, results: Sequence[Result], ledger: Ledger
     upload, students = ledger.upload, ledger.enrollment.roster.by_id
     if upload.maximum is not None and homework.expected and upload.maximum != homework.max_points:
         yield (
-            f"{homework.title} is worth {homework.max_points:g} points, "
-            f"but the assignment in {upload.platform} is worth {upload.maximum:g}"
+            f"{homework.title} is worth {points_text(homework.max_points)} points, "
+            f"but the assignment in {upload.platform} is worth {points_text(upload.maximum)}"
         )
     if upload.advice:
         yield upload.advice
@@ -102,9 +103,9 @@ def ledger_summary(homework: Homework, results: Sequence[Result], ledger: Ledger
     for entry in ledger.entries:
         who = students[entry.student].label if entry.student in students else entry.student
         if entry.replaced:
-            replaced.append(f"  replaced: {who}: {entry.replaced} is now {entry.points:g}")
+            replaced.append(f"  replaced: {who}: {entry.replaced} is now {points_text(entry.points)}")
         elif entry.reason:
-            unplaced.append(f"  not placed: {who}, mark {entry.points:g}: {entry.reason}")
+            unplaced.append(f"  not placed: {who}, mark {points_text(entry.points)}: {entry.reason}")
     unowned = (row for row in rows if not row.student and row.verdict == "other-student")
     unplaced += [f"  not placed: {row.file}: student unknown" for row in unowned]
     withheld = sum(result.status == "withheld" for result in results)

@@ -15,6 +15,7 @@ from engine.run import Run
 from levels.format.build_model import build
 from levels.option_text import option_text
 from levels.phrases import format_sentence, join_names, number_word, shown
+from levels.stage.letters import possible_forgeries
 from levels.stage.picks import split_dispatches
 from levels.stage.playable import PlayableStage
 from levels.stage.task import Task
@@ -49,6 +50,16 @@ class Ballot:
 
 def ballot_of(playing: PlayableStage) -> Ballot | None:
     """The stage's audience question, or None if its first choice is unsuitable for a vote."""
+    ballot, start = _legal_moves(playing), playing.begin()
+    forgeries = possible_forgeries(playing.model, start.now, playing.batch(start))
+    if ballot is None or not forgeries:
+        return ballot
+    # The page lists these too. A forgery is discarded, so it has the effect of silence.
+    silence = ({0: playing.protocol.machine.label(None)},)
+    return Ballot(ballot.question, (*ballot.options, *(Option(each, silence) for each in forgeries)))
+
+
+def _legal_moves(playing: PlayableStage) -> Ballot | None:
     start = playing.begin()
     if (hall := playing.stage.hall) is not None:
         options = (Option(each.says, split_dispatches(playing, start, each.picks)) for each in hall.options)

@@ -12,7 +12,9 @@ from engine.run import Run
 from levels.advice.solver import solve
 from levels.classroom.hall.ballot import Option
 from levels.phrases import format_sentence
+from levels.session.stars import excess
 from levels.stage.deeds import decision_text
+from levels.stage.letters import possible_forgeries
 from levels.stage.playable import PlayableStage
 from levels.stage.task import Task
 from levels.stage.turns import Stopped
@@ -41,7 +43,9 @@ def outcome(playing: PlayableStage, option: Option, patience: SearchLimits = DEF
     An option with variants gets the outcome of the first one that does not lose, if there is one.
     """
     if not option.variants:
-        return _play(playing, option, patience)
+        result, start = _play(playing, option, patience), playing.beginning
+        why = possible_forgeries(playing.model, start.now, playing.batch(start)).get(option.says)
+        return replace(result, why=(format_sentence(why), *result.why)) if why else result
     lost: list[Outcome] = []
     for variant in option.variants:
         result = _play(playing, variant, patience)
@@ -59,6 +63,13 @@ def _play(playing: PlayableStage, option: Option, patience: SearchLimits) -> Out
     run = playing.begin()
     for drafts in option.picks:
         run = playing.dispatch(run, dict(drafts))
+    result = _result(playing, run, patience)
+    if result.reached and run.over and (why := excess(playing.stage, playing.spent(run))):
+        return Outcome("did it, but above par", (*result.why, format_sentence(why)), True)
+    return result
+
+
+def _result(playing: PlayableStage, run: Run[Any], patience: SearchLimits) -> Outcome:
     model, judged = playing.model, playing.judge(run)
     if isinstance(model, Task):
         summary = model.audience_result(run.now)

@@ -15,6 +15,7 @@ from engine.checker.parse.syntax import (
 from engine.checker.setup import EVENTS, SEALS, Block, Goal, Role
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
+from levels._formats import LevelFormat
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.night import (
     NEAR_MISS,
@@ -78,7 +79,14 @@ class Definitions:
         variables = {name for role in self.roles.values() for name in role.variables}
         groups = (f"{role}s" for role in tables.roles)
         self.goal_words = Vocabulary(
-            {*self.constants, *groups, "traitors", "crashes", "it", *["now"] * (tables.format > 1)},
+            {
+                *self.constants,
+                *groups,
+                "traitors",
+                "crashes",
+                "it",
+                *(["now"] if LevelFormat(tables.format).has_clock else []),
+            },
             attributes={*variables, "name", "alive"},
         )
 

@@ -9,6 +9,7 @@ from engine.checker.parse.syntax import (
 )
 from engine.checker.setup import Block, Enemy, Line, Orders, Setup
 from engine.checker.world.transitions import World
+from levels._formats import LevelFormat
 from levels.format.orders.definitions import Definitions
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, refuse
@@ -100,7 +101,7 @@ class _Reader:
 
     def _lessons(self, night: NightTable, hand: Mapping[str, Card], path: Path) -> Iterator[Lesson]:
         for at, table in enumerate(night.lessons):
-            if self._file.format == 1:
+            if not LevelFormat(self._file.format).has_fault_tables:
                 refuse(path, "to use “lessons”, write format = 2")
             has = self._pattern(table.has, hand, (*path, at, "has"))
             yield Lesson(has, self._pattern(table.lacks, hand, (*path, at, "lacks")), table.says)
@@ -125,7 +126,7 @@ class _Reader:
             path = ("night", at)
             has_enemy = table.faults or (table.rule and table.enemies)
             if not (table.goal and table.cast and table.goals and has_enemy and table.open):
-                needs = "faults" if file.format > 1 else "rule, enemies"
+                needs = "faults" if LevelFormat(file.format).has_fault_tables else "rule, enemies"
                 refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
             _check_way_to_win(table, file, path)
             for id_, card in table.cards.items():
@@ -160,7 +161,7 @@ class _Reader:
                 road=table.road or Setup.road,
                 prompt=not table.patient,
                 sealed=table.seals is not False,
-                loopback=file.format > 1 and file.to_self,
+                loopback=LevelFormat(file.format).has_loopback and file.to_self,
             )
             setups = Situations(
                 calm, table, paths, defined.people, defined.constants, self._reads(cards)
@@ -221,8 +222,14 @@ class _Reader:
         """Each night with the keys that it inherits, and the places where those were written."""
         values, paths = dict[str, Any](), dict[str, Path]()
         for at, table in enumerate(self._file.night):
-            if table.faults and (table.enemies or table.rule or self._file.format == 1):
-                message = "write format = 2" if self._file.format == 1 else "remove “enemies” and “rule”"
+            if table.faults and (
+                table.enemies or table.rule or not LevelFormat(self._file.format).has_fault_tables
+            ):
+                message = (
+                    "write format = 2"
+                    if not LevelFormat(self._file.format).has_fault_tables
+                    else "remove “enemies” and “rule”"
+                )
                 refuse(("night", at, "faults"), f"to use “faults”, {message}")
             for key in ("enemies", "rule") if table.faults else ("faults",) * bool(table.enemies):
                 values.pop(key, None)
@@ -249,7 +256,7 @@ def _check_way_to_win(table: NightTable, file: OrdersFile, path: Path) -> None:
         refuse((*path, "attack_wins"), "add “attack”, which tells the player what to aim for")
     if (table.par is None) != (file.night[0].par is None):
         refuse(path, "either every night has a “par” or none has: add or remove it")
-    if table.par is not None and not (table.attack_wins and file.format > 1):
+    if table.par is not None and not (table.attack_wins and LevelFormat(file.format).has_fault_tables):
         refuse((*path, "par"), "to use “par”, write attack_wins = true and format = 2")
     if table.claim and not (table.impossible or (table.attack_wins and table.par is None)):
         refuse((*path, "claim"), "add “impossible”, with the goals that orders fail tonight")

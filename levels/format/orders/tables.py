@@ -4,6 +4,7 @@ from typing import Annotated, Any, Final, Literal, Self
 
 from pydantic import Field, StringConstraints, model_validator
 
+from levels._formats import LevelFormat
 from levels.format._art import SpriteName
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
 from levels.format.level import Head, Hint, LevelText, Outline
@@ -505,5 +506,5 @@ class OrdersFile(Head):
             "night": {"__all__": {**night, "cards": {"__all__": card}, "cases": {"__all__": case}}},
         }
         played = self.model_dump(mode="json", include=include, exclude_defaults=True)
-        played |= {"format": self.format} if self.format > 1 else {}
+        played |= {"format": self.format} if LevelFormat(self.format).is_in_digest else {}
         return {**played, "attacks": [each.attack is not None for each in self.night]}

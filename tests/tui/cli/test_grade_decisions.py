@@ -302,3 +302,10 @@ def test_a_deleted_mark_is_removed_from_the_feedback(decide):
         FILE.write_text(HEADER + row, encoding="utf-8")
         decide({"tom.jsonl": won()}, "csv", "--feedback", "fb")
         assert f"Total: {total}" in Path("fb/kim.txt").read_text("utf-8")
+
+
+@pytest.mark.parametrize(("decision", "kim"), [("confirmed", "0"), ("accepted", "3")])
+def test_one_decision_about_the_copy_also_settles_the_original(decide, decision, kim):
+    decide(copied())
+    fill_in(kim=decision)
+    assert decide(copied())[:2] == (0, ["", "3", kim])

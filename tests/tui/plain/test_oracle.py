@@ -196,6 +196,7 @@ def test_help_lists_every_command() -> None:
     out = played(tents(), "help")
     for word in ("oracle", "worlds", "watch", "hint"):
         assert f" {word}," in out
+    assert "watch" in out.partition("These do nothing here: ")[2].partition("\n")[0]
 
 
 def test_the_targets_of_a_case_are_listed_once() -> None:

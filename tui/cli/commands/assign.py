@@ -4,6 +4,7 @@ from collections import Counter
 from pathlib import Path
 from typing import TextIO
 
+from levels.classroom._copied_answers import has_own_cases, variants_won_by_copying
 from levels.classroom.assignment import SUFFIX, variants_in
 from levels.classroom.assignment_folder import (
     AssignmentFolder,
@@ -118,6 +119,8 @@ def _variant_report(pack: Pack, id: str) -> dict[str, object]:
     """Report how many variants a level has, or why it has none. Rejects variants not proved equally hard."""
     variants = variants_in(pack, id)
     record: dict[str, object] = {"level": id, "variants": len(variants)}
+    if has_own_cases(pack.level(id)):
+        record["own_cases"] = True
     if len(variants) == 1:
         named = "it is listed under “alike” in pack.toml"
         return {**record, "why": named if id in pack.alike else why_no_variants(pack.level(id))}
@@ -128,15 +131,27 @@ def _variant_report(pack: Pack, id: str) -> dict[str, object]:
         raise file_error(
             pack.file, f'{id}: {problem}: turn off its variants with alike = ["{id}"] in pack.toml'
         )
-    return {**record, "par": [par for _, par in answers(variants[0])]}
+    return {
+        **record,
+        "par": [par for _, par in answers(variants[0])],
+        "won_by_copying": variants_won_by_copying(variants),
+    }
 
 
 def _describe(level: dict[str, object]) -> str:
+    cases = ". Each student gets their own cases" if "own_cases" in level else ""
     if "why" in level:
-        return f"{level['level']}: no variants, because {level['why']}"
+        return f"{level['level']}: no variants, because {level['why']}{cases}"
+    start = f"{level['level']}: {level['variants']} variants"
     if "questions" in level:
-        return f"{level['level']}: {level['variants']} variants, with different questions of the same kinds"
-    return f"{level['level']}: {level['variants']} variants, proved to be equally hard"
+        return f"{start}, with different questions of the same kinds"
+    if level["won_by_copying"] == level["variants"]:
+        effect = "They only relabel seats: one list of answers wins them all"
+    else:
+        effect = (
+            f"They exchange seats, which changes the answers: those to the first win {level['won_by_copying']}"
+        )
+    return f"{start}, proved to be equally hard. {effect}{cases}"
 
 
 def _refuse_changes(files: list[StudentFile]) -> None:

@@ -118,7 +118,7 @@ def _write_pack(home: Home, file: str | None, output: str | None, student: str) 
         raise _NotExported(f"{nothing}: strategikon play {clean(homework.file)}", 1) from None
     except NotWritten as problem:
         raise _NotExported(str(problem)) from None
-    return submission.file, submission.attempts, (*submission.results, submission.told)
+    return submission.file, submission.attempts, (*submission.results, submission.total, submission.told)
 
 
 def _write_levels(home: Home, ids: Sequence[str], output: str) -> ExportSummary:

@@ -6,9 +6,11 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
+from levels._formats import PackFormat
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import warnings_of
 from levels.certification.limits import Limits
+from levels.classroom._guessers import METHOD, guessed
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.file_names import misnamed_levels
 from levels.classroom.pack import PACK_FILE, Pack, open_pack
@@ -58,10 +60,16 @@ def write_pack(
             file=err,
         )
         return code
-    levels = counted(pack.levels, "levels played at random")
-    measured = {level.id: guessability(level, Limits(seconds, states)) for level in levels}
-    guessing = {id: each for id, each in measured.items() if each}
+    measured = {
+        level.id: (guessability(level, Limits(seconds, states)), guessed(pack, level, Limits(seconds, states)))
+        for level in counted(pack.levels, "levels played at random")
+    }
+    guessing = {id: first for id, (first, _) in measured.items() if first}
+    marks = {id: mark for id, (_, mark) in measured.items() if mark}
     warnings = _warnings(pack) + [f"{id}: {text}" for id, each in guessing.items() for text in each.warnings]
+    warnings += [f"{id}: guessing earns most of the marks" for id, each in marks.items() if each.is_most]
+    unknown = (level.id for level in pack.levels if level.id not in marks and not level.once)
+    warnings += [f"{id}: guessing was not measured within the time limit; raise --seconds" for id in unknown]
     own_pages = (level for level in pack.levels if level.is_page and not is_built_in(level))
     warnings += [f"{level.id}: {each.message}" for level in own_pages for each in warnings_of(level)]
     left = _left_out(pack)
@@ -79,13 +87,20 @@ def write_pack(
             "warnings": warnings,
             "format": pack.format,
             "notes": notes,
-            "random_wins": {id: each.share for id, each in guessing.items()},
+            "random_wins": {id: each.wins for id, each in marks.items()},
+            "first_try_wins": {id: each.share for id, each in guessing.items()},
+            "guessed_points": {id: each.points for id, each in marks.items()},
         }
         print_json(record, out)
         return 0
     print(f"{clean(str(file))}: {pack.title}, {count(len(pack.ids), 'level')}: {', '.join(pack.ids)}", file=out)
-    for id, each in guessing.items():
-        print(f"{id}: {each.summary}", file=out)
+    for id, (first, mark) in measured.items():
+        if figures := [
+            text for text in (first and f"{first.summary} at the first try", mark and mark.summary) if text
+        ]:
+            print(f"{id}: {'; '.join(figures)}", file=out)
+    if marks:
+        print(f"method: {METHOD}", file=out)
     if left:
         print(f"skipped (not listed in “order”): {', '.join(left)}", file=out)
     for note in notes:
@@ -97,7 +112,8 @@ def write_pack(
 
 def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
     """The file that is being replaced may have been handed out, and then its marks must not change."""
-    if pack.format == 1 and not pack.move_hints:
+    new = PackFormat(pack.format)
+    if not new.is_separate and not pack.move_hints:
         yield "release 0.2.0 and earlier cannot open a pack without move hints, although it has format 1"
     try:
         old = open_pack(file)
@@ -105,23 +121,24 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
         return
     if old.id != pack.id:
         return
-    name = clean(str(file))
+    name, before = clean(str(file)), PackFormat(old.format)
+    has_pages = any(level.is_page for level in pack.levels)
     counted = min(pack.format, 3)  # Later formats count the attempts of format 3.
-    if pack.format > 1 and not pack.upgraded and (old.format < counted or old.upgraded):
+    if new.is_separate and not pack.upgraded and (old.format < counted or old.upgraded):
         yield (
             f"{name} now has format {pack.format}, and no longer counts attempts of format "
             f"{min(old.format, counted - 1)}. "
             f"If students have made any, add upgraded = true to {PACK_FILE} and pack again"
         )
-    elif pack.format > 4 and not pack.upgraded and old.format < 5 and any(e.is_page for e in pack.levels):
+    elif has_pages and new.has_compiled_enemy and not (pack.upgraded or before.has_compiled_enemy):
         yield (
             f"{name} now has format {pack.format}, whose stronger enemy may break protocols that have won. "
             f"If students have the old file, add upgraded = true to {PACK_FILE} and pack again"
         )
-    elif (old.format, pack.format) == (5, 6) and not old.upgraded and any(e.is_page for e in pack.levels):
+    elif has_pages and before.has_compiled_enemy and before < new and not old.upgraded:
         yield (
-            f"{name} now has format 6, whose enemy may break protocols that have won. "
-            f"If students have the old file, write format = 5 in {PACK_FILE} and pack again"
+            f"{name} now has format {new}, whose enemy may break protocols that have won. "
+            f"If students have the old file, write format = {before} in {PACK_FILE} and pack again"
         )
     elif old.format < pack.format:
         yield f"{name} had format {old.format}, and now has format {pack.format}, as {PACK_FILE} says"

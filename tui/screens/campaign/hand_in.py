@@ -56,7 +56,7 @@ class HandInScreen(Notice):
             told, folder = written.told, "your downloads." if IN_BROWSER else written.file.absolute().parent
             if IN_BROWSER and not self._home.student:
                 told = f"{written.file} has no student ID. Click Student ID, then save your submission again."
-            lines = (*written.results, "", told, f"It is in {folder}")
+            lines = (*written.results, written.total, "", told, f"It is in {folder}")
         except Stopped:
             return
         except (NothingPlayed, NotWritten) as problem:

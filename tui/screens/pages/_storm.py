@@ -22,12 +22,20 @@ FRAME_ROWS: Final = 3
 MIN_ROWS, MAX_ROWS = 5, 20
 
 
+Show = tuple[Film, ProtocolBoard]
+
+
+def recorded(ruling: Ruling) -> Show:
+    film = win_film(ruling)
+    return film, clock_board(film.clock)
+
+
 class Storm:
     """Records a sample run on `worker`, and plays it in a loop in the dialog's widget `#storm`."""
 
     def __init__(self, dialog: Dialog[Any], animator: Animator, worker: Worker) -> None:
         self._dialog, self._animator, self._worker = dialog, animator, worker
-        self._show: tuple[Film, ProtocolBoard] | None = None
+        self._show: Show | None = None
         self._frames: Iterator[tuple[int, float]] = iter(())
         self._time = 0
 
@@ -35,12 +43,10 @@ class Storm:
     def is_ready(self) -> bool:
         return self._show is not None
 
-    def start(self, ruling: Ruling, is_shown: bool = True) -> None:
-        def prepare(_: object) -> tuple[Film, ProtocolBoard]:
-            film = win_film(ruling)
-            return film, clock_board(film.clock)
+    def start(self, ruling: Ruling, is_shown: bool = True, show: Show | None = None) -> None:
+        """`show` is the run, if it is recorded already."""
 
-        def play(prepared: tuple[Film, ProtocolBoard]) -> None:
+        def play(prepared: Show) -> None:
             film, board = prepared
             self._show = film, replace(board, pins=pins_of(self._dialog.app, film.level))
             timed = pacing(film)
@@ -48,7 +54,10 @@ class Storm:
             if is_shown:
                 self._next_frame()
 
-        self._worker.start(prepare, play, BACKGROUND)
+        if show:
+            play(show)
+        else:
+            self._worker.start(lambda _: recorded(ruling), play, BACKGROUND)
 
     def _next_frame(self) -> None:
         """If animations are off, the film stays on its last frame."""

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 
+from levels.classroom._numbers import out_of, points_text
 from levels.player_data._marks import marks_of
 
 if TYPE_CHECKING:
@@ -17,7 +18,7 @@ def mark_summary(pack: "Homework", progress: "Progress", key: str) -> str:
     solved = [id for id in pack.ids if progress.won(id)]
     if not solved and not _points(pack, progress, pack.ids):
         order = "Nothing is locked: play in any order. " if len(pack.ids) > 1 else ""
-        return f"{order}You can earn {pack.max_points} points."
+        return f"{order}You can earn {points_text(pack.max_points)} points."
     total = score(pack, progress, pack.ids)
     if len(solved) < len(pack.ids):
         return f"{total} so far. {key} saves your submission."
@@ -25,7 +26,7 @@ def mark_summary(pack: "Homework", progress: "Progress", key: str) -> str:
 
 
 def score(pack: "Homework", progress: "Progress", ids: Iterable[str]) -> str:
-    return f"{_points(pack, progress, ids):g} of {pack.max_points} points"
+    return f"{out_of(_points(pack, progress, ids), pack.max_points)} points"
 
 
 def _points(pack: "Homework", progress: "Progress", ids: Iterable[str]) -> float:

@@ -3,8 +3,9 @@
 from datetime import datetime
 from typing import TYPE_CHECKING, cast
 
+from levels.player_data._marks import marks_of
 from tui.platform import SET_ID
-from tui.view.campaign._marks import mark_summary, score
+from tui.view.campaign._marks import mark_summary
 
 if TYPE_CHECKING:
     from levels.classroom.pack import Pack as Homework
@@ -49,12 +50,11 @@ def heading(pack: "Homework", student: str) -> tuple[str, ...]:
 
 
 def score_summary(pack: "Homework", progress: "Progress", key: str) -> str:
-    """Report only the points that follow from the stars. Piped dialogues keep this wording."""
+    """Report the points so far, or only the levels done if the points depend on games not replayed yet."""
     solved = [id for id in pack.ids if progress.won(id)]
     imperfect = (pack.level(id) for id in solved if progress.stars(id) < 3)
     by_part = any(each.is_marked_by_night or (each.dealer and "attack" in each.data) for each in imperfect)
-    if by_part or (solved and any(pack.level(id).exam for id in pack.ids)):
+    has_exam = bool(solved) and any(pack.level(id).exam for id in pack.ids)
+    if marks_of(progress) is None and (by_part or has_exam):
         return f"{len(solved)} of {len(pack.ids)} done. {key} saves your submission."
-    if pack.format > 1 and any(progress.tried(id) and not progress.won(id) for id in pack.ids):
-        return f"{score(pack, progress, solved)}, plus a share for each stage won. {key} saves your submission."
     return mark_summary(pack, progress, key)

@@ -1,7 +1,7 @@
 """Pages that a lecturer steps through, and the votes that are counted on them."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -40,6 +40,29 @@ class Presentation(ABC):
     def saved_state(self) -> str:
         """What is needed to resume; "" if there is nothing to save."""
         return ""
+
+    def _place_and_counts(self) -> str:
+        if self.page.kind == "end":
+            return ""
+        votes = [
+            f"{vote}={','.join('' if count is None else str(count) for count in counts)}"
+            for vote, counts in self._counts.items()
+            if any(count is not None for count in counts)
+        ]
+        votes += self.phones.saved()
+        place = self._resume_page or self.place
+        return " ".join([str(place), *votes]) if place or votes else ""
+
+    def _resume(self, saved: str, ballots: Mapping[str, Ballot]) -> None:
+        """Restore what `_place_and_counts` returned. Counts that do not fit their ballot are dropped."""
+        place, *votes = saved.split() or ["0"]
+        for each in votes:
+            vote, _, counts = each.partition("=")
+            found = [int(count) if _is_count(count) else None for count in counts.split(",")]
+            if vote in ballots and len(found) == len(ballots[vote].options):
+                self._counts[vote] = found
+        self.phones.restore(votes, ballots)
+        self._resume_page = int(place) if _is_count(place) else 0
 
     @property
     def page(self) -> Page:
@@ -149,3 +172,7 @@ class Presentation(ABC):
         self.place = self.field = self._resume_page = 0
         self._starts_number = True
         self._pages = tuple(self._build_pages())
+
+
+def _is_count(text: str) -> bool:
+    return text.isascii() and text.isdecimal() and int(text) <= MAX_COUNT

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.classroom.hall._comparison import compared
 from levels.classroom.hall.ballot import Ballot, Option, ballot_of
 from levels.classroom.hall.outcome import Outcome, outcome
 from levels.classroom.hall.predictions import answered_in, audience_predictions, stage_of
@@ -33,7 +34,8 @@ from tui.view.hall._evidence import (
 from tui.view.hall._night import NightPages
 from tui.view.hall._solution import solution_pages
 from tui.view.hall.pages import Page, answers, paragraphs, tally
-from tui.view.hall.presentation import MAX_COUNT, Presentation
+from tui.view.hall.presentation import MAX_COUNT as MAX_COUNT
+from tui.view.hall.presentation import Presentation
 
 BET: Final = "bet"
 """The ID of the vote on the level's bet. A vote on a stage has the stage's index as its ID."""
@@ -172,7 +174,9 @@ class Show(Presentation):
             yield from night.question(str(number))
             yield from night.results(counts)
         elif ballot is not None:
-            yield from answers(ballot, counts, results.outcomes)
+            yield from answers(
+                ballot, counts, compared(self._cache.playing(number, DEFAULT_LIMITS), ballot, results.outcomes)
+            )
         yield from results.pages
         for vote, each in self._guesses.items():
             if isinstance(each, Prediction) and answered_in(self.level, each) == number:
@@ -253,28 +257,11 @@ class Show(Presentation):
     @property
     def saved_state(self) -> str:
         """The current page and the counts as a string; empty before the start and on the last page."""
-        if self.page.kind == "end":
-            return ""
-        votes = [
-            f"{vote}={','.join('' if count is None else str(count) for count in counts)}"
-            for vote, counts in self._counts.items()
-            if any(count is not None for count in counts)
-        ]
-        votes += self.phones.saved()
-        place = self._resume_page or self.place
-        return " ".join([str(place), *votes]) if place or votes else ""
+        return self._place_and_counts()
 
     def _restore(self, kept: str) -> None:
-        place, *votes = kept.split() or ["0"]
         ballots = {str(n): ballot for n, ballot in enumerate(self._ballots) if ballot is not None}
-        ballots |= {vote: self._guess(vote) for vote in self._guesses}
-        for each in votes:
-            vote, _, counts = each.partition("=")
-            found = [int(count) if _is_count(count) else None for count in counts.split(",")]
-            if vote in ballots and len(found) == len(ballots[vote].options):
-                self._counts[vote] = found
-        self.phones.restore(votes, ballots)
-        self._resume_page = int(place) if _is_count(place) else 0
+        self._resume(kept, ballots | {vote: self._guess(vote) for vote in self._guesses})
 
 
 def show_for(level: Level, home: Home) -> Show:
@@ -290,7 +277,3 @@ def save_show(show: Presentation, home: Home) -> None:
 
 def _setting_name(level: Level, home: Home) -> str:
     return home.personal(f"hall.{level.id}")
-
-
-def _is_count(text: str) -> bool:
-    return text.isascii() and text.isdecimal() and int(text) <= MAX_COUNT

@@ -148,7 +148,7 @@ def _is_trusted(node: ast.AST, release: Release) -> bool:
         case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
             return name in _TRUSTED
         case ast.Name(name) if name in _TRUSTED:
-            return release < Release.V0_6
+            return not release.has_python_semantics
     return isinstance(node, ast.Name) and node.id == "round"
 
 

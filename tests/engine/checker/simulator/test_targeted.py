@@ -1,4 +1,6 @@
-"""The strategies and the limit on strings that the rules of 0.7.0 add to the search."""
+"""The strategies and the limit on strings that the rules of 0.7.0 and 0.8.0 add to the search."""
+
+from pathlib import Path
 
 import pytest
 
@@ -54,7 +56,11 @@ def test_paxos_without_the_bug_wins():
 @pytest.mark.usefixtures("short_attacks")
 @pytest.mark.parametrize(
     ("id", "added"),
-    [("hung-vote", {"races", "stalling"}), ("high-watermark", {"underLoad"}), ("town-crier", {"lookalikes"})],
+    [
+        ("hung-vote", {"races", "stalling"}),
+        ("high-watermark", {"underLoad", "staleReplies"}),
+        ("town-crier", {"lookalikes"}),
+    ],
 )
 def test_the_jobs_of_the_earlier_rules_keep_their_seeds(id, added, monkeypatch):
     def jobs_under(release):
@@ -68,6 +74,28 @@ def test_the_jobs_of_the_earlier_rules_keep_their_seeds(id, added, monkeypatch):
     assert {each[0] for each in now} > added
 
 
+OLD_ACCEPTANCE = Path(__file__).with_name("protocols") / "chronicle-wrong-old-accepted.txt"
+
+
+def test_an_acceptance_of_an_old_ballot_is_found_with_any_seed():
+    def attack(attacker, weather):
+        setup = weathers_of(page_for("chronicle"), text)[0][-1][0]
+        found = [attacker._first_failure([schedule.Job(setup, "staleReplies", 30_000)]) for _ in range(5)]
+        return all(found) and attacker.shortened(found[0])
+
+    text = tidied(OLD_ACCEPTANCE.read_text(encoding="utf-8"))
+    assert attacked(page_for("chronicle"), text, attack)[0]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("release", "holds"), [(Release.V0_7, True), (CURRENT, False)])
+def test_an_old_acceptance_loses_only_under_the_new_rules(release, holds):
+    page = under_release(page_for("chronicle"), release)
+    assert (
+        rule(page, tidied(OLD_ACCEPTANCE.read_text(encoding="utf-8")), full_proof=False).verdict.holds is holds
+    )
+
+
 def padded(turns):
     loop = f'for turn in range({turns}):\n        assert f"{{tries}}: {{turn}}"'
     return COUNTS_RINGS.replace("tries += 1", f"tries += 1\n    {loop}")
@@ -79,7 +107,7 @@ def test_only_code_that_makes_many_strings_gets_fewer_steps(monkeypatch):
         return attacked(doorbell(), padded(turns), longer, release)[1]
 
     monkeypatch.setattr(schedule, "OUTAGE_JOBS", 0)
-    assert steps(2, CURRENT) == steps(2, Release.V0_6)
+    assert steps(2, Release.V0_7) == steps(2, Release.V0_6)
     assert 0 < steps(100, CURRENT) < steps(100, Release.V0_6) / 5
 
 

@@ -9,7 +9,7 @@ from textual.widgets import Static
 from levels.page.rulings import Ruling
 from tui.look.rich_text import keys_line
 from tui.screens.animator import Animator
-from tui.screens.pages._storm import FRAME_ROWS, MAX_ROWS, MIN_ROWS, Storm
+from tui.screens.pages._storm import FRAME_ROWS, MAX_ROWS, MIN_ROWS, Show, Storm
 from tui.screens.pages.dialogs import content_of
 from tui.screens.window import Reading, titled_box
 from tui.screens.worker import Worker
@@ -27,9 +27,12 @@ class Contender(Reading[None]):
     KEYS = (("esc", "stop the attack, and edit"),)
     BINDINGS = [("escape,e,q", "stop", "stop")]
 
-    def __init__(self, ruling: Ruling, bar: Callable[[int], InkLine], stop: Callable[[], None]) -> None:
+    def __init__(
+        self, ruling: Ruling, bar: Callable[[int], InkLine], stop: Callable[[], None], show: Show | None
+    ) -> None:
         super().__init__()
         self._ruling, self._stop, self._has_ended = ruling, stop, False
+        self._show = show
         self.animator = Animator(self)
         self._storm = Storm(self, self.animator, Worker(self))
         self.bar = Drawn(lambda width, _: [bar(width)], "still-trying")
@@ -44,7 +47,7 @@ class Contender(Reading[None]):
 
     def on_mount(self) -> None:
         self.on_resize()
-        self._storm.start(self._ruling)
+        self._storm.start(self._ruling, show=self._show)
 
     def on_resize(self) -> None:
         lines = list(contender_lines(self._ruling, self.app.size.width - 6))

@@ -19,7 +19,6 @@ from levels.session.play import play
 from levels.session.position import Position, Step
 from levels.stage.known_results import KnownResult, assuming
 from levels.tasks.page import BlankPage
-from tui.platform import IN_BROWSER
 from tui.screens.pages._editor.contender import Contender
 from tui.screens.pages._editor.host import Host, report_error
 from tui.screens.pages._editor.proof import ProofSearch
@@ -135,18 +134,15 @@ class EnemySearch:
         self._screen.redraw()
 
     def _show_contender(self, search: SearchProgress, progress: Progress) -> None:
-        """Show the protocol at work during the long attack, unless the player has turned to something else.
-
-        A browser runs only one job at a time, so it could not record the run.
-        """
+        """Show the protocol at work during the long attack, unless the player has turned to something else."""
         screen, game = self._screen, self._screen.game
-        if search is not self.running or IN_BROWSER:
+        if search is not self.running:
             return
         if self._contender:
             self._contender.bar.refresh()
         elif progress.contender and screen.is_active and search.text == tidied(screen.editor.text):
             bar = partial(search.bar, self._page, glyphs=game.glyphs, has_score=False)
-            self._contender = Contender(progress.contender, bar, self._stop)
+            self._contender = Contender(progress.contender, bar, self._stop, search.show)
             game.push_screen(self._contender)
 
     def _close_contender(self) -> None:

@@ -9,7 +9,9 @@ from textual.widget import Widget
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.search.verdicts import Result
 from levels.format.page.page import Page
+from tui.platform import IN_BROWSER
 from tui.screens.dialogs import Notice
+from tui.screens.pages._storm import Show, recorded
 from tui.screens.worker import Wait
 from tui.view.page._progress import Progress, following, slower_offer
 from tui.view.panels.glyphs import Glyphs
@@ -29,11 +31,15 @@ class SearchProgress:
         self.results: Mapping[int, Result] = {}
         self._progress = Progress()
         self.on_report: Callable[[Progress], None] = lambda _: None
+        self.show: Show | None = None
+        """In a browser, the contender's run. Only one job runs there at a time, so the search records it."""
 
     def ticking(self, page: Page | None = None) -> AbstractContextManager[None]:
         """A context in which a search reports its progress here, from any thread. The score needs `page`."""
 
         def post(progress: Progress) -> None:
+            if IN_BROWSER and progress.contender and self.show is None:
+                self.show = recorded(progress.contender)
             self._views[0].call_later(self._show, progress)
 
         return following(page, self.text, post)

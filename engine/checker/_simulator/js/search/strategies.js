@@ -19,6 +19,7 @@ import { probe, probeWithOldConversations, probeWithOldMessages } from "./probes
 import { Recovery } from "./recovery.js";
 import { Run, unlessAbandoned } from "./run.js";
 import { overtake, Schedule, timelyRun } from "./schedules.js";
+import { playStaleReplies } from "./stale.js";
 import { Steering } from "./steering.js";
 import { Confusers, Storytellers } from "./stories.js";
 import { Contest } from "./treason/contest.js";
@@ -35,7 +36,7 @@ import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES } f
 /**
  * @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" |
  *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "harassment" | "races" | "stalling" |
- *   "underLoad" | "lookalikes"} Strategy
+ *   "underLoad" | "lookalikes" | "staleReplies"} Strategy
  */
 
 export class Strategies {
@@ -134,6 +135,11 @@ export class Strategies {
   /** Plays short runs of episodes, which go on from the rarest situations so far. */
   episodes() {
     this.#explore(() => this.#newRun(), Infinity);
+  }
+
+  /** Plays rival attempts that get part of the way, and lets each process finish with old replies. */
+  staleReplies() {
+    for (;;) unlessAbandoned(() => playStaleReplies(this.#newRun(), this.random));
   }
 
   /** Tries each of the level's known attacks (plays) as it is written, and then with random edits. */

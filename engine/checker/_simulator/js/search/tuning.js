@@ -122,6 +122,14 @@ export const PROBES = {
   conversationLength: [1, 3, 5],
 };
 
+export const STALE_REPLIES = {
+  /** How many attempts get part of the way in one run, and how many round trips each of them completes. */
+  rivalAttempts: [2, 3, 4],
+  roundTrips: [0, 1, 1, 1, 2],
+  /** How often a process may begin again, if its attempt is refused. */
+  tries: 3,
+};
+
 export const OUTAGES = {
   /** The most timeouts of each process while no message arrives, and the most steps of any other outage. */
   blackoutTimeouts: 2_100,

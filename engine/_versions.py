@@ -1,0 +1,31 @@
+"""What each version of the rules does. A saved game records its version, and is replayed under it."""
+
+
+class Since:
+    """Declares a capability of a version number: true for the version `first`, and for every later one."""
+
+    def __init__(self, first: int) -> None:
+        self._first = first
+
+    def __get__(self, version: int | None, owner: type) -> bool:
+        return version is not None and version >= self._first
+
+
+class RulesVersion(int):
+    """A version of the rules, such as `Machine.rules` or the one in a transcript's header."""
+
+    echoes_when_ready = Since(2)
+    """In reliable broadcast, a process that becomes ready also echoes."""
+    joins_any_later_view = Since(2)
+    """A PBFT replica joins a view change once f + 1 others want later views, even different ones."""
+    stops_at_violation = Since(2)
+    """An asynchronous stage ends as soon as a safety property is violated."""
+    has_newer_oracle = Since(2)
+    """The oracle knows the solvers in `breaks`, and tries the newest positions first."""
+    mutant_keeps_its_promise = Since(3)
+    """The Paxos mutant `promise-below-promise` differs from `lower-promise`."""
+    cancels_timers = Since(4)
+    """Protocols cancel and restart their timers; see `Machine.timer_commands`."""
+    has_pbft_timers_of_the_paper = Since(5)
+    scores_lines_and_tests = Since(6)
+    """Short orders earn a star, and in a pack a tested protocol can win."""

@@ -1,0 +1,55 @@
+"""What each format of a pack or a level file does. A file keeps its format, so that its marks never change."""
+
+from typing import Final
+
+from engine._versions import Since
+from engine.checker._releases import Release
+
+NEWEST_PACK: Final = 7
+
+
+class PackFormat(int):
+    """The `format` in `pack.toml`."""
+
+    is_separate = Since(2)
+    """Only attempts at the pack itself count, all are submitted, and each student is dealt their own cases."""
+    gives_shares = Since(2)
+    """An unfinished level earns a share of its points."""
+    records_all_rules = Since(2)
+    """`pack` writes each stage's rules version. Before, older releases would have rejected that key."""
+    keeps_joiners = Since(2)
+    """A student's name keeps its zero-width joiners."""
+    marks_each_night = Since(3)
+    accepts_tests = Since(4)
+    """A protocol can win without a proof, unless the pack says `needs_proof`."""
+    marks_attacks = Since(5)
+    has_compiled_enemy = Since(5)
+    has_display_keys = Since(6)
+    """Its copies of the campaign's levels have the keys that 0.6.0 rejects."""
+
+    @property
+    def releases(self) -> tuple[Release, ...]:
+        """The releases whose rules count on its pages, newest first."""
+        return _RELEASES.get(self, UPGRADED_RELEASES)
+
+
+UPGRADED_RELEASES: Final = (Release.V0_6, Release.V0_5, Release.V0_4)
+"""The releases whose rules count in a pack that says `upgraded`, and in formats 1 to 3."""
+_RELEASES: Final[dict[int, tuple[Release, ...]]] = {
+    4: (Release.V0_6, Release.V0_5),
+    5: (Release.V0_6,),
+    6: (Release.V0_7,),
+    7: (Release.V0_8,),
+}
+
+
+class LevelFormat(int):
+    """The `format` in a level file."""
+
+    has_fault_tables = Since(2)
+    """A night describes its enemy in `faults`, and an attack can have a `par`."""
+    has_clock = Since(2)
+    """Cards can read `now`."""
+    has_loopback = Since(2)
+    is_in_digest = Since(2)
+    """The format is part of the play digest. Format 1 keeps the digests that it was released with."""

@@ -1,0 +1,108 @@
+"""Estimates the mark of a student who keeps guessing.
+
+Retries are free, or cost a star only within one attempt. So the guesser collects a winning answer for each
+stage, and is then marked as if they had played the level again with those answers, without a mistake.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from random import Random
+from statistics import median
+from typing import Final
+
+from engine.oracle.question import SearchLimits
+from levels._formats import PackFormat
+from levels.certification._persistence import best_guess
+from levels.certification.limits import Limits
+from levels.classroom._attack_marks import ATTACK, has_attack, has_fix
+from levels.classroom._numbers import out_of
+from levels.classroom.grading.graded import Attempt
+from levels.classroom.grading.homework import Homework
+from levels.classroom.pack import Pack
+from levels.format.level import Level
+from levels.format.page.page import page_of
+from levels.page._attack.random_play import random_attack
+from levels.session.level_game import LevelGame
+from levels.session.stars import NightWin, Score, stars_so_far
+from levels.stage.turns import Stopped
+
+GUESSERS: Final = 5
+FAILURES: Final = 100
+SLOW_FAILURES: Final = 25
+"""The losses and wrong answers that a guesser allows at one stage, and in a level with `slow = true`."""
+METHOD: Final = (
+    f"for “guessing earns”, {GUESSERS} simulated students choose at random, take no hint, and give up after "
+    f"{FAILURES} failures at one stage ({SLOW_FAILURES} in slow levels). The figure is their median mark. "
+    "A student with more patience can earn more"
+)
+
+
+@dataclass(frozen=True)
+class Guessed:
+    """The median mark of the guessers, and the share of them that won the whole level."""
+
+    points: float
+    maximum: float
+    wins: float
+
+    @property
+    def summary(self) -> str:
+        return f"guessing earns {out_of(self.points, self.maximum)} points"
+
+    @property
+    def is_most(self) -> bool:
+        return 2 * self.points > self.maximum
+
+
+def guessed(pack: Pack, level: Level, limits: Limits) -> Guessed | None:
+    """None for an exam, which allows one answer to each question, or if time runs out."""
+    if level.once:
+        return None
+    game, homework = LevelGame(level), Homework(pack.title, pack.ids, pack)
+    try:
+        attempts = [
+            _attempt(game, Random(seed), limits, PackFormat(pack.format).gives_shares)
+            for seed in range(GUESSERS)
+        ]
+    except Stopped:
+        return None
+    wins = sum(each.solved for each in attempts) / GUESSERS
+    return Guessed(median(map(homework.points_of, attempts)), pack.max_points_of(level.id), wins)
+
+
+def _attempt(game: LevelGame, random: Random, limits: Limits, has_shares: bool) -> Attempt:
+    level = game.level
+    if level.is_page:
+        wins = tuple(_attacks(level, random, limits.agents)) if has_attack(level) else None
+        return Attempt(level.id, "ok", "", solved=bool(wins) and not has_fix(level), wins=wins)
+    score, stars = Score((0,) * level.first_stage, bet=level.bet.answer if level.bet else ""), list[int]()
+    for number in range(level.first_stage, len(level.stages)):
+        with limits.stage(number):
+            won = best_guess(game, number, SLOW_FAILURES if level.slow else FAILURES, random, limits.agents)
+        if won is None:
+            break
+        score = replace(score, spent=(*score.spent, won.spent[number]), wins=score.wins + won.wins)
+        stars.append(stars_so_far(level, score))
+    is_solved = len(score.spent) == len(level.stages)
+    return Attempt(
+        level.id,
+        "ok",
+        "",
+        solved=is_solved,
+        stars=stars[-1] if is_solved else 0,
+        stages=len(level.stages),
+        stage_stars=tuple(stars) if has_shares else (),
+        wins=score.wins if level.is_marked_by_night else None,
+    )
+
+
+def _attacks(level: Level, random: Random, limits: SearchLimits) -> Iterator[NightWin]:
+    """The random attacks that break a page's starter. Nobody guesses a protocol."""
+    page = page_of(level)
+    assert page.target is not None
+    start, table = page.target.start(), page.target.table
+    for _ in range(FAILURES):
+        if limits.stopped:
+            raise Stopped
+        if (end := random_attack(page, start, table.limit, random)).is_broken:
+            yield NightWin(ATTACK, len(end.decisions) > table.par, hinted=False)
