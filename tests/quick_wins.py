@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
+from engine.checker._earlier.enemy import attacker, simulator
 from engine.checker._simulator import schedule
 from engine.checker._simulator.workers import cores
 from levels.page import rulings
-from strategikon.released.enemy import attacker, simulator
 
 _STEPS = {
     "GLANCE_STEPS": 2_400,

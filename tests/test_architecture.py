@@ -18,7 +18,7 @@ ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
 HOOK = {
     f"strategikon.released{part}"
-    for part in ("", "._spellings", "._warn", ".members", ".mocking", ".modules", ".moved")
+    for part in ("", "._listing", "._spellings", "._warn", ".members", ".mocking", ".modules", ".moved")
 }
 
 
@@ -128,16 +128,13 @@ def test_the_game_loads_no_compatibility_code_except_the_hook(sources):
 
 
 def test_only_the_compatibility_tests_use_old_names():
-    """An old name warns, and pytest turns warnings into errors unless a test opts out.
-
-    The frozen enemy is no old name: the game runs it, and tests use it as a second method.
-    """
+    """An old name warns, and pytest turns warnings into errors unless a test opts out."""
     files = (file for file in (ROOT / "tests").rglob("*.py") if file != Path(__file__))
     users = [
         file
         for file in files
         if not file.is_relative_to(ROOT / "tests/released")
-        and re.search(r"DeprecationWarning|strategikon\.released(?!\.enemy)", file.read_text("utf-8"))
+        and re.search(r"DeprecationWarning|strategikon\.released", file.read_text("utf-8"))
     ]
     assert users == []
 

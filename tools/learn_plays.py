@@ -9,6 +9,8 @@ from pathlib import Path
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.plays import edited
+from engine.checker._earlier.enemy.strategies import Strategies
 from engine.checker.replay._run import FailingRunError
 from engine.checker.replay.budget import Budget
 from engine.checker.replay.counterexample import simulated_world
@@ -17,8 +19,6 @@ from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import read, tidied
-from strategikon.released.enemy.plays import edited
-from strategikon.released.enemy.strategies import Strategies
 
 EDITS: Final = 1_500
 """The most edited plays that are tried on one protocol."""

@@ -1,4 +1,4 @@
-"""Keeps programs written for earlier releases working. The game uses only `enemy`, for older packs.
+"""Keeps programs written for earlier releases working. The game itself uses none of their names.
 
 `modules` redirects old module and variable names, and `members` restores old class members. Both work from
 the tables in `moved`. The other modules hold code that the game no longer needs, and load on first use.
@@ -7,7 +7,7 @@ the tables in `moved`. The other modules hold code that the game no longer needs
 from importlib import import_module
 from typing import Any
 
-from strategikon.released.mocking import adapt_mock
+from strategikon.released.mocking import adapt_mock as adapt_mock
 from strategikon.released.modules import Finder
 from strategikon.released.modules import keep_old_names as keep_old_names
 from strategikon.released.moved import MOVED as MOVED
@@ -22,4 +22,3 @@ def find_name(module: str, name: str) -> Any:
 
 
 keep_old_names(__name__)
-adapt_mock()

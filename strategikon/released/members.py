@@ -1,13 +1,14 @@
 """Gives classes the members that they had in earlier releases. Using one warns."""
 
 import sys
-from functools import cache, wraps
+from functools import cache, partial, wraps
 from importlib import import_module
 from inspect import getattr_static
 from types import ModuleType
 from typing import Any
 
 from strategikon.released._warn import warn
+from strategikon.released.mocking import StandIn, when_mock_is_imported
 from strategikon.released.moved import (
     ALIASES,
     EMPTY_HANDLERS,
@@ -55,11 +56,14 @@ def _on_subclass(base: Any, callback: Any) -> None:
         pending += cls.__subclasses__()
 
 
-class _Alias:
+class _Alias(StandIn):
     """The old name of a member of one class. Each subclass has its own, so that `super()` works."""
 
     def __init__(self, cls: type, old: str, new: str) -> None:
         self.cls, self.old, self.new = cls, old, new
+
+    def member_behind(self) -> Any:
+        return _definition(self.cls, self.new)
 
     def __get__(self, instance: Any, owner: type) -> Any:
         warn(f"{self.cls.__name__}.{self.old} is now {self.new}", quiet_inside=True)
@@ -85,7 +89,7 @@ class _Alias:
         """Let the new name follow assignments to the old one on the class.
 
         Only a metaclass could intercept those. But a program either reads the member first, or its assignment
-        frees this object. Starting no earlier keeps the game's own calls direct.
+        frees this object. Starting no earlier keeps the game's own calls direct. `mocking` has the exception.
         """
         member = getattr_static(self.cls, self.new, _ABSENT)
         writable = member.fset if isinstance(member, property) else hasattr(member, "__set__")
@@ -95,12 +99,15 @@ class _Alias:
             vars(self.cls)[self.new].old_names.add(self.old)
 
 
-class _Watching:
+class _Watching(StandIn):
     """A renamed member that gives way to whatever is assigned to one of its old names on the class."""
 
     def __init__(self, cls: Any, new: str) -> None:
         self.cls, self.new, self.member = cls, new, vars(cls).get(new, _ABSENT)
         self.old_names: set[str] = set()
+
+    def member_behind(self) -> Any:
+        return _definition(self.cls, self.new)
 
     def __get__(self, instance: Any, owner: type) -> Any:
         assigned = (vars(self.cls)[old] for old in self.old_names if old in vars(self.cls))
@@ -108,6 +115,19 @@ class _Watching:
         if member is _ABSENT:
             return getattr(super(self.cls, owner if instance is None else instance), self.new)
         return member.__get__(instance, owner) if hasattr(member, "__get__") else member
+
+
+def _watch_aliases(cls: type) -> None:
+    for member in list(vars(cls).values()):
+        if isinstance(member, _Alias):
+            member._watch()
+
+
+def _definition(cls: type, name: str) -> Any:
+    """The function or value that a class has under a new name, whether or not that is being watched."""
+    found = (vars(each)[name] for each in cls.__mro__ if name in vars(each))
+    members = (each.member if isinstance(each, _Watching) else each for each in found)
+    return next((each for each in members if each is not _ABSENT), None)
 
 
 def _add_aliases(base: Any, aliases: dict[str, str]) -> None:
@@ -120,6 +140,7 @@ def _add_aliases(base: Any, aliases: dict[str, str]) -> None:
                 if old in each or new in each:
                     break
             setattr(cls, old, _Alias(cls, old, new))
+        when_mock_is_imported(partial(_watch_aliases, cls))
 
     link(base)
     _on_subclass(base, link)
@@ -135,11 +156,14 @@ def _add_aliases(base: Any, aliases: dict[str, str]) -> None:
         base.__init__ = accept_old_keywords
 
 
-class _Removed:
+class _Removed(StandIn):
     """A member whose code is in this package, in a class of the same name. It is loaded on first use."""
 
     def __init__(self, cls: type, home: str, name: str) -> None:
         self.cls, self.home, self.name = cls, home, name
+
+    def member_behind(self) -> Any:
+        return _load(self.cls, self.home)[self.name]
 
     def __get__(self, instance: Any, owner: type) -> Any:
         warn(f"{self.cls.__name__}.{self.name} is deprecated", quiet_inside=True)
@@ -181,7 +205,8 @@ def _add_removed(base: type, home: str, names: list[str]) -> None:
     def adapt(cls: type) -> None:
         # Other programs add tasks and judges as modules of `levels.tasks`.
         added = cls.__module__.startswith("levels.tasks.") and any(
-            callable(getattr_static(cls, name)) for name in names
+            callable(member) and not isinstance(member, StandIn)
+            for member in (getattr_static(cls, name) for name in names)
         )
         if added or not cls.__module__.startswith(("engine.", "levels.", "tui.", "strategikon.")):
             _load(base, home).get("_adapt_subclass", lambda cls: None)(cls)

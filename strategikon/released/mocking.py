@@ -1,76 +1,65 @@
-"""Makes `unittest.mock.patch` treat an old name like the attribute that it used to be.
+"""Lets `unittest.mock.patch` work on old names, without changing that library.
 
-`patch` reads the target's `__dict__` directly. A module's old names are not in there, and a class's are
-descriptors, which cannot tell that they are being replaced. Patches of any other name are left as they are.
+`patch` reads a class's `__dict__` directly, and assigns to the class. Neither tells our descriptors anything. So
+once a program has imported the library, every renamed member watches its old name, and the descriptors show
+the library what they stand for.
 """
 
 import sys
-from functools import wraps
-from importlib.machinery import ModuleSpec, PathFinder
-from inspect import getattr_static
-from types import ModuleType
-from typing import Any
+from collections.abc import Callable
+from typing import Any, Final
 
-from strategikon.released._warn import warn
-from strategikon.released.members import _ABSENT, _Alias, _load, _Removed, _Watching
-from strategikon.released.modules import after_exec, is_old_name
+_MODULES: Final = ("unittest.mock", "mock.mock")
+_waiting: list[Callable[[], None]] = []
 
-_MOCK_MODULES = ("unittest.mock", "mock.mock")
+
+def when_mock_is_imported(callback: Callable[[], None]) -> None:
+    """Call `callback` now if the library is loaded, or else when a program imports it."""
+    if any(name in sys.modules for name in _MODULES):
+        callback()
+        return
+    _waiting.append(callback)
+    if _Observer not in sys.meta_path:
+        sys.meta_path.insert(0, _Observer)
 
 
 def adapt_mock() -> None:
-    """Adapt the mock library now if it is loaded, or else when a program imports it."""
-    for name in _MOCK_MODULES:
-        if name in sys.modules:
-            _adapt(sys.modules[name])
-    if _MockFinder not in sys.meta_path:
-        sys.meta_path.insert(0, _MockFinder)
+    """Prepare every class that is loaded for `patch`. Importing the library does that too."""
+    while _waiting:
+        _waiting.pop(0)()
 
 
-class _MockFinder:
+class _Observer:
+    """Notices the import, and leaves it to the other finders."""
+
     @staticmethod
-    def find_spec(name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
-        if name not in _MOCK_MODULES or not (spec := PathFinder.find_spec(name, path)):
-            return None
-        after_exec(spec.loader, _adapt)
-        return spec
+    def find_spec(name: str, path: Any = None, target: Any = None) -> None:
+        if name in _MODULES:
+            adapt_mock()
 
 
-def _adapt(mock: ModuleType) -> None:
-    if not (patcher := getattr(mock, "_patch", None)):
-        return
-    enter = patcher.__enter__
-
-    @wraps(enter)
-    def redirect_and_enter(self: Any) -> Any:
-        _redirect(self)
-        return enter(self)
-
-    patcher.__enter__ = redirect_and_enter
+def is_mock_calling() -> bool:
+    """Whether the function that asks was called by the library, directly or through `inspect`."""
+    frame = sys._getframe(2)
+    while frame.f_back and frame.f_globals.get("__name__") in ("inspect", "asyncio.coroutines", "functools"):
+        frame = frame.f_back
+    return frame.f_globals.get("__name__") in _MODULES
 
 
-def _redirect(patcher: Any) -> None:
-    target = patcher.getter()
-    if is_old_name(target, patcher.attribute):
-        patcher.create = False  # Otherwise the name would be deleted afterwards, instead of restored.
-    if not isinstance(target, type):
-        return
-    member = getattr_static(target, patcher.attribute, None)
-    if isinstance(member, _Alias):
-        warn(f"{member.cls.__name__}.{member.old} is now {member.new}")
-        patcher.attribute = member.new
-        member = getattr_static(target, member.new, None)
-    if isinstance(member, _Removed | _Watching):
-        for option in ("autospec", "spec", "spec_set"):
-            if getattr(patcher, option) is True:
-                setattr(patcher, option, _unwrapped(member))
-                break
+class StandIn:
+    """A descriptor that looks to the library like the member behind it, so that `autospec` copies that one."""
 
+    def member_behind(self) -> Any:
+        raise NotImplementedError
 
-def _unwrapped(member: Any) -> Any:
-    """The function or value behind one of our descriptors."""
-    if isinstance(member, _Removed):
-        return _load(member.cls, member.home)[member.name]
-    definitions = (vars(each)[member.new] for each in member.cls.__mro__ if member.new in vars(each))
-    members = (each.member if isinstance(each, _Watching) else each for each in definitions)
-    return next(each for each in members if each is not _ABSENT)
+    @property  # type: ignore[misc]  # It is read-only.
+    def __class__(self) -> type:
+        return self.member_behind().__class__ if is_mock_calling() else type(self)
+
+    def __getattr__(self, name: str) -> Any:
+        if is_mock_calling():
+            return self.member_behind() if name == "__wrapped__" else getattr(self.member_behind(), name)
+        raise AttributeError(name)
+
+    def __call__(self, *args: Any, **kwargs: Any) -> Any:
+        return self.member_behind()(*args, **kwargs)

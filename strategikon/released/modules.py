@@ -14,6 +14,7 @@ from strategikon.released._listing import search_path
 from strategikon.released._spellings import OLD_SPELLINGS
 from strategikon.released._warn import warn
 from strategikon.released.members import restore_members
+from strategikon.released.mocking import is_mock_calling
 from strategikon.released.moved import MOVED, RENAMED, RESPELLED, SPLIT
 
 _former_names: dict[str, list[str]] = {}
@@ -114,6 +115,8 @@ class _Module(ModuleType):
         else:
             _require(self, name)
             _restore(self, name)
+            if is_mock_calling():  # A patch ends by deleting a name that it did not find in `__dict__`.
+                return
         _changes_of(self).deleted[name] = own
 
     def __dir__(self) -> list[str]:
@@ -284,7 +287,7 @@ class Finder:
 
     @staticmethod
     def find_spec(name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
-        if not name.startswith(("engine.", "levels.", "tui.")):
+        if not name.startswith(("engine.", "levels.", "tui.", "strategikon.released.enemy")):
             return None
         had_modules = any(old.startswith(f"{name}.") for old in MOVED)
         try:

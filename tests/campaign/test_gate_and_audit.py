@@ -1,9 +1,9 @@
 """The slower enemy quickly refutes a wrong protocol of a service on reliable links."""
 
+from engine.checker._earlier.enemy.simulator import Simulator
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.rulings import read, tidied
-from strategikon.released.enemy.simulator import Simulator
 
 
 def test_a_stale_request_reaches_a_guard_that_has_nothing_to_do():

@@ -4,9 +4,9 @@ from functools import cache
 
 import pytest
 
+from engine.checker._earlier.enemy.simulator import Simulator
 from levels.page.live import storm_film
 from levels.page.rulings import read, rule, scores_if_won, tidied
-from strategikon.released.enemy.simulator import Simulator
 from tests.levels.page.samples import page_for
 from tests.levels.page.sentences import assert_is_true
 from tui.view.page import run

@@ -19,7 +19,7 @@ class PageVocabulary(Vocabulary):
         try:
             checked = LevelChecker(self).expression(node)
         except CodeError as error:
-            from strategikon.released._language import EarlierLevelChecker
+            from engine.checker._earlier.language import EarlierLevelChecker
 
             try:  # A level file of an earlier release must still open.
                 checked = EarlierLevelChecker(self).expression(node)

@@ -148,7 +148,7 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
 
 def _checker(outline: Outline, words: Words) -> Checker:
     if not words._release.has_python_semantics:
-        from strategikon.released._language import EarlierChecker
+        from engine.checker._earlier.language import EarlierChecker
 
         return EarlierChecker(outline, words)
     return Checker(outline, words)

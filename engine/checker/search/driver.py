@@ -91,11 +91,11 @@ def _attacker(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> AbstractContextManager[Attacker]:
     if not options.release.accepts_tests:
-        from strategikon.released.enemy._first_attacker import FirstAttacker
+        from engine.checker._earlier.enemy.first_attacker import FirstAttacker
 
         return nullcontext(FirstAttacker(orders, replace(limits, states=limits.states * STATE_FACTOR)))
     if options.enemy == "python":
-        from strategikon.released.enemy.attacker import PythonAttacker
+        from engine.checker._earlier.enemy.attacker import PythonAttacker
 
         return nullcontext(PythonAttacker(orders, lambda: limits.stopped))
     planned, report = schedule.steps_of_a_tested_win(weathers, options.effort), options.on_progress

@@ -57,7 +57,7 @@ def follow(
 ) -> CalmRun:
     """Runs a protocol without faults from `start`, and judges its goals. See `calm_steps` for `in_turn`."""
     if not world.setup.release.watches_finished_work:
-        from strategikon.released._calm import follow_until_done
+        from engine.checker._earlier.calm import follow_until_done
 
         return follow_until_done(world, start, limits, in_turn, on_step)
     run = _Follower(world, limits)

@@ -4,10 +4,10 @@ from contextlib import suppress
 from dataclasses import replace
 from random import Random
 
+from engine.checker._earlier.enemy.episodes import Episodes
+from engine.checker._earlier.enemy.run import FailingRunError, Run
 from engine.checker.search.rounds.forgery import situations
 from levels.page.rulings import read
-from strategikon.released.enemy.episodes import Episodes
-from strategikon.released.enemy.run import FailingRunError, Run
 
 
 def weathers_of(page, text):

@@ -84,7 +84,7 @@ def test_the_slower_enemy_takes_few_more_steps_once_it_is_cancelled(after, monke
         spend(budget, count)
 
     monkeypatch.setattr(Budget, "spend", counted)
-    monkeypatch.setattr("strategikon.released.enemy.attacker.FINAL_STEPS", 50_000)
+    monkeypatch.setattr("engine.checker._earlier.enemy.attacker.FINAL_STEPS", 50_000)
     verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, enemy="python")
     assert (verdict.holds, verdict.results, reported[0]) == (None, (), (0, "tested"))
     assert after <= steps[0] < after + 200

@@ -6,14 +6,14 @@ from random import Random
 
 import pytest
 
+from engine.checker._earlier.enemy.instructions import perform
+from engine.checker._earlier.enemy.plays import edited, renamed
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.replay.playbook import parse_play
 from levels.classroom.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from strategikon.released.enemy.instructions import perform
-from strategikon.released.enemy.plays import edited, renamed
-from strategikon.released.enemy.run import Run
 from tests.engine.checker.simulated import weathers_of
 from tests.levels.page.doorbell import doorbell, doorbell_text
 from tests.levels.page.samples import page_for, text_of

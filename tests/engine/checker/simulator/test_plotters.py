@@ -5,6 +5,10 @@ from random import Random
 
 import pytest
 
+from engine.checker._earlier.enemy.attacker import FINAL_STEPS
+from engine.checker._earlier.enemy.plotters import Plotters, traitors_of
+from engine.checker._earlier.enemy.run import FailingRunError, Run
+from engine.checker._earlier.enemy.simulator import Simulator
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.seals import Seal, parts_of, substituted
 from engine.checker.setup import START
@@ -13,10 +17,6 @@ from engine.checker.world.acts import BELL
 from engine.events import Send
 from levels.page.explain.story import Story
 from levels.page.rulings import rule, tidied
-from strategikon.released.enemy.attacker import FINAL_STEPS
-from strategikon.released.enemy.plotters import Plotters, traitors_of
-from strategikon.released.enemy.run import FailingRunError, Run
-from strategikon.released.enemy.simulator import Simulator
 from tests.engine.checker.live.test_protocols import assert_plays_as_told
 from tests.engine.checker.simulated import weathers_of
 from tests.levels.page.samples import page_for

@@ -5,6 +5,10 @@ from random import Random
 
 import pytest
 
+from engine.checker._earlier.enemy.run import LONG_RUN, FailingRunError
+from engine.checker._earlier.enemy.shrinking import replayed, shrunk
+from engine.checker._earlier.enemy.simulator import Simulator
+from engine.checker._earlier.enemy.strategies import Strategies
 from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.budget import Budget
 from engine.checker.replay.counterexample import (
@@ -22,10 +26,6 @@ from engine.checker.search.prover import GaveUp, Proved, Prover
 from engine.checker.world.acts import DEATH, Act
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from strategikon.released.enemy.run import LONG_RUN, FailingRunError
-from strategikon.released.enemy.shrinking import replayed, shrunk
-from strategikon.released.enemy.simulator import Simulator
-from strategikon.released.enemy.strategies import Strategies
 from tests.engine.checker.search.test_reductions import mutated, no_limit
 from tests.engine.checker.simulated import random_run, weathers_of, with_playbook
 from tests.levels.page.doorbell import RINGS, doorbell, judged

@@ -5,6 +5,7 @@ from itertools import permutations
 
 import pytest
 
+from engine.checker._earlier.enemy.simulator import Simulator
 from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.search.calm_runs import judged_run
@@ -21,7 +22,6 @@ from levels.page.rulings import read, rule, scores_if_won, tidied
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.war_room.protocol_cluster import open_protocol
-from strategikon.released.enemy.simulator import Simulator
 from tests.engine.checker.live.test_protocols import assert_plays_as_told, run
 from tests.levels.page.doorbell import doorbell_text
 from tests.levels.page.sentences import assert_is_true

@@ -4,12 +4,12 @@ from dataclasses import replace
 
 import pytest
 
+from engine.checker._earlier.enemy.clients import MAX_WAITING
+from engine.checker._earlier.enemy.instructions import perform
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.replay.plans import follow, plan_of
 from engine.checker.replay.playbook import parse_play
-from strategikon.released.enemy.clients import MAX_WAITING
-from strategikon.released.enemy.instructions import perform
-from strategikon.released.enemy.run import Run
 from tests.engine.checker.simulated import with_playbook
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.service.worlds import FAILS_IN, PAGE, setup_in, words

@@ -9,6 +9,8 @@ from random import Random
 
 import pytest
 
+from engine.checker._earlier.enemy.clients import timely_run
+from engine.checker._earlier.enemy.run import Run
 from engine.checker._simulator.schedule import GLANCE_STEPS
 from engine.checker.replay.counterexample import simulated_world, translated
 from engine.checker.search.verdict_data import from_data, to_data
@@ -18,8 +20,6 @@ from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.page.rulings import rule, tidied
-from strategikon.released.enemy.clients import timely_run
-from strategikon.released.enemy.run import Run
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.service.worlds import FAILS_IN, PAGE, setup_in, verdict_in

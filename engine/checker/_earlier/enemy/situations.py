@@ -9,10 +9,10 @@ from functools import cache, partial
 from random import Random
 from typing import Any, Final
 
+from engine.checker._earlier.enemy.run import Run
 from engine.checker._origins import level_variables
 from engine.checker.setup import Role
 from engine.checker.world.transitions import World
-from strategikon.released.enemy.run import Run
 
 CANDIDATES: Final = 4
 STEPS_PER_VISIT: Final = 5

@@ -3,13 +3,13 @@
 from collections.abc import Callable, Iterator
 from functools import cache, partial
 
+from engine.checker._earlier.enemy.attacker import PythonAttacker
 from engine.checker._simulator.attacker import Weather
 from engine.checker.replay.counterexample import Counterexample
 from engine.checker.setup import Orders
 from engine.checker.world.acts import Act
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from strategikon.released.enemy.attacker import PythonAttacker
 from strategikon.released.storm import Storm
 from strategikon.released.weathers import LONG_RUNS, QUICK_RUNS, SHORT_RUNS
 

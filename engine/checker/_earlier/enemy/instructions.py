@@ -7,9 +7,9 @@ from collections.abc import Collection
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.clients import ask, new_request
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.replay._instructions import Instruction as Instruction
-from strategikon.released.enemy.clients import ask, new_request
-from strategikon.released.enemy.run import Run
 
 ATTEMPTS: Final = 4
 """The most retries before a process's messages have an effect."""

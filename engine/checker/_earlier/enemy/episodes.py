@@ -8,10 +8,10 @@ from collections.abc import Callable
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.clients import ask, random_request
+from engine.checker._earlier.enemy.instructions import ATTEMPTS, improvise
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.setup import Letter
-from strategikon.released.enemy.clients import ask, random_request
-from strategikon.released.enemy.instructions import ATTEMPTS, improvise
-from strategikon.released.enemy.run import Run
 
 WAVES: Final = 12
 WAVE_SIZE: Final = 24

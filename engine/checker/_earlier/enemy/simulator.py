@@ -7,12 +7,12 @@ from itertools import count
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.run import FailingRunError
+from engine.checker._earlier.enemy.strategies import Strategies
 from engine.checker.replay.budget import Budget, OutOfStepsError
 from engine.checker.replay.counterexample import Counterexample, simulated_world
 from engine.checker.replay.plans import plan_of
 from engine.checker.setup import Orders, Setup
-from strategikon.released.enemy.run import FailingRunError
-from strategikon.released.enemy.strategies import Strategies
 
 BATCH: Final = 60_000
 """The most steps in one world. A world remembers every state, so a new one keeps the memory flat."""

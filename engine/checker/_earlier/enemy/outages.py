@@ -3,8 +3,8 @@
 from collections.abc import Callable, Collection, Iterator
 from typing import Final, NamedTuple
 
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.world.transitions import World
-from strategikon.released.enemy.run import Run
 
 BURST: Final = 60
 """The most messages that arrive between two timeouts."""

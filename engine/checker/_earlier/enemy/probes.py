@@ -3,9 +3,9 @@
 from itertools import islice
 from typing import Final
 
-from strategikon.released.enemy.clients import ask, new_request
-from strategikon.released.enemy.outages import during, partition
-from strategikon.released.enemy.run import Run
+from engine.checker._earlier.enemy.clients import ask, new_request
+from engine.checker._earlier.enemy.outages import during, partition
+from engine.checker._earlier.enemy.run import Run
 
 PROBE_TIMEOUTS: Final = 4
 """How long the others get to do a deed of their own."""

@@ -10,13 +10,13 @@ from collections.abc import Sequence
 from random import Random
 from typing import Any, Final
 
+from engine.checker._earlier.enemy.run import Run
+from engine.checker._earlier.enemy.traitors import MAX_LIES_AT_ONCE, TRIES, Traitors, mutated
 from engine.checker.seals import Seal, resealed, seals_in, substituted, words_in
 from engine.checker.setup import Letter
 from engine.checker.values import items_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
-from strategikon.released.enemy.run import Run
-from strategikon.released.enemy.traitors import MAX_LIES_AT_ONCE, TRIES, Traitors, mutated
 
 INVENTION_STEPS: Final = 2
 """What it costs to make up a new lie, besides trying it."""

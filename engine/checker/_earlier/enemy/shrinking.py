@@ -8,6 +8,8 @@ from itertools import chain, combinations, islice, product, takewhile
 from operator import ne
 from typing import Final
 
+from engine.checker._earlier.enemy.plotters import changed, words_of
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.replay._replay import outcome_of, recovery_of
 from engine.checker.replay._run import RunEnd
 from engine.checker.replay.budget import Budget, OutOfStepsError
@@ -17,8 +19,6 @@ from engine.checker.setup import START, TIMER, Letter
 from engine.checker.world.acts import BELL
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
-from strategikon.released.enemy.plotters import changed, words_of
-from strategikon.released.enemy.run import Run
 
 SHRINKING_STEPS: Final = 60_000
 """The most steps that are replayed for one failing run."""

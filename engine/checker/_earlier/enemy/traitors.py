@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from random import Random
 from typing import Any, Final
 
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.run.booleans import unboxed
 from engine.checker.run.typed_machine import TypedMachine
 from engine.checker.setup import Letter
@@ -15,7 +16,6 @@ from engine.checker.values import FrozenDict, items_of
 from engine.checker.world.acts import BELL
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
-from strategikon.released.enemy.run import Run
 
 TRIES: Final = 6
 """How many lies are drawn, to find one that its receiver does not ignore."""

@@ -3,6 +3,7 @@
 from random import Random
 from typing import Final, Self
 
+from engine.checker._earlier.enemy.network import Network
 from engine.checker.replay import _run
 from engine.checker.replay._run import LONG_RUN as LONG_RUN
 from engine.checker.replay._run import AbandonedRunError as AbandonedRunError
@@ -13,7 +14,6 @@ from engine.checker.world.acts import Act, Event
 from engine.checker.world.state import State
 from engine.checker.world.transitions import World
 from engine.events import Send
-from strategikon.released.enemy.network import Network
 
 TICKS: Final = 25
 """The most timeouts in a row with which a process is made to send something."""

@@ -3,12 +3,12 @@
 from collections.abc import Callable
 from typing import Final
 
+from engine.checker._earlier.enemy.shrinking import replayed, shrunk
+from engine.checker._earlier.enemy.simulator import Simulator
 from engine.checker._simulator.attacker import Weather
 from engine.checker.replay.counterexample import Counterexample, simulated_world
 from engine.checker.search.fault_models import is_timely
 from engine.checker.setup import Orders, Setup
-from strategikon.released.enemy.shrinking import replayed, shrunk
-from strategikon.released.enemy.simulator import Simulator
 
 FIRST_STEPS: Final = 2_400
 SECOND_STEPS: Final = 20_000

@@ -3,11 +3,11 @@
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.run import Run
 from engine.checker.replay._requests import MAX_WAITING as MAX_WAITING
 from engine.checker.replay._requests import new_request as new_request
 from engine.checker.setup import Letter
 from engine.checker.world.acts import DEATH, HEAL, PARTITION, Act
-from strategikon.released.enemy.run import Run
 
 TIMELY_STEPS: Final = (20, 60, 150)
 """The lengths of the runs in a weather that is not asynchronous."""

@@ -8,10 +8,10 @@ from collections import defaultdict
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.clients import MAX_WAITING, ask, new_request
+from engine.checker._earlier.enemy.run import Run
+from engine.checker._earlier.enemy.traitors import Traitors
 from engine.checker.world.acts import DEATH, Act
-from strategikon.released.enemy.clients import MAX_WAITING, ask, new_request
-from strategikon.released.enemy.run import Run
-from strategikon.released.enemy.traitors import Traitors
 
 LENGTHS: Final = (15, 40, 90)
 """The steps of a run, after which all remaining messages arrive in order."""

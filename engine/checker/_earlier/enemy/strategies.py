@@ -6,23 +6,23 @@ from itertools import count, product
 from random import Random
 from typing import Final
 
+from engine.checker._earlier.enemy.clients import ask, new_request, timely_run
+from engine.checker._earlier.enemy.deaths import random_deaths
+from engine.checker._earlier.enemy.episodes import Episodes
+from engine.checker._earlier.enemy.instructions import Instruction, perform, random_length
+from engine.checker._earlier.enemy.outages import deliver_unless_from, during, outages
+from engine.checker._earlier.enemy.plays import edited, renamed
+from engine.checker._earlier.enemy.plotters import traitors_of
+from engine.checker._earlier.enemy.probes import probe
+from engine.checker._earlier.enemy.run import AbandonedRunError, Run
+from engine.checker._earlier.enemy.schedules import STRAGGLERS, overtake, scheduled_run
+from engine.checker._earlier.enemy.situations import Archive
 from engine.checker.replay.budget import Budget
 from engine.checker.replay.playbook import Play, parse_play
 from engine.checker.replay.recovery import Recovery
 from engine.checker.search.asynchronous.progress import MAX_LETTERS, PATIENCE
 from engine.checker.world.acts import PARTITION, Act
 from engine.checker.world.transitions import World
-from strategikon.released.enemy.clients import ask, new_request, timely_run
-from strategikon.released.enemy.deaths import random_deaths
-from strategikon.released.enemy.episodes import Episodes
-from strategikon.released.enemy.instructions import Instruction, perform, random_length
-from strategikon.released.enemy.outages import deliver_unless_from, during, outages
-from strategikon.released.enemy.plays import edited, renamed
-from strategikon.released.enemy.plotters import traitors_of
-from strategikon.released.enemy.probes import probe
-from strategikon.released.enemy.run import AbandonedRunError, Run
-from strategikon.released.enemy.schedules import STRAGGLERS, overtake, scheduled_run
-from strategikon.released.enemy.situations import Archive
 
 EPISODES: Final = 6
 """The episodes that follow from a rare situation, before the next is chosen."""
