@@ -23,7 +23,7 @@ def figures() -> Iterator[Figure]:
         with TemporaryDirectory() as home:
             clone = Path(home, "strategikon")
             run(["git", "-c", "advice.detachedHead=false", "clone", "--quiet", ".", clone], check=True)
-            command = ["make", "-C", clone, target, f"ARGS={'--version' * (target == 'play')}"]
+            command = ["make", "-C", clone, target, f"ARGS={'--version' if target == 'play' else ''}"]
             cpu, elapsed = cost_of(command, HOME=home)
         print(f"make {target} in {Path.cwd()}: {elapsed:.0f} s by the clock", file=sys.stderr)
         yield Figure(f"the first make {target}", cpu, _AIMS[target], "s", "CPU time")

@@ -184,3 +184,29 @@ def test_no_module_searches_the_text_of_another_for_a_phrase(sources):
         if isinstance(each, ast.Constant) and re.search(r"\b[a-z]{2,} [a-z“]", str(each.value))
     }
     assert not found
+
+
+def test_no_string_or_collection_is_multiplied_by_a_truth_value(sources):
+    """Write `if`. `tools/mypy_plugin.py` also finds the cases in which only the types show it."""
+
+    def is_sequence(node):
+        is_text = isinstance(node, ast.Constant) and isinstance(node.value, str)
+        return is_text or isinstance(node, ast.JoinedStr | ast.List | ast.Tuple)
+
+    def is_truth(node):
+        match node:
+            case ast.Compare() | ast.UnaryOp(ast.Not()) | ast.Call(ast.Name("bool" | "any" | "all")):
+                return True
+            case ast.Name(name) | ast.Attribute(_, name):
+                return name.lstrip("_").startswith(("is_", "has_"))
+        return False
+
+    found = [
+        f"{file}:{node.lineno}"
+        for file, nodes in sources.items()
+        for node in nodes
+        if isinstance(node, ast.BinOp) and isinstance(node.op, ast.Mult)
+        for one, other in ((node.left, node.right), (node.right, node.left))
+        if is_sequence(one) and is_truth(other)
+    ]
+    assert found == []

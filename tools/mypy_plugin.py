@@ -1,4 +1,7 @@
-"""A mypy plugin that rejects a string, list or tuple that is multiplied by a truth value."""
+"""A mypy plugin that rejects a string or a list that is multiplied by a truth value.
+
+A hook for tuples would replace mypy's own. `tests/test_architecture.py` finds those by their syntax.
+"""
 
 from collections.abc import Callable
 
@@ -6,9 +9,7 @@ from mypy.plugin import MethodContext, Plugin
 from mypy.types import Instance, LiteralType, Type, get_proper_type
 
 _METHODS = {
-    f"builtins.{kind}.{method}"
-    for kind in ("str", "list", "tuple")
-    for method in ("__mul__", "__rmul__", "__imul__")
+    f"builtins.{kind}.{method}" for kind in ("str", "list") for method in ("__mul__", "__rmul__", "__imul__")
 }
 
 

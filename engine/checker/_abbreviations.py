@@ -66,7 +66,7 @@ def shortened(text: str, limit: int = 70) -> str:
         return text
     whole = parsed(text)
     for count in range(min(len(whole.items), limit // 2), 0, -1):
-        start = replace(whole, items=whole.items[:count], end=f" {_GAP}" * (count < len(whole.items)))
+        start = replace(whole, items=whole.items[:count], end=f" {_GAP}" if count < len(whole.items) else "")
         if len(cut := _Cutter().cut(start, limit)) <= limit:
             return cut
     return _GAP

@@ -46,7 +46,7 @@ class Outline:
         for at in range(len(self.items)):
             if len(text) > limit:
                 break
-            text += self.joint * bool(at) + self.item(at).text(limit - len(text))
+            text += (self.joint if at else "") + self.item(at).text(limit - len(text))
         return text + self.end
 
 
@@ -95,7 +95,7 @@ def _bracketed(start: str, tokens: Iterator[str], depth: int) -> Outline:
             items.append([])
         else:
             items[-1].append(piece)
-    return Outline(tuple(map(_phrase, items)), "values", ", ", start, end * is_closed)
+    return Outline(tuple(map(_phrase, items)), "values", ", ", start, end if is_closed else "")
 
 
 def _phrase(pieces: list[Outline]) -> Outline:

@@ -220,7 +220,8 @@ class Clock:
         for each in self.safety:
             if all(known.name != each.name for known in found):
                 verdict = each.judge(self.model, after)
-                found += (Violation(moment.time, each.name, verdict.why),) * (not verdict.holds)
+                if not verdict.holds:
+                    found += (Violation(moment.time, each.name, verdict.why),)
         return found
 
     def _draw(self, bounds: tuple[int, int], *name: object) -> int:

@@ -71,7 +71,7 @@ class Simulation:
 
     @property
     def nothing_found(self) -> str:
-        runs = f"{self.runs:,} simulated run{'s' * (self.runs != 1)}"
+        runs = f"{self.runs:,} simulated run{'s' if self.runs != 1 else ''}"
         return f"Nothing was found in {runs}. That is no proof of safety."
 
     def _visit(self, states: int) -> bool:

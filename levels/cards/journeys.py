@@ -52,7 +52,7 @@ def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
     given["round"] = min(state.round, world.setup.rounds)
     lines = [each.line for each in machine.effects(process, world.variables(state)[process], event, given)[1]]
     return [
-        f"line {line}{f' (time {lines[: at + 1].count(line)})' * (lines.count(line) > 1)}, "
+        f"line {line}{f' (time {lines[: at + 1].count(line)})' if lines.count(line) > 1 else ''}, "
         f"“{texts[line - 1].strip()}”"
         for at, line in enumerate(lines)
     ]

@@ -154,7 +154,7 @@ class LieForm:
         if len(missing) == 1:
             name = upper(self._night.name(missing[0]))
             return f"{name}'s seal is unavailable: you have not seen it on these contents."
-        return "Other loyal seals are unavailable: you saw none on these contents." * bool(missing)
+        return "Other loyal seals are unavailable: you saw none on these contents." if missing else ""
 
     @property
     def has_missing_seals(self) -> bool:

@@ -79,7 +79,7 @@ class Trick(NamedTuple):
         letters = [_letter_text(night, world, number) for number in state.road]
         if (reaction := world.reaction(state, move)) is None:
             verb = {"capture": "Capture", "hold": "Hold back", "copy": "Keep a copy of"}.get(move.kind)
-            purpose = ", to repeat it later" * (move.kind == "copy")
+            purpose = ", to repeat it later" if move.kind == "copy" else ""
             waiting = "Let time pass" if world.setup.clock else "End the round"
             return f"{verb} {letters[move.subject]}{purpose}" if verb else waiting
         who = night.name(world.machine.names[reaction.process])
@@ -100,9 +100,8 @@ class Trick(NamedTuple):
             same = letters[move.subject] == letters[0]
             if world.machine.processes > 2 and not same:
                 return f"Let {letters[move.subject]} arrive next"
-            return (
-                f"Let {'the newer ' * same}{letters[move.subject]} overtake {'the older ' * same}{letters[0]}"
-            )
+            newer, older = ("the newer ", "the older ") if same else ("", "")
+            return f"Let {newer}{letters[move.subject]} overtake {older}{letters[0]}"
         return f"Let {letters[0]} arrive" if move.kind == "deliver" else "Let this step happen"
 
     def crash_moment(self, night: Night, trace: Trace, *, quotes_line: bool = True) -> str:
@@ -120,7 +119,7 @@ class Trick(NamedTuple):
         if night.typed:
             return f"before {statements_of(night.typed.program, trace, self.at)[crash]}"
         lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
-        return f"before line {crash + 1}" + f", “{night.text(lines[crash])}”" * quotes_line
+        return f"before line {crash + 1}" + (f", “{night.text(lines[crash])}”" if quotes_line else "")
 
 
 def _moment(trace: Trace, at: int) -> tuple[int, int]:
@@ -173,7 +172,7 @@ def _letter_text(night: Night, world: World, number: int) -> str:
     """The words for a message, with its sender and receiver if there are more than two processes."""
     (sender, receiver, letter), names = world.envelope(number), world.machine.names
     route = f" from {night.name(names[sender])} to {night.name(names[receiver])}"
-    return world.machine.words(letter) + route * (len(names) > 2)
+    return world.machine.words(letter) + (route if len(names) > 2 else "")
 
 
 def tricks(trace: Trace) -> Iterator[Trick]:
@@ -391,7 +390,7 @@ def runs_text(night: Night, orders: Orders | None = None) -> str:
     if night.faults:
         return f"every run {bounds_text(night, orders) or 'that the rule allows'}"
     limited = any(setup.targets or not setup.enemy.repeats for setup in night.setups)
-    return f"every run {'that the rule allows ' * limited}with {', or with '.join(enemy_texts(night))}"
+    return f"every run {'that the rule allows ' if limited else ''}with {', or with '.join(enemy_texts(night))}"
 
 
 def powers_text(enemy: Enemy, words: Words) -> str:

@@ -387,8 +387,10 @@ def _expect_remedy(stage: Stage) -> str:
         steps = ['write expect = "winnable" in [goal]']
     else:
         steps = ['write expect = "impossible" in [goal]']
-        steps += ["remove “par”"] * (stage.goal.par is not None)
-        steps += ["add a [claim] table"] * (stage.claim is None)
+        if stage.goal.par is not None:
+            steps.append("remove “par”")
+        if stage.claim is None:
+            steps.append("add a [claim] table")
     return f"Change the scenario or the goal, or {join_words([*steps, 'run `strategikon check --fix`'])}"
 
 

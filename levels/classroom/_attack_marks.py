@@ -32,7 +32,8 @@ class PartMark(NightMark):
             why = f"it gets past {count(self.win.stage, 'weather')} with faults"
         else:
             why = "half points, because you took help" if self.win.hinted else "found on your own"
-            why += "; no second star: longer than par" * self.win.is_long
+            if self.win.is_long:
+                why += "; no second star: longer than par"
         return f"{self.title}: {self.amount} ({why})"
 
 

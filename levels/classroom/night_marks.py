@@ -101,4 +101,5 @@ def halved_remark(marks: Iterable[NightMark]) -> str:
     numbers = [str(each.number) for each in marks if each.win and each.win.hinted and each.maximum]
     if not numbers:
         return ""
-    return f"; half points for night{'s' * (len(numbers) > 1)} {join_words(numbers, 'and')}, because of hints"
+    nights = "nights" if len(numbers) > 1 else "night"
+    return f"; half points for {nights} {join_words(numbers, 'and')}, because of hints"

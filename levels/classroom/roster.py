@@ -205,7 +205,8 @@ def _roster(file: str, table: Table) -> Roster:
         else:
             twice = f"{student.id} is listed twice, in lines {earlier.row.line} and {row.line}, and counts once"
             notes.append(
-                twice + ". If these are two students, add an “id” column" * (student.id == student.name)
+                twice
+                + (". If these are two students, add an “id” column" if student.id == student.name else "")
             )
     if errors:
         raise LevelErrors(errors)

@@ -112,9 +112,7 @@ def _permutations(id: str, size: int, groups: Sequence[Sequence[int]]) -> Iterat
     if prod(factorial(len(group)) for group in groups) <= _MAX_PERMUTATIONS:
         orders: Iterator[Sequence[Sequence[int]]] = product(*(permutations(group) for group in groups))
     else:
-        orders = (
-            [_shuffled(group, f"{id} {number}") for group in groups] for number in range(_MAX_PERMUTATIONS)
-        )
+        orders = ([_shuffled(group, id, number) for group in groups] for number in range(_MAX_PERMUTATIONS))
     for order in orders:
         seats = list(range(size))
         for group, new in zip(groups, order, strict=True):
@@ -123,8 +121,8 @@ def _permutations(id: str, size: int, groups: Sequence[Sequence[int]]) -> Iterat
         yield tuple(seats)
 
 
-def _shuffled(group: Sequence[int], seed: str) -> Sequence[int]:
-    """The seats in an order that depends on the seed alone, in all versions of Python."""
-    if seed.endswith(" 0"):
+def _shuffled(group: Sequence[int], id: str, number: int) -> Sequence[int]:
+    """A level's permutation with this number, the same in all versions of Python. Number 0 changes nothing."""
+    if number == 0:
         return group
-    return sorted(group, key=lambda seat: hashlib.sha256(f"{seed} {seat}".encode()).digest())
+    return sorted(group, key=lambda seat: hashlib.sha256(f"{id} {number} {seat}".encode()).digest())

@@ -149,7 +149,7 @@ def parse_friend_code(text: str) -> Letters | Reply | OrdersCode:
             found = None if content is None else unpack(content)
             if found is not None:
                 return found
-            damaged = damaged or kind * (f"{kind}-" in upper)
+            damaged = damaged or (kind if f"{kind}-" in upper else "")
     if damaged:
         raise FriendCodeError(f"this code is damaged: copy the whole line again, from {damaged} onwards")
     raise FriendCodeError("no friend code found: a code begins with INBOX-, REPLY- or BREAKIT-")
@@ -168,7 +168,7 @@ def _after(symbols: str, word: str) -> Iterator[str]:
 def _encode(kind: str, content: int) -> str:
     digits = _digits(content)
     length = _digits(len(digits), 2)
-    body = _LONG * (len(length) > 2) + length + digits
+    body = (_LONG if len(length) > 2 else "") + length + digits
     body += _checksum(kind, body)
     return "-".join([kind, *(body[at : at + _GROUP] for at in range(0, len(body), _GROUP))])
 

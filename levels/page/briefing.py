@@ -132,7 +132,7 @@ def _names(page: Page) -> Iterator[tuple[str, str]]:
             repeats = "" if file.service.asks == "once" else ", even if it is retried"
             yield TICKET, f"a number that names one request{repeats}; tickets are in no particular order"
         if id_ in sealers[:1]:
-            which = f"({', '.join(sealers)}) " * several
+            which = f"({', '.join(sealers)}) " if several else ""
             yield "seal(value)", f"{which}your signature on a value; others can copy it, but not forge it"
             yield "sealer(s, value)", f"{which}who made s, if it is a seal on this value; otherwise None"
         yield from ((name, whose + each.means) for name, each in role.knows.items())
@@ -244,7 +244,7 @@ def _service_rules(page: Page, service: Service) -> Iterator[str]:
     clients = max([len(service.requests), *(each.clients or 0 for each in page.file.edge_case)])
     yield (
         f"{upper(words.enemy)} attacks with random runs, with up to {clients} clients in each, "
-        f"of whom {'usually ' * has_bursts}at most {MAX_WAITING} wait at once. "
+        f"of whom {'usually ' if has_bursts else ''}at most {MAX_WAITING} wait at once. "
         "Where clients ask freely, there are too many runs to try them all. So a calm weather can be proved, "
         "but a win is only tested."
     )

@@ -108,7 +108,7 @@ def _searching(page: Page, path: tuple[str | int, ...], subject: str) -> Iterato
 def _described(page: Page, at: int) -> str:
     """Name a protocol by its place, and by the comment on its first line."""
     title = Ruling(page, page.file.protocol[at].text).title.rstrip(".")
-    return f"protocol {at + 1} of {len(page.file.protocol)}" + f" (“{title}”)" * (title != "Unnamed")
+    return f"protocol {at + 1} of {len(page.file.protocol)}" + (f" (“{title}”)" if title != "Unnamed" else "")
 
 
 def _cheat_problems(page: Page, solutions: Sequence[Program], limits: SearchLimits) -> Iterator[Problem]:

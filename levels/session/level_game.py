@@ -138,7 +138,7 @@ class LevelGame(Game):
     def after_dispatch(self, position: Position) -> Position:
         turns, run, score = self.turns(position.stage), position.run, position.score
         if isinstance(turns.model, Task) and (standing := turns.model.standing(run.now)):
-            score = replace(score, standing=standing, spent=(0,) * (standing.passed == standing.tests))
+            score = replace(score, standing=standing, spent=(0,) if standing.passed == standing.tests else ())
         if run.over and turns.judge(run).reached:
             spent = (*score.spent, self._cost(position), *score.later)
             score, stage = replace(score, spent=spent, later=()), position.stage

@@ -141,11 +141,11 @@ def _for_records(standing: Standing) -> tuple[Star, ...]:
 def _for_attack(attack: AttackStanding, is_marked: bool) -> tuple[Star, ...]:
     """In homework, three stars mean full marks, so the same attack must earn the second and the third."""
     length = attack.unaided if is_marked and attack.unaided else attack.shortest
-    which = "your shortest attack" + " without help" * (length != attack.shortest)
+    which = "your shortest attack" + (" without help" if length != attack.shortest else "")
     took = f"{which} took {quantity(length, 'move')}, and par is {attack.par}"
     alone, helped = "you broke it without help", "you took help before you broke the protocol"
     return (
-        Star("the goal", True, "you broke the protocol" + ", and fixed it" * (attack.tests > 1)),
+        Star("the goal", True, "you broke the protocol" + (", and fixed it" if attack.tests > 1 else "")),
         Star("par", length <= attack.par, took, "short attack"),
         Star("on your own", bool(attack.unaided), alone if attack.unaided else helped),
     )

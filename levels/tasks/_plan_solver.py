@@ -67,7 +67,7 @@ def plan_hint(task: "Plan", current: tuple[int, ...], tier: Tier, *, judged: boo
     best = task.best()[0]
     if tier == 1:
         found = task.outcome(current)
-        works = "This plan works." + " Is there a cheaper one?" * bool(task.terms.price)
+        works = "This plan works." + (" Is there a cheaper one?" if task.terms.price else "")
         return Hint(1, works if found.holds else found.why, free=judged)
     if best is None:
         ways = "Every combination fails." if tier == 2 else "No plan works: it is impossible."

@@ -196,8 +196,8 @@ class Cluster(Task[State]):
         """The pokes and waits of the last turn."""
         if not picks:
             return self.terms.start
-        waits = ("wait",) * isinstance(self._steps[picks[-1]], Poke)
-        return (picks[-1], *waits, *self.terms.ending * (len(picks) == self.terms.turns))
+        waits = ("wait",) if isinstance(self._steps[picks[-1]], Poke) else ()
+        return (picks[-1], *waits, *(self.terms.ending if len(picks) == self.terms.turns else ()))
 
     def _at(self, picks: Picks) -> State:
         progress = self.at(picks[:-1]).progress if picks else Progress(self.clock.start())

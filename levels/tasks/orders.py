@@ -146,10 +146,16 @@ class StandingOrders(Task[OrdersState]):
             found = list(tricks(now.trace))
             # Lies after the last step come last, since scripts choose the other options by their numbers.
             within = sum(each.at < len(now.trace.moves) for each in found)
-            return None, *found[:within], *toggles(now.trace), *[CLAIM] * self.may_claim(now), *found[within:]
+            return (
+                None,
+                *found[:within],
+                *toggles(now.trace),
+                *([CLAIM] if self.may_claim(now) else []),
+                *found[within:],
+            )
         if now.phase != "writing":
             return (None,)
-        return None, *edits(self.night, now.orders), *[CLAIM] * self.may_claim(now)
+        return None, *edits(self.night, now.orders), *([CLAIM] if self.may_claim(now) else [])
 
     def batch(self, configuration: OrdersState, owners: Collection[str] | None = None) -> tuple[Choice, ...]:
         if configuration.phase == "won":
@@ -281,14 +287,14 @@ class StandingOrders(Task[OrdersState]):
         if night.par and now.trace:
             return Judgement(True, _against_par(now.trace.tricks, night.par))
         if not self._wins(now.orders):
-            broken = "you are right: " * night.claim + "any orders would fail here"
+            broken = ("you are right: " if night.claim else "") + "any orders would fail here"
             return Judgement(True, "your attack works" if night.attack_wins else broken)
         held = f"{night.words.enemy} tried {runs_text(night, now.orders)}, and your orders held"
         if night.futile:
             return Judgement(True, f"you are right: the orders hold in {runs_text(night, now.orders)}")
         if night.faults and bounds_text(night, now.orders):
             held = f"your orders held in {runs_text(night, now.orders)}, and in random runs with more"
-        return Judgement(True, "there was nothing to attack: " * (now.news == "unbreakable") + held)
+        return Judgement(True, ("there was nothing to attack: " if now.news == "unbreakable" else "") + held)
 
     def rejected(self, now: OrdersState) -> bool:
         return now.news in ("refuted", "untouched", "unknown", "held")

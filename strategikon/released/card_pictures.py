@@ -37,7 +37,7 @@ def landing_text(run: Run, letter: Journey) -> str:
     name = upper(letter_text(run, letter))
     if letter.ended is None or letter.captured:
         return f"{name} no longer arrives."
-    last = " last," * (letter.ended == len(run.trace.moves) - 1)
+    last = " last," if letter.ended == len(run.trace.moves) - 1 else ""
     held, state = letter.held is not None, run.trace.states[letter.ended]
     if held and not state.road and not run.trace.world.enemy.asynchronous:
         return f"{name} now arrives in step {letter.ended + 1}, once the road is empty."

@@ -1,6 +1,6 @@
 """Lets `unittest.mock.patch` work on old names, without changing that library.
 
-`patch` reads a class's `__dict__` directly, and assigns to the class. Neither tells our descriptors anything. So
+`patch` reads a class's `__dict__` directly, and assigns to the class. Our descriptors notice neither. So
 once a program has imported the library, every renamed member watches its old name, and the descriptors show
 the library what they stand for.
 """

@@ -287,7 +287,7 @@ class Finder:
 
     @staticmethod
     def find_spec(name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
-        if not name.startswith(("engine.", "levels.", "tui.", "strategikon.released.enemy")):
+        if not name.startswith(("engine.", "levels.", "tui.", "strategikon.released.")):
             return None
         had_modules = any(old.startswith(f"{name}.") for old in MOVED)
         try:

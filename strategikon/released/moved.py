@@ -2,6 +2,9 @@
 
 MOVED = {
     "strategikon.released.enemy": "engine.checker._earlier.enemy",
+    "strategikon.released.duels": "engine.checker._earlier.duels",
+    "strategikon.released.exchanges": "engine.checker._earlier.exchanges",
+    "strategikon.released.storm": "engine.checker.search.asynchronous._earlier_storm",
     "engine.asynchronous": "engine.timing.asynchronous",
     "engine.bulk": "strategikon.released.bulk",
     "engine.evidence": "engine.signatures.evidence",
@@ -133,7 +136,7 @@ MOVED = {
     "engine.standing_orders.reductions": "engine.checker.search.reductions",
     "engine.standing_orders.run.assignment": "strategikon.released.assignment",
     "engine.standing_orders.search._enemy": "engine.checker._simulator",
-    "engine.standing_orders.search.asynchronous.exchanges": "strategikon.released.exchanges",
+    "engine.standing_orders.search.asynchronous.exchanges": "engine.checker._earlier.exchanges",
     "engine.standing_orders.search.asynchronous.typed_search": "strategikon.released.storm",
     "engine.standing_orders.search.simulation": "engine.checker.replay",
     "engine.standing_orders.search.simulation.clients": "engine.checker._earlier.enemy.clients",
@@ -1207,7 +1210,8 @@ RENAMED = {
     "engine.oracle.signed.position": {"Muster": "Roles", "Standing": "Position"},
     "engine.oracle.signed.search": {"Whispers": "SignedSearch"},
     "engine.checker.search.asynchronous.long_runs": {
-        name: f"strategikon.released.duels:{name}" for name in ("ATTEMPTS", "DUEL", "duels", "later_attempts")
+        name: f"engine.checker._earlier.duels:{name}"
+        for name in ("ATTEMPTS", "DUEL", "duels", "later_attempts")
     },
     "engine.checker.parse.syntax": {"PAGE_FUNCTIONS": "strategikon.released.guards:PAGE_FUNCTIONS"},
     "engine.checker.search.rounds.forgery": {"MAX_LETTERS": "_MAX_LIES"},

@@ -40,5 +40,5 @@ class NumberMenu(menu.Menu):
         self._typed, title = typed, self._title
         if typed:
             chosen = self._numbers[self.query_one(Choices).cursor]
-            title += f": {typed}" + f" (the nearest on offer is {chosen})" * (chosen != int(typed))
+            title += f": {typed}" + (f" (the nearest on offer is {chosen})" if chosen != int(typed) else "")
         self.query_one(".dialog").border_title = Content(spell(title, self.game.glyphs))

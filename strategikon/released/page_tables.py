@@ -67,7 +67,7 @@ def _variables(
         is_dead = any(each.event == DEATH for each in story.steps[: scene.number] if each.process == process)
         max_lines = 2 if is_acting or (width >= _ROOMY and not _is_crowded(story)) else 1
         face, tone = ("(x_x)", "lie") if is_dead else _face(narrator, scene, process, states[process])
-        start = (f"{face} ", f"{tone} bold"), name, ("dead  " * is_dead, "lie")
+        start = (f"{face} ", f"{tone} bold"), name, ("dead  " if is_dead else "", "lie")
         yield from _changes_kept(start, (*deeds, *values), max_lines, width, glyphs)
 
 

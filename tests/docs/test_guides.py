@@ -50,7 +50,7 @@ def make(*arguments):
     """`make play` runs for real if this is its environment. A target that runs the tests gets a dry run."""
     is_real = arguments == ("play",) and Path(sys.prefix) == ROOT / ".venv"
     done = subprocess.run(
-        ["make", *arguments, *["--dry-run"] * (not is_real)],
+        ["make", *arguments, *([] if is_real else ["--dry-run"])],
         cwd=ROOT,
         env={name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "ARGS"))},
         input="",

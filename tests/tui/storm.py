@@ -222,7 +222,9 @@ class Storm:
                 screen.animator.manual = True
             if random.random() < 0.15:
                 self.send(random.choice(SIZES))
-            self.send(" ".join([*random.choices(ON_BOARD, k=4), *[one(random)] * (random.random() < 0.4)]))
+            self.send(
+                " ".join([*random.choices(ON_BOARD, k=4), *([one(random)] if random.random() < 0.4 else [])])
+            )
             await self.shown()
             for _ in range(random.randrange(8)):
                 screen.animator.advance()

@@ -73,7 +73,10 @@ def finished(app):
 @pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "name",
-    [pytest.param(n, marks=[pytest.mark.soak] * (n in ("two-crashes", "four-seals"))) for n in CHALLENGES],
+    [
+        pytest.param(n, marks=[pytest.mark.soak] if n in ("two-crashes", "four-seals") else [])
+        for n in CHALLENGES
+    ],
 )
 def test_every_challenge_plays_round_by_round(name):
     challenge = CHALLENGES[name]

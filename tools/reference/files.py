@@ -129,7 +129,7 @@ def _protocol(protocol: Protocol, shared: list[Parameter]) -> str:
     example = read_scenario(ROOT / f"levels/war_room/scenarios/{protocol.id}.toml").scenario.machine
     return paragraphs(
         f"### {protocol.id}",
-        protocol.sentence + f" Source: {protocol.source}." * bool(protocol.source),
+        protocol.sentence + (f" Source: {protocol.source}." if protocol.source else ""),
         f"Processes, from number 0, in the war room's example: {', '.join(example.names)}.",
         f"Properties: {names(protocol.promises)}. Shared keys: {names(common) or 'none'}.",
         _parameters(parameter for parameter in protocol.parameters if parameter not in shared),

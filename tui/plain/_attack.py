@@ -64,7 +64,7 @@ class PlainAttack:
             "help": self._print_usage,
         }
         while not self._now.is_broken:
-            back = ["fix"] * self._may_edit
+            back = ["fix"] if self._may_edit else []
             count = f"{len(self._now.decisions)} of {table.limit} moves made"
             say(f"{count}. Type a move, or: {', '.join((*commands, *back, 'quit'))}.")
             typed = self._ask().expandtabs(1)

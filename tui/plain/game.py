@@ -271,7 +271,8 @@ class PlainGame(Narrator):
         cost |= {"impossible": " (nobody can do this)"} if board.terms else {}
         offered = board.moves if self.scripted or match.step.position.has_failed else board.moves - {"claim"}
         words += [word + cost.get(word, "") for word, move in _MOVES.items() if move in offered]
-        words += ["move on" + " (costs a star)" * match.asking_costs] * match.step.position.may_move_on
+        if match.step.position.may_move_on:
+            words.append("move on" + (" (costs a star)" if match.asking_costs else ""))
         words += ["worlds"] if match.step.position.viewers or _pair(board) else []
         words += ["watch"] if match.missed is not None else []
         return ", ".join([*words, "describe", "help", "quit"])

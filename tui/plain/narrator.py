@@ -105,7 +105,7 @@ class Narrator(Console):
         self._events_printed = len(events)
         header = board.header
         facts = ", ".join(filter(None, (header.clock, header.spent, header.par)))
-        lines = [format_sentence(text) for text in (facts, board.terms * board.fresh) if text]
+        lines = [format_sentence(text) for text in (facts, board.terms if board.fresh else "") if text]
         if self._changed("#header", lines) and lines:
             self.say(" ".join(lines))
         if self._changed("#stake", [board.stake]) and board.stake:

@@ -32,7 +32,7 @@ class ToFriend(Notice):
         self._parcel, self._file = parcel, ""
 
     def key_hints(self) -> Sequence[tuple[str, str]]:
-        return (*super().key_hints(), *[("s", "save as a file")] * (self._parcel.kind != "result"))
+        return (*super().key_hints(), *([("s", "save as a file")] if self._parcel.kind != "result" else []))
 
     def compose(self) -> ComposeResult:
         sent = self._parcel

@@ -128,8 +128,8 @@ class PlaybackScreen(GameScreen):
         if self.animator.running:
             return [(ANY_KEY, "skip")]
         words = {
-            "act": "next step" * (self.index + 1 < len(self.slides)),
-            "earlier": "step" * (len(self.slides) > 1),
+            "act": "next step" if self.index + 1 < len(self.slides) else "",
+            "earlier": "step" if len(self.slides) > 1 else "",
             "next-panel": tab_labels(self.view)[0],
             "leave": "close" if self.view.opened else "leave",
             "help": "help",

@@ -279,7 +279,7 @@ class Worker:
         awaited, typed = bool(self.wait.text), self._discard_keys()
         self.cancel()
         if awaited:
-            text = "The search was stopped." + " The keys that waited for it were discarded." * typed
+            text = "The search was stopped." + (" The keys that waited for it were discarded." if typed else "")
             self._notices.show(self._screen, text, "muted")
         return awaited
 
@@ -345,8 +345,9 @@ class Worker:
             self._resume_input()
         if job.wait.text:
             filled = "#" * min(BAR_WIDTH, BAR_WIDTH * job.searched // job.limit)
-            bar = f" [{filled:.<{BAR_WIDTH}}]" * job.wait.has_bar
-            bar += f" {job.searched:,} positions" * job.wait.has_count
+            bar = f" [{filled:.<{BAR_WIDTH}}]" if job.wait.has_bar else ""
+            if job.wait.has_count:
+                bar += f" {job.searched:,} positions"
             bar = bar if job.searched else ""
             self._show_progress(job, f"{job.wait.text} …{bar}; {{leave}} stops it.")
         elif job.notice and job.searched:

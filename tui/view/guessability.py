@@ -44,7 +44,7 @@ class Guessability:
     @property
     def warnings(self) -> list[str]:
         return [
-            f"the first option under the cursor wins{f' stage {number}' * (len(self.stages) > 1)}"
+            f"the first option under the cursor wins{f' stage {number}' if len(self.stages) > 1 else ''}"
             for number, wins in enumerate(self.first_option_wins, self.skipped + 1)
             if wins
         ]

@@ -68,7 +68,9 @@ def _round(view: Visibility) -> Iterator[Line]:
                 text = "nothing" if silent else shown(view.model.machine.message_text(message.payload))
                 text = f'"{text}"' if " " in text else text
                 fault = (
-                    " (captured)" if message.state == "captured" else " (a lie)" * (message.lie and not silent)
+                    " (captured)"
+                    if message.state == "captured"
+                    else (" (a lie)" if message.lie and not silent else "")
                 )
                 receivers.setdefault((text, fault), []).append(view.name(message.receiver))
         sent = "; ".join(f"{text} to {join_names(names)}{fault}" for (text, fault), names in receivers.items())

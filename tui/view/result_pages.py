@@ -81,7 +81,7 @@ class Page(Body):
         # The invitation follows the level's text, which may push it to the next page.
         if end.invitation and (missed := [star.title for star in end.stars if not star.earned]):
             middle.append((f" missed: {', '.join(missed)} ", "muted"))
-        middle.append((" " * bool(end.stars), "plain"))
+        middle.append((" " if end.stars else "", "plain"))
         side = max(0, (context.width - width_of(middle)) // 2)
         length = max(0, side - max(6, len(self.number) + 1)) * min(self.tick + 1, 4) // 4
         wing, tone = glyphs.rule * length, "gold" if end.won else "line"
@@ -212,7 +212,7 @@ class Typesetter:
         """The whole run or, if that is long, only its key moments. The log always has all of it."""
         key = [event for event in trace if event[1]]
         if len(lines := self.trace(trace[: _MAX_RUN_LINES + 1])) <= _MAX_RUN_LINES:
-            return self.section("Your run", lines, f"{self.glyphs.cursor} marks the key moments" * bool(key))
+            return self.section("Your run", lines, f"{self.glyphs.cursor} marks the key moments" if key else "")
         lines = self.trace(key[: _MAX_RUN_LINES + 1])
         if _MIN_PART <= len(lines) <= _MAX_RUN_LINES:
             return self.section("Key moments of your run", lines, "the Log page has the rest")
@@ -280,7 +280,7 @@ def pages(
         for line in wrap(spell(headline, room.glyphs), setter.width)
     ]
     missed = [star.why for star in end.stars if not star.earned and end.won and not end.invitation]
-    lost = f"You missed {'two stars' if missed[1:] else 'a star'}: {', and '.join(missed)}." * bool(missed)
+    lost = f"You missed {'two stars' if missed[1:] else 'a star'}: {', and '.join(missed)}." if missed else ""
     # The reason comes first, so that a long text cannot push it to another page.
     story = [setter.text(lost, lead=(_star(False, room.glyphs),))]
     story += [setter.text(text, "gold") for text in end.notes] + [setter.text(text) for text in end.paragraphs]
@@ -296,7 +296,8 @@ def pages(
         summary = setter.summary(untold, twin)
         # The war room and exams have no text of their own.
         (details if end.won is not None else story).extend(summary)
-        story += [setter.text(debrief.text)] * (debrief.won is None)
+        if debrief.won is None:
+            story.append(setter.text(debrief.text))
         if panel is not None and panel.body != review_of(debrief).worlds:
             details.append(setter.section(panel.title, setter.body(panel.body)))
         details += setter.details(debrief)
@@ -307,7 +308,7 @@ def pages(
     )
     spaced = len(first) + sum(len(block) + 1 for block in story) <= height
     while story and len(first) + len(story[0]) <= height:
-        first += [()] * spaced + story.pop(0)
+        first += ([()] if spaced else []) + story.pop(0)
     rest = _paginate([*story, *details], full_height - 1)
     if not story and len(rest) == 1 and len(rest[0]) <= height:
         # A few lines need not hide the picture.
@@ -315,7 +316,7 @@ def pages(
     return [
         Page(end, tuple(first)),
         *(
-            Page(end, tuple(lines), f"{at}/{len(rest)}" * bool(rest[1:]), True)
+            Page(end, tuple(lines), f"{at}/{len(rest)}" if rest[1:] else "", True)
             for at, lines in enumerate(rest, 1)
         ),
     ]

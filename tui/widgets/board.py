@@ -202,7 +202,7 @@ class BoardView(Widget):
         pages = {id: self._fill_part(id, drawer.pages[id]) for id in visible}
         self._fill_part("#index", untitled("index", drawer.index(self._focused, visible) if visible else BLANK))
         # A free try needs no warning.
-        cost = ". ".join(filter(None, (self._board.terms * self._board.costly, self._board.stake)))
+        cost = ". ".join(filter(None, (self._board.terms if self._board.costly else "", self._board.stake)))
         self._fill_part("#terms", untitled("terms", Terms(self._divider or cost, claim=False)))
         rules = self._fill_part("#rules", untitled("rules", rules_of(self._board)))
         self._space.measure(hand, rules, pages, drawer.pages[self._focused].body if self.in_drawer else None)

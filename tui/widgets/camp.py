@@ -76,6 +76,7 @@ def _tent_rows(tents: Sequence[float | None], width: int, height: int, tone: str
     lines: list[Content] = []
     for start in range(0, len(tents), columns):
         row = tents[start : start + columns]
-        lines += [_BLANK] * (spaced and start > 0)
+        if spaced and start > 0:
+            lines.append(_BLANK)
         lines += [Content(" ").join(part(share, y) for share in row) for y in range(len(standing))]
     return lines

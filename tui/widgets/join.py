@@ -44,7 +44,7 @@ def _cells(upper: tuple[int, ...], lower: tuple[int, ...]) -> Content:
 def _too_small(url: str, ascii: bool) -> str:
     side = (len(segno.make_qr(url).matrix) + 2 * _MIN_BORDER) * (2 if ascii else 1)
     size = f"{side + _TEXT_WIDTH + 2} columns and {(side + 1) // 2 + _FOOTER_HEIGHT} lines"
-    return f"This window is too small for the QR code, which needs {size}{' in ASCII mode' * ascii}."
+    return f"This window is too small for the QR code, which needs {size}{' in ASCII mode' if ascii else ''}."
 
 
 def _short_url(url: str) -> str:
@@ -73,7 +73,7 @@ def join_page(url: str, code: str, joined: int, width: int, height: int, ascii: 
     ]
     if letters := block_letters(f"{code[:4]} {code[4:]}".strip(), beside - 2, height - len(text) - 4, ascii):
         text += [*(Content.styled(row, "$gold") for row in letters), blank]
-    text += [Content("Phones connected"), *[blank] * (height - len(text) > 4)]
+    text += [Content("Phones connected"), *([blank] if height - len(text) > 4 else [])]
     text += _block_text(str(joined), beside, min(5, height - len(text)), ascii, "$holds")
     indent = Content(" " * (width - 2 - beside))
     left = [indent] * ((height - len(qr)) // 2) + [*qr] + [indent] * height

@@ -190,7 +190,8 @@ def _rows(
         here = place == field
         mark = (">" if ascii else "›") if here else " "
         number = "$gold bold" if here else "$muted" if counts[place] is None else "$gold"
-        rows += [Content("")] * spaced
+        if spaced:
+            rows.append(Content(""))
         first, count = prose(lines[0].ljust(longest), "bold" if here else ""), f"{_number(counts[place]):>6}"
         rows.append(Content.assemble((f"{mark} ", "$gold bold"), first, (count, number)))
         rows += [prose(f"  {line}".ljust(longest + 8)) for line in lines[1:]]

@@ -37,7 +37,7 @@ def about_message(now: Position, verb: str, messages: Sequence[int], at: int) ->
     """A decision that applies `verb` to `messages[at]`. This is the inverse of `message_index`."""
     sender, receiver, kind = address = _address(now, messages[at])
     number = 1 + sum(_address(now, each) == address for each in messages[:at])
-    return about(now, verb, (sender, receiver), kind, *[str(number)] * (number > 1))
+    return about(now, verb, (sender, receiver), kind, *([str(number)] if number > 1 else []))
 
 
 def message_index(now: Position, messages: Sequence[int], decision: Decision) -> int:
@@ -64,7 +64,7 @@ def timer_choices(now: Position) -> dict[Decision, Act]:
     for act in now.run.timeouts():
         name = now.world.envelope(act.event).letter.values[0] if isinstance(act.event, int) else None
         word = re.sub(r"\W+", "-", brief(name)).strip("-") or "-"
-        choices[about(now, "timeout", [act.process], *[word] * (name is not None))] = act
+        choices[about(now, "timeout", [act.process], *([word] if name is not None else []))] = act
     return choices
 
 

@@ -126,7 +126,7 @@ def _lose(now: Position, decision: Decision) -> Position:
 def _talk(now: Position, decision: Decision) -> Position:
     group = {process_of(now, each) for each in decision.words or now.names}
     if _next_among(now, group) is None:
-        raise DecisionError(f"no letter{' between them' * bool(decision.words)} is free to arrive")
+        raise DecisionError(f"no letter{' between them' if decision.words else ''} is free to arrive")
     for _ in range(MAX_TALK):
         if now.is_broken or (at := _next_among(now, group)) is None:
             break
@@ -170,7 +170,7 @@ def _timeout(now: Position, decision: Decision) -> Position:
     own = {each: act for each, act in timer_choices(now).items() if act.process == process}
     act = next((act for each, act in own.items() if decision.words[1:] in ((), each.words[1:])), None)
     if act is None:
-        raise DecisionError(f"{now.names[process]} has no {'such ' * bool(own)}timer running")
+        raise DecisionError(f"{now.names[process]} has no {'such ' if own else ''}timer running")
     if is_timely(now.setup) and (now.in_flight or act != now.run.timeouts()[0]):
         raise DecisionError("in this weather, all letters arrive first, and then the oldest timer runs out")
     return now.after(act)

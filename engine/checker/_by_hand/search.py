@@ -29,7 +29,7 @@ def simulated_wins(
     now: Position, is_cancelled: Callable[[], bool] = bool, max_steps: int = maxsize
 ) -> Iterator[Position]:
     """Lazily yield the winning positions that the simulator reaches within about `max_steps`."""
-    world, heal, seen = now.world, [_HEAL] * bool(now.apart), set[tuple[Act, ...]]()
+    world, heal, seen = now.world, [_HEAL] if now.apart else [], set[tuple[Act, ...]]()
     opening, in_flight = plan_of(world, now.run.acts), list(map(world.envelope, now.in_flight))
 
     def should_stop() -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from engine.checker.world._calm import CalmRun, Limits
+from engine.checker.world._calm_run import CalmRun, Limits
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Ending, Trace, calm_steps
 from engine.checker.world.transitions import World

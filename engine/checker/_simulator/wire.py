@@ -107,7 +107,7 @@ def plan_data(plan: Plan) -> list[Any]:
     """
     steps = []
     for id_, process, event, crash, origin in plan:
-        own = Letter(event, (None,) * (event == TIMER)) if isinstance(event, str) else event.letter
+        own = Letter(event, (None,) if event == TIMER else ()) if isinstance(event, str) else event.letter
         sender = process if isinstance(event, str) else event.sender
         steps.append([id_, sender, process, *_letters([own]), crash, origin])
     return steps

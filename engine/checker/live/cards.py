@@ -102,7 +102,7 @@ class LiveOrders(Machine):
 
     def _step(self, process: int, state: Local, event: Event) -> tuple[Local, tuple[Command, ...]]:
         rounds, given = self.setup.rounds, {"round": min(state.round, self.setup.rounds)}
-        bell = (RestartTimer(BELL),) * (0 < state.round <= rounds)
+        bell = (RestartTimer(BELL),) if 0 < state.round <= rounds else ()
         match event:
             case Start() | Restart() if state.asleep:
                 return state, (RestartTimer(WAKE),)

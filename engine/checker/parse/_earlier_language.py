@@ -10,7 +10,7 @@ from dataclasses import replace
 from engine.checker._releases import EARLIER_SEALING
 from engine.checker.parse._calls import CallChecker
 from engine.checker.parse._changes import root_of
-from engine.checker.parse._level_code import LevelChecker
+from engine.checker.parse._level_checker import LevelChecker
 from engine.checker.parse.expressions import Scope, at
 from engine.checker.parse.statements import Checker
 from engine.checker.parse.syntax import FUNCTIONS, Vocabulary, refuse

@@ -8,6 +8,7 @@ from typing import Any, Final, cast
 from engine.checker._readable import readable
 from engine.checker._releases import CURRENT, Release
 from engine.checker.library import FUNCTIONS
+from engine.checker.parse._earlier_language import EarlierChecker
 from engine.checker.parse._portable import any_letters
 from engine.checker.parse._sharing.lowering import with_cells
 from engine.checker.parse._sharing.nodes import SHARING
@@ -148,8 +149,6 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
 
 def _checker(outline: Outline, words: Words) -> Checker:
     if not words._release.has_python_semantics:
-        from engine.checker._earlier.language import EarlierChecker
-
         return EarlierChecker(outline, words)
     return Checker(outline, words)
 
@@ -235,7 +234,7 @@ def _checked(checker: Checker, outline: Outline, words: Words, setup: Setup) -> 
         for name in sorted(set(handler.fields).intersection(words.variables)):
             message = f"“{name}” is both a variable and a value of the letter: rename one of them"
             raise CodeError(message, handler.line)
-        given = ["sender"] * (block.event in words.letters) + ["round"] * bool(setup.rounds)
+        given = (["sender"] if block.event in words.letters else []) + (["round"] if setup.rounds else [])
         yield block, handler._replace(body=checker.handler(handler, given))
 
 

@@ -185,7 +185,7 @@ class Checker(CallChecker):
                 return self._timer(node, name, scope)
             case ast.Call(ast.Name(name), arguments, keywords) if name in words.commands:
                 if arguments or keywords:
-                    why = ": a timer has no length or name" * (name != "stop")
+                    why = ": a timer has no length or name" if name != "stop" else ""
                     refuse(node, f"write {name}() with empty brackets{why}")
                 return ast.Expr(node)
             case ast.Call(ast.Name("print"), arguments):

@@ -310,7 +310,7 @@ def refuse_unknown(
     known = sorted(known)
     close = [each for each in known if each.lower() == name.lower()] or get_close_matches(name[:60], known, 1)
     shown = known if listed is None else sorted(listed)
-    remedies = filter(None, (f"use {', '.join(shown[:20])}" * bool(shown), other))
+    remedies = filter(None, (f"use {', '.join(shown[:20])}" if shown else "", other))
     remedy = f"did you mean “{close[0]}”?" if close else ", or ".join(remedies) or "remove it"
     refuse(node, f"there is no {what} “{name[:60]}” here: {remedy}")
 
@@ -400,7 +400,7 @@ class _Checker:
                 least, most = self._words.functions[name]
                 if keywords or not least <= len(arguments) <= most:
                     expected = str(least) if least == most else f"{least} to {most}"
-                    refuse(node, f"give {name} {expected} argument{'s' * (most > 1)}, without names")
+                    refuse(node, f"give {name} {expected} argument{'s' if most > 1 else ''}, without names")
                 children = arguments
             case ast.Call(ast.Attribute(ast.Name(owner), "remove")):
                 refuse(node, f"there is no .remove here: write {owner[:60]}.discard(item)")

@@ -6,7 +6,8 @@ from engine.checker.search.asynchronous.progress import (
     PATIENCE,
     PATIENT_STEPS,
 )
-from engine.checker.world._calm import WATCHED_STEPS, CalmRun, Limits, follow
+from engine.checker.world._calm import WATCHED_STEPS, follow
+from engine.checker.world._calm_run import CalmRun, Limits
 from engine.checker.world.state import State
 from engine.checker.world.transitions import World
 

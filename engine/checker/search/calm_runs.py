@@ -10,7 +10,8 @@ from engine.checker.search.asynchronous.progress import (
     PATIENT_STEPS,
     SHOWN_TIMEOUTS,
 )
-from engine.checker.world._calm import Limits, follow, relapses, up_to
+from engine.checker.world._calm import follow, relapses, up_to
+from engine.checker.world._calm_run import Limits
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World

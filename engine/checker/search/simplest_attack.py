@@ -64,7 +64,7 @@ class SimplestSearch:
                 self.visited += 1
                 too_large = self._size > 2 * limits.states or (world.setup.whole and is_exhausted(world))
                 if limits.should_stop(self._earlier + self.visited) or too_large:
-                    self.stopped, self.grew = True, largest_variable(world) * world.setup.whole
+                    self.stopped, self.grew = True, largest_variable(world) if world.setup.whole else ""
                     return None
                 if (last_moves := self._visit(key, route)) is not None:
                     attack = play(world, [*self._path(key), *last_moves])

@@ -9,10 +9,12 @@ They must be met from some moment on, and not just once:
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Final, NamedTuple
+from typing import Final
 
+from engine.checker._earlier.calm import follow_until_done
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.call_frame import is_out_of_room
+from engine.checker.world._calm_run import CalmRun, Limits
 from engine.checker.world.goals import JAM, TIMER_FLOOD
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Ending, Trace, calm_steps
@@ -24,41 +26,11 @@ CLIENT_WAIT: Final = 300
 """The most deliveries for which the next client of a script waits for the network to empty."""
 
 
-class Limits(NamedTuple):
-    """The limits that cut off a fault-free run: `timeouts`, messages in a row (`letters`), and all `steps`.
-
-    Once only timers are left and the goals are met, the run goes on for `watched` more steps.
-    """
-
-    timeouts: int
-    letters: int
-    steps: int
-    watched: int
-
-
-class CalmRun(NamedTuple):
-    """The result of following a fault-free run.
-
-    Attributes:
-        trace: without a failure, it ends where the work is done for good, and only timers are left.
-        is_whole: whether the run was followed until it ended or repeated itself.
-        watched: the steps that were followed beyond the trace.
-        late_violation: the longer run, if a timer breaks a "never" goal in those steps.
-    """
-
-    trace: Trace
-    is_whole: bool
-    watched: int = 0
-    late_violation: Trace | None = None
-
-
 def follow(
     world: World, start: State, limits: Limits, in_turn: bool = False, on_step: Callable[[], None] | None = None
 ) -> CalmRun:
     """Runs a protocol without faults from `start`, and judges its goals. See `calm_steps` for `in_turn`."""
     if not world.setup.release.watches_finished_work:
-        from engine.checker._earlier.calm import follow_until_done
-
         return follow_until_done(world, start, limits, in_turn, on_step)
     run = _Follower(world, limits)
     try:

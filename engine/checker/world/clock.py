@@ -34,7 +34,8 @@ class Timeline:
         for node in (node for card, setting in lines for node in setup.cards[card][setting].nodes):
             match node:
                 case ast.Assign([ast.Name(target)], value) | ast.AugAssign(ast.Name(target), _, value):
-                    values += [value if isinstance(node, ast.Assign) else node] * (target == name)
+                    if target == name:
+                        values.append(value if isinstance(node, ast.Assign) else node)
         lengths = (each.value if isinstance(each, ast.Constant) else None for each in values)
         return [each if isinstance(each, int) else 1 for each in lengths]
 

@@ -90,10 +90,11 @@ class Moves(Reactions, Clients):
         if state.agenda:
             return []
         enemy, moves = self.enemy, [Move("deliver", at)]
-        if enemy.captures is None or state.captures < enemy.captures:
-            moves += [Move("capture", at)] * self._is_target("capture", state.road[at])
-        if state.holds < enemy.holds:
-            moves += [Move("hold", at)] * self._is_target("hold", state.road[at])
+        has_captures = enemy.captures is None or state.captures < enemy.captures
+        if has_captures and self._is_target("capture", state.road[at]):
+            moves.append(Move("capture", at))
+        if state.holds < enemy.holds and self._is_target("hold", state.road[at]):
+            moves.append(Move("hold", at))
         return moves
 
     def _is_target_of(self, trick: str, number: int, round_: int = 0) -> bool:
@@ -144,7 +145,10 @@ class Moves(Reactions, Clients):
             move._replace(crash=crash)
             for move, cause in causes
             if cause and cause[0] in self._victims
-            for crash in (*range(self.line_count(cause) + 1), *self._react(*cause).cuts() * self.enemy.cuts)
+            for crash in (
+                *range(self.line_count(cause) + 1),
+                *(self._react(*cause).cuts() if self.enemy.cuts else []),
+            )
         ]
 
     def lies(self, state: State) -> tuple[int, ...]:
@@ -174,7 +178,7 @@ class Moves(Reactions, Clients):
             return self.lies(state)
         if self.setup.service and move.kind in ("request", "timeout"):
             return self.requests(state) if move.kind == "request" else state.timers
-        return state.held if move.kind == "release" else state.road * (move.kind in (*ON_ROAD, "copy"))
+        return state.held if move.kind == "release" else (state.road if move.kind in (*ON_ROAD, "copy") else ())
 
     def _cause(self, state: State, move: Move) -> Cause | None:
         """The process that reacts in a move, with its local state, event and time; None if nobody reacts."""

@@ -208,7 +208,9 @@ class World(Moves, Goals, Transitions[State]):
 
     def _lied_to(self, state: State, lie: Move) -> frozenset[int]:
         number, enemy = self.lies(state)[lie.subject], self.enemy
-        used = [self.envelope(number).receiver] * (not enemy.repeats) + [~number] * (not enemy.duplicates)
+        used = ([] if enemy.repeats else [self.envelope(number).receiver]) + (
+            [] if enemy.duplicates else [~number]
+        )
         return state.lied_to.union(used) if used else state.lied_to
 
     # The general interface.

@@ -57,7 +57,9 @@ class PushGossip(Machine):
     def _ask_targets(self, process: int, round_: int) -> tuple[Command, ...]:
         """Ask nature for this round's targets."""
         others = tuple(name for p, name in enumerate(self.names) if p != process)
-        keys = (f"whom to tell in round {round_}" + f", no. {i + 1}" * (i > 0) for i in range(self.fanout))
+        keys = (
+            f"whom to tell in round {round_}" + (f", no. {i + 1}" if i > 0 else "") for i in range(self.fanout)
+        )
         return tuple(Ask(key, others, "nature") for key in keys)
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:

@@ -98,7 +98,7 @@ def message_text(message: object) -> str:
         case AppendEntries(term, prev_index, prev_term, entries, commit):
             what = f"AppendEntries {log_text(entries)}" if entries else "heartbeat"
             after = f"after index {prev_index} of term {prev_term}" if prev_index else "at index 1"
-            return f"{what}, term {term}, {after}" + f", commit {commit}" * bool(commit)
+            return f"{what}, term {term}, {after}" + (f", commit {commit}" if commit else "")
         case Appended(term, True, index):
             return f"accepted, term {term}, matches to index {index}"
         case Appended(term, False, index):

@@ -59,7 +59,9 @@ class _Facts:
 
     def _from(self, letter: Journey) -> str:
         """The words for a message, with its sender's name if there are more than two processes."""
-        return f"{self._name(letter.envelope.sender)}'s " * (self._machine.processes > 2) + self._words(letter)
+        return (
+            f"{self._name(letter.envelope.sender)}'s " if self._machine.processes > 2 else ""
+        ) + self._words(letter)
 
     def _lines(self, step: int) -> list[str]:
         """The quoted lines of the block that runs in a step."""
@@ -123,7 +125,7 @@ class _Facts:
                 yield Fact(len(self._trace.moves) - 1, f"{upper(self._name(traitor))} sends nothing.")
 
     def _lie(self, step: int, letter: Journey) -> str:
-        when = f" in round {self._trace.states[step].round}" * (self._trace.world.setup.rounds > 1)
+        when = f" in round {self._trace.states[step].round}" if self._trace.world.setup.rounds > 1 else ""
         return f"{self._words(letter)} to {self._name(letter.envelope.receiver)}{when}"
 
     def late_letters(self) -> Iterator[Fact]:
@@ -150,7 +152,9 @@ class _Facts:
     def losses(self) -> Iterator[Fact]:
         if lost := [each for each in self._journeys if each.captured]:
             crowded = self._machine.processes > 2
-            counts = Counter(self._from(e) + f" to {self._name(e.envelope.receiver)}" * crowded for e in lost)
+            counts = Counter(
+                self._from(e) + (f" to {self._name(e.envelope.receiver)}" if crowded else "") for e in lost
+            )
             letters = [text + _times(times) for text, times in counts.items()]
             steps, captures = tuple(e.ended or 0 for e in lost), f"{upper(self._night.words.enemy)} captures"
             if len(letters) <= MAX_FACTS:

@@ -63,7 +63,7 @@ def explain(night: Night, trace: Trace) -> Explanation:
         return diagnose(night, trace)
     except CodeError as error:
         return Explanation(
-            "This run fails." * bool(trace.failure),
+            "This run fails." if trace.failure else "",
             f"The level cannot say why, because of a mistake in it: {error}.",
         )
 

@@ -41,8 +41,8 @@ def _situations(night: Night) -> Iterator[Situation]:
         lies = (kind for name in enemy.traitors for kind in setup.roles[setup.cast[name]].lies)
         events = [
             START,
-            *[DAWN] * bool(setup.rounds),
-            *[RESTART] * bool(enemy.crashes and enemy.restarts),
+            *([DAWN] if setup.rounds else []),
+            *([RESTART] if enemy.crashes and enemy.restarts else []),
             *lies,
         ]
         for event in events:
@@ -50,7 +50,7 @@ def _situations(night: Night) -> Iterator[Situation]:
                 cards = blocks.get(block, set())
                 codes = [code for id_ in cards for code in night.cards[id_].code]
                 sent = {kind for code in codes for _, kind in code.sends}
-                caused = {*sent, *[TIMER] * any(code.calls("start_timer") for code in codes)}
+                caused = {*sent, *([TIMER] if any(code.calls("start_timer") for code in codes) else [])}
                 events += sorted(caused.difference(events))
                 yield Situation(setup, block, frozenset(cards), frozenset(sent))
 
@@ -81,7 +81,7 @@ def _writes_to_self(codes: Iterable[Code]) -> bool:
 def _goals_of(night: Night) -> set[str]:
     """Whatever a diagnosis can be asked to explain in a night."""
     goals = {goal.id for goal in (*night.setups[0].goals, *night.shows)}
-    return {*goals, JAM, IDLE, *[NEAR_MISS] * bool(night.attack)}
+    return {*goals, JAM, IDLE, *([NEAR_MISS] if night.attack else [])}
 
 
 def _dead_goals(nights: Sequence[Night]) -> Iterator[Problem]:
@@ -160,8 +160,8 @@ def _possible(situation: Situation, fact: str) -> set[object] | None:
         "cards": cards,
         "ran": cards,
         "sent": sent,
-        "captured": [True] * (is_letter and enemy.captures != 0),
-        "crashed": [True] * bool(enemy.crashes and people.intersection(enemy.victims)),
-        "early": [True] * bool(block.event == TIMER and (enemy.delays or enemy.asynchronous or setup.clock)),
+        "captured": [True] if is_letter and enemy.captures != 0 else [],
+        "crashed": [True] if enemy.crashes and people.intersection(enemy.victims) else [],
+        "early": [True] if block.event == TIMER and (enemy.delays or enemy.asynchronous or setup.clock) else [],
     }
     return set(known[fact]) if fact in known else None

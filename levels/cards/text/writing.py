@@ -50,7 +50,7 @@ def _restrictions(setup: Setup) -> str:
     if enemy.crashes and len(enemy.victims) < len(setup.cast):
         found.append(f"only {join_words(enemy.victims, 'or')} can crash")
     if enemy.lies:
-        found.append(f"{join_words(enemy.traitors)} can lie{', once to each' * (not enemy.repeats)}")
+        found.append(f"{join_words(enemy.traitors)} can lie{'' if enemy.repeats else ', once to each'}")
     if setup.latecomers:
         found.append(f"{join_words(setup.latecomers)} can start only when the road is empty")
     return f" ({'; '.join(found)})" if found else ""
@@ -62,7 +62,7 @@ def save(level: Level, night: Night, orders: Orders, folder: Path = Path()) -> P
         kept = {at: tuple(line for line in orders[at] if line in target.offered(at)) for at in target.open}
         night, orders = target, target.solution | kept
     for copy in count(1):
-        path = folder / f"{level.id}-night-{night.number}{f'-{copy}' * (copy > 1)}.txt"
+        path = folder / f"{level.id}-night-{night.number}{f'-{copy}' if copy > 1 else ''}.txt"
         content = file_text(level, night, orders, path.name).encode()
         try:
             if create(path, content) or read_bytes(path, len(content)) == content:
@@ -140,7 +140,10 @@ def _role(night: Night, id_: str) -> Iterator[str]:
     )
     for label, kept in (("Variables that survive a crash", True), ("Variables that a crash resets", False)):
         variables = {name: code for name, code in role.variables.items() if (name in role.kept) == kept}
-        texts = (f"{n} = {code.source}" + f"  ({notes.get(n)})" * (n in notes) for n, code in variables.items())
+        texts = (
+            f"{n} = {code.source}" + (f"  ({notes.get(n)})" if n in notes else "")
+            for n, code in variables.items()
+        )
         yield from _list(label, texts)
     values = {
         name: dict.fromkeys(
@@ -165,7 +168,7 @@ def _block(night: Night, block: Block, lines: tuple[Line, ...]) -> Iterator[str]
 
 def _card(night: Night, line: Line) -> Iterator[str]:
     card = night.cards[line.card]
-    yield from _comment(night.text(line) + f": {card.term}" * bool(card.term), _INDENT)
+    yield from _comment(night.text(line) + (f": {card.term}" if card.term else ""), _INDENT)
     yield from (
         _INDENT + clean(each.expandtabs(4)) for each in card.code[line.setting].source.strip().split("\n")
     )
@@ -188,7 +191,7 @@ def _reference(night: Night) -> Iterator[str]:
     if clock := night.setups[0].clock:
         yield f"# Before start_timer(), set “{clock.timer}” to its length in {clean(night.words.time)}."
     sender = "" if night.setups[0].anonymous else " and its sender"
-    own = "me" + ", round" * any(setup.rounds for setup in night.setups)
+    own = "me" + (", round" if any(setup.rounds for setup in night.setups) else "")
     yield from _list("Other names", [f"{own}; when a letter arrives, its fields{sender}"])
     yield "# Declare variables of your own, which a crash resets, like this:"
     yield from (f"#   {role}, memory:", "#       mine = set()")
@@ -209,5 +212,5 @@ def literal(value: object) -> str:
         return clean(repr(value))
     items = ", ".join(map(literal, items_of(value)))
     if isinstance(value, tuple):
-        return f"({items}{',' * (len(value) == 1)})"
+        return f"({items}{',' if len(value) == 1 else ''})"
     return f"{{{items}}}" if value else "set()"

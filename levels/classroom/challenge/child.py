@@ -121,7 +121,9 @@ class Child:
             while line := stream.readline(MAX_LINE):
                 if line == _MARK:
                     omitted = count - len(head) - len(tail)
-                    self._outputs.put([*head, *[b"(%d lines omitted)" % omitted] * (omitted > 0), *tail])
+                    self._outputs.put(
+                        [*head, *([b"(%d lines omitted)" % omitted] if omitted > 0 else []), *tail]
+                    )
                     head, count = [], 0
                     tail.clear()
                 elif line.strip():

@@ -46,7 +46,7 @@ def _chain_hint(question: Question, answer: object) -> str:
             return f"you have already signed {chain[:-1]}"
         if len(signers) != len(heard) + 1:
             count = len(heard) + 1
-            return f"a chain in round {count} needs {count} signature{'s' * (count > 1)}, unlike {chain}"
+            return f"a chain in round {count} needs {count} signature{'s' if count > 1 else ''}, unlike {chain}"
         if heard and chain[:-1] not in latest:
             return f"you did not receive {chain[:-1]}, and cannot forge it"
     return ""

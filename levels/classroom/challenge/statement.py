@@ -45,9 +45,9 @@ def decide(me, order, heard):
 
 def summary(challenge: Challenge) -> str:
     if challenge.traitors:
-        faults = f"up to {challenge.traitors} traitor{'s' * (challenge.traitors > 1)}"
+        faults = f"up to {challenge.traitors} traitor{'s' if challenge.traitors > 1 else ''}"
     elif challenge.crashes:
-        faults = f"up to {challenge.crashes} crash{'es' * (challenge.crashes > 1)}"
+        faults = f"up to {challenge.crashes} crash{'es' if challenge.crashes > 1 else ''}"
     else:
         faults = (
             f"up to {challenge.captures} lost messages" if challenge.captures else "any message can be lost"

@@ -1,46 +1,31 @@
-"""Makes one case of all the attempts that the same students have submitted, so that one decision settles it."""
+"""Lets one decision settle a copied file, whose case has a row for each of the students who submitted it."""
 
-from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
+from typing import Final, NamedTuple
 
-if TYPE_CHECKING:
-    from levels.classroom.grading.results import Result
+from levels.classroom.grading.decisions import Decisions
+from levels.classroom.grading.marks import Mark
 
-_SOUND = ("ok", "unfinished")
-
-
-def _is_original(result: "Result", code: str, results: Sequence["Result"]) -> bool:
-    """Whether the shared attempts are this student's, and bear that ID in everyone else's file."""
-    others = [
-        case.row.verdict for each in _others(result, code, results) for case in each.cases if case.code == code
-    ]
-    own = (case.row.verdict for case in result.cases if case.code == code)
-    return (
-        bool(others) and all(each == "other-student" for each in others) and all(each in _SOUND for each in own)
-    )
+_SOUND: Final = ("ok", "unfinished")
 
 
-def released_cases(result: "Result", results: Sequence["Result"]) -> set[str]:
-    """The student's open cases that the decisions about the other students have settled."""
-    codes = {case.code for case in result.cases if case.row.same_as}
-    return {
-        code
-        for code in codes
-        if not result.decisions.cases.get(code)
-        and (others := _others(result, code, results))
-        and _all_decided(
-            others,
-            code,
-            ("accepted", "confirmed", "mark") if _is_original(result, code, results) else ("confirmed",),
-        )
-    }
+class Suspect(NamedTuple):
+    """A student's part in a case of copying: the rows of the shared attempts, and the lecturer's decisions."""
+
+    rows: Sequence[Mark]
+    decisions: Decisions
 
 
-def _all_decided(results: Sequence["Result"], code: str, rulings: Collection[str]) -> bool:
-    return all(each.decisions.ruling(code) in rulings for each in results)
+def is_released(student: str, code: str, suspects: Mapping[str, Suspect]) -> bool:
+    """Whether the decisions about the others in a case have settled this student's empty row.
 
-
-def _others(result: "Result", code: str, results: Sequence["Result"]) -> list["Result"]:
-    """The results of the students in a case, except this student and their team."""
-    named = {id for case in result.cases if case.code == code for id in case.row.same_as}
-    return [each for each in results if each.student in named and any(case.code == code for case in each.cases)]
+    They must all be confirmed. If the attempts bear this student's ID in every file, any decision will do.
+    """
+    own = suspects[student]
+    others = [suspects[id] for id in own.rows[0].same_as if id in suspects]
+    if own.decisions.cases.get(code) or not others:
+        return False
+    are_copies = all(row.verdict == "other-student" for each in others for row in each.rows)
+    is_original = are_copies and all(row.verdict in _SOUND for row in own.rows)
+    enough = ("accepted", "confirmed", "mark") if is_original else ("confirmed",)
+    return all(each.decisions.ruling(code) in enough for each in others)

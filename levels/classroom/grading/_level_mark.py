@@ -87,15 +87,16 @@ def _best_parts(attempts: dict[int, Attempt]) -> dict[int, NightWin]:
 def _combined(level: Level, main: Attempt, other: Attempt, parts: dict[int, NightWin]) -> Attempt:
     attack, fix = wins = tuple(parts.values())
     solved = is_fixed(level, fix)
-    missing = ["your attack was longer than par"] * attack.is_long
-    missing += ["you took help before you broke the protocol"] * attack.hinted
+    missing = ["your attack was longer than par"] if attack.is_long else []
+    if attack.hinted:
+        missing.append("you took help before you broke the protocol")
     stars = (3 - len(missing)) * solved
     tested = solved and (main._has_tested_winner or other._has_tested_winner)
     result = stars_text(stars, missing) if solved else progress_text(level, wins)
     return replace(
         main,
         verdict="ok" if solved else "unfinished",
-        reason="; ".join((result, *[TESTED] * tested, COMBINED)),
+        reason="; ".join((result, *([TESTED] if tested else []), COMBINED)),
         solved=solved,
         stars=stars,
         wins=wins,

@@ -107,6 +107,6 @@ def _requirements(levels: Iterable[Level]) -> Iterator[str]:
     except PackageNotFoundError:
         declared = []
     needs_deno = any(level.is_page and page_of(level).enemy != "python" for level in levels)
-    for name in (*_GRADING_LIBRARIES, *["deno"] * needs_deno):
+    for name in (*_GRADING_LIBRARIES, *(["deno"] if needs_deno else [])):
         found = [line for line in declared if re.match(rf"{name}\b", line) and "extra" not in line]
         yield from found or [name]

@@ -129,7 +129,7 @@ def _mistake(night: NightMistakes, each: Mistake, example: ExampleText | None, i
         if isinstance(example, Illustrated):
             yield example.html()
         summary = "A typical protocol, and its run" if night.level.is_page else "Typical orders, and their run"
-        yield f"<details{' open' * is_open}><summary>{summary}</summary>"
+        yield f"<details{' open' if is_open else ''}><summary>{summary}</summary>"
         yield f'<div class="example"><pre>{orders}</pre><pre>{run}</pre></div></details>'
     yield "</div>"
 

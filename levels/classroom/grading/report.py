@@ -66,7 +66,7 @@ def report(
         f"<title>{title}</title><style>{_STYLE}{SPREAD_STYLE}{MISTAKE_STYLE}</style>{head}</head>",
         f"<body><h1>{title}</h1>",
         f"<p>{head_count(marks)}.</p>",
-        *[_REVIEW_LINK] * any(map(needs_review, marks)),
+        *([_REVIEW_LINK] if any(map(needs_review, marks)) else []),
         *_students(homework, marks, levels, totals or {}),
         *_review_table(marks),
         *overview,
@@ -128,7 +128,7 @@ def _cell(homework: Homework, mark: Mark | None) -> str:
     stars = f"{'★' * mark.stars}{'☆' * (3 - mark.stars)}" if mark.solved else "not solved"
     odd = f' <span class="odd">{mark.verdict}</span>' if mark.verdict in _VERDICTS else ""
     odd += f" <small>{_text(mark.decision)}</small>" if mark.decision else ""
-    points = f" <small>({points_text(mark.points)} point{'s' * (mark.points != 1)})</small>"
+    points = f" <small>({points_text(mark.points)} point{'s' if mark.points != 1 else ''})</small>"
     odd += " <small>tested</small>" if mark.tested else ""
     late = " <small>late</small>" if mark.late else ""
     level = homework.level(mark.level)

@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import Final, NamedTuple
 
 from levels.classroom._numbers import out_of, points_text
-from levels.classroom.grading._copies import released_cases
+from levels.classroom.grading._copies import Suspect, is_released
 from levels.classroom.grading.cells import Cell
 from levels.classroom.grading.decisions import Decisions
 from levels.classroom.grading.graded import Attempt
@@ -163,13 +163,25 @@ def results_of(
     """A result for each student, and for each file without one. `statuses` come from Moodle's worksheet."""
     people = list(marks._people.values())
     first = [_result(marks, each, decisions.get(each.id, Decisions()), statuses, per_day) for each in people]
+    copies = _copies(first)
     for person, result in zip(people, first, strict=True):
-        if released := released_cases(result, first):
+        codes = {case.code for case in result.cases if case.row.same_as}
+        if released := {code for code in codes if is_released(result.student, code, copies[code])}:
             yield _result(marks, person, replace(result.decisions, _released=released), statuses, per_day)
         else:
             yield result
     for rows in marks._unowned_rows():
         yield Result(rows, _maximum(marks.homework, rows))
+
+
+def _copies(results: Sequence[Result]) -> dict[str, dict[str, Suspect]]:
+    """The students in each case of copying, by its code."""
+    found: dict[str, dict[str, Suspect]] = {}
+    for result in results:
+        for code in {case.code for case in result.cases if case.row.same_as}:
+            rows = [case.row for case in result.cases if case.code == code]
+            found.setdefault(code, {})[result.student] = Suspect(rows, result.decisions)
+    return found
 
 
 def _result(

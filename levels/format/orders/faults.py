@@ -39,13 +39,13 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
         yield "no letter overtakes another"
     overtaken = faults.order == "any" and not setup.rounds
     if faults.max_delay:
-        yield f"letters take up to {faults.max_delay} {words.time}" + ", in any order" * overtaken
+        yield f"letters take up to {faults.max_delay} {words.time}" + (", in any order" if overtaken else "")
     powers = (("lost", faults.lost, faults.lost_only), ("late", faults.late, faults.late_only))
     unlimited = [fate for fate, most, scope in powers if most == "any" and not scope]
     limited = ((fate, most, scope) for fate, most, scope in powers if most and fate not in unlimited)
     yield from (_some_letters(most, scope, fate, setup, words) for fate, most, scope in limited)
     if unlimited:
-        yield f"any letter may be {join_words([*unlimited, *['overtaken'] * overtaken], 'or')}"
+        yield f"any letter may be {join_words([*unlimited, *(['overtaken'] if overtaken else [])], 'or')}"
     elif overtaken and not faults.max_delay:
         yield "letters arrive in any order"
 
@@ -54,7 +54,7 @@ def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup
     """As in "two letters from Anna may be lost"."""
     letters, items = "letter" if most == 1 else "letters", [each.split() for each in scope]
     owners = [f"{words.names.get(each[0], each[0])}'s" for each in items if each[0] in setup.cast]
-    groups = [f"{'of ' * (most != 'any')}{join_names(owners)} letters"] * bool(owners)
+    groups = [f"{'of ' if most != 'any' else ''}{join_names(owners)} letters"] if owners else []
     groups += (f"{letters} from {words.names.get(each[1], each[1])}" for each in items if each[0] == "from")
     groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.letters)
     amount = f"{_number(most)} " if isinstance(most, int) else ""
@@ -75,7 +75,7 @@ def _late_starts(faults: FaultsTable, words: Words) -> Iterator[str]:
 def _crashes(setup: Setup, words: Words) -> Iterator[str]:
     enemy, roles = setup.enemy, {setup.cast[each] for each in setup.enemy.victims}
     if enemy.deaths:
-        dead = [f"{_number(most)} {role}{'s' * (most > 1)}" for role, most in enemy.deaths]
+        dead = [f"{_number(most)} {role}{'s' if most > 1 else ''}" for role, most in enemy.deaths]
         yield f"{join_names(dead)} may stop for good"
     if not enemy.crashes:
         return
@@ -86,7 +86,7 @@ def _crashes(setup: Setup, words: Words) -> Iterator[str]:
         yield f"{who} may {words.crash} and restart, any number of times"
         return
     if len(roles) == 1 < len(peers) == len(enemy.victims) and not (enemy.restarts and enemy.crashes > 1):
-        yield f"{_number(enemy.crashes)} {roles.pop()}{'s' * (enemy.crashes > 1)} may {words.crash}"
+        yield f"{_number(enemy.crashes)} {roles.pop()}{'s' if enemy.crashes > 1 else ''} may {words.crash}"
         return
     who = "anybody" if len(enemy.victims) == len(setup.cast) > 1 else _names(enemy.victims, words, "or")
     if enemy.crashes == len(enemy.victims) == 2 and not enemy.restarts:
@@ -97,7 +97,7 @@ def _crashes(setup: Setup, words: Words) -> Iterator[str]:
         yield f"{who} may {words.crash}, up to {enemy.crashes} times in total"
     else:
         yield f"{who} may {words.crash}" + (
-            ", but only one" if len(enemy.victims) > 1 else " once" * enemy.restarts
+            ", but only one" if len(enemy.victims) > 1 else (" once" if enemy.restarts else "")
         )
 
 
@@ -108,11 +108,13 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if len(suspects) == most:
         who = _names(suspects, words, "and")
     elif len(suspects) == len(setup.cast):
-        who = f"{_number(most)} {words.traitor}{'s' * (most > 1)}"
+        who = f"{_number(most)} {words.traitor}{'s' if most > 1 else ''}"
     else:
-        who = f"{_number(most)} of " * (most > 1) + _names(suspects, words, "and" if most > 1 else "or")
+        who = (f"{_number(most)} of " if most > 1 else "") + _names(
+            suspects, words, "and" if most > 1 else "or"
+        )
     if isinstance(faults.lies, int):
-        what = f"send {_number(faults.lies)} letter{'s' * (faults.lies != 1)}"
+        what = f"send {_number(faults.lies)} letter{'s' if faults.lies != 1 else ''}"
     elif faults.lies == "one each":
         what = "tell each receiver one lie"
     else:
@@ -202,9 +204,9 @@ def details_of(night: Night) -> Iterator[str]:
 
 def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     timer, anything = night.words.timer, faults.asynchronous
-    if absent := ["lost"] * (not (faults.lost or anything)) + ["repeated"] * (not anything):
-        yield f"No {'loyal ' * bool(faults.traitors)}letter is {join_words(absent, 'or')}."
-    late = ", unless one is late" * (faults.late not in (0, "any"))
+    if absent := ([] if faults.lost or anything else ["lost"]) + ([] if anything else ["repeated"]):
+        yield f"No {'loyal ' if faults.traitors else ''}letter is {join_words(absent, 'or')}."
+    late = ", unless one is late" if faults.late not in (0, "any") else ""
     if anything or night.setups[0].rounds:
         yield "Letters may overtake each other."
     elif faults.order == "channel":
@@ -229,7 +231,9 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     roles = dict.fromkeys(each.cast[name] for each in night.setups for name in each.enemy.traitors)
     kinds = {role: setup.roles[role].lies for role in roles}
     written = (
-        join_words(list(own), "or") + f" as a {role}" * (len(kinds) > 1) for role, own in kinds.items() if own
+        join_words(list(own), "or") + (f" as a {role}" if len(kinds) > 1 else "")
+        for role, own in kinds.items()
+        if own
     )
     traitor = night.words.traitor
     yield f"A {traitor} may stay silent, or write {join_names(list(written))}. His letters arrive at once."
@@ -249,6 +253,6 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
         if faults.anonymous:
             yield "He need not add his own, and nobody can see who brought a letter."
         else:
-            repeats = ", which he may repeat until there is one for each round" * (setup.rounds > 1)
+            repeats = ", which he may repeat until there is one for each round" if setup.rounds > 1 else ""
             start = "He can leave a letter as it is, or add" if faults.unsealed else "His letters end with"
             yield f"{start} his own seal{repeats}."

@@ -224,7 +224,9 @@ class Night:
         kept = {
             block: tuple(line for line in last_night[block] if line.card in self.hand) for block in self.open
         }
-        closed = [block for block in self.given if block not in self.open and last_night[block]] * self.keep
+        closed = (
+            [block for block in self.given if block not in self.open and last_night[block]] if self.keep else []
+        )
         return last_night | kept | self.given | {block: last_night[block] for block in closed}
 
     def lesson_for(self, orders: Orders) -> str | None:

@@ -231,7 +231,7 @@ class _Reader:
                     else "remove “enemies” and “rule”"
                 )
                 refuse(("night", at, "faults"), f"to use “faults”, {message}")
-            for key in ("enemies", "rule") if table.faults else ("faults",) * bool(table.enemies):
+            for key in ("enemies", "rule") if table.faults else (("faults",) if table.enemies else ()):
                 values.pop(key, None)
             for key in INHERITED:
                 if (value := getattr(table, key)) is not None:

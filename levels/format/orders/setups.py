@@ -147,7 +147,7 @@ class Situations:
         conditions = {
             "capture": _condition(faults.lost_only, setup, (*path, "lost_only")),
             "hold": _condition(faults.late_only, setup, (*path, "late_only")),
-            "lie": " and ".join([*rounds, *["set(seals) <= {sender}"] * (not faults.copies)]) or None,
+            "lie": " and ".join([*rounds, *([] if faults.copies else ["set(seals) <= {sender}"])]) or None,
         }
         return replace(
             setup,

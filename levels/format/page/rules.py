@@ -40,7 +40,8 @@ def _sentences(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> It
         yield _mild_treason(enemy, words)
     elif enemy.asynchronous or enemy.deaths or enemy.traitors:
         yield rule_of(faults, setups, words)
-        yield from [FORGERY_RULE] * bool(enemy.traitors)
+        if enemy.traitors:
+            yield (FORGERY_RULE)
     if enemy.keeps_lying:
         yield "After the weather clears, lies may go on, but each reaches everybody."
     if service and enemy.partitions:

@@ -157,10 +157,10 @@ def _invariant(now: Position, states: Collection[State]) -> str:
     so_far = set(_calls(now, now.state))
     new = sorted({call for each in states for _, call in set(_calls(now, each)) - so_far})
     if 0 < len(new) <= _MAX_CALLS:
-        return f"nobody goes on to call anything {'new ' * bool(so_far)}but {join_names(new)}"
+        return f"nobody goes on to call anything {'new ' if so_far else ''}but {join_names(new)}"
     deeds = dict.fromkeys(f"{name}()" for role in now.setup.roles.values() for name in role.deeds)
     if deeds and not new:
-        return f"nobody calls {' or '.join(deeds)}{' with anything new' * bool(so_far)}"
+        return f"nobody calls {' or '.join(deeds)}{' with anything new' if so_far else ''}"
     return "every promise holds"
 
 

@@ -66,7 +66,7 @@ class Form:
             less, more = (
                 replace(self, receivers=e) for e in (self.receivers - {process}, self.receivers | {process})
             )
-            yield Row("to" * (at == 0), now.names[process], less, more, process in self.receivers)
+            yield Row("to" if at == 0 else "", now.names[process], less, more, process in self.receivers)
         for field, name in enumerate(now.setup.letters[kind]):
             takes_seals = self.forge.takes_seals(kind, field) and self.forge.seals(self.message, field)
             yield from self._seal_rows(field, name) if takes_seals else [self._value_row(field, name)]
@@ -95,7 +95,7 @@ class Form:
         value = self.message.values[field]
         for at, seal in enumerate(self.forge.seals(self.message, field)):
             less, more = (self._with(field, with_seal(value, seal, each)) for each in (False, True))
-            yield Row(name * (at == 0), self._seal_text(seal), less, more, field=field, seal=seal)
+            yield Row(name if at == 0 else "", self._seal_text(seal), less, more, field=field, seal=seal)
 
     def _seal_text(self, seal: Seal) -> str:
         is_own = seal.signer == self.forge.now.names[self.forge.traitor]

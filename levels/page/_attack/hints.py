@@ -41,7 +41,7 @@ class Adviser:
         for undo, now in enumerate(reversed(position_after(self._target, made).path)):
             wins = [] if is_cancelled() else known_wins(now, known)
             if not now.is_over and not (undo and (wins or now.previous)):
-                with suppress(*[EnemyUnavailableError] * bool(known)):
+                with suppress(*([EnemyUnavailableError] if known else [])):
                     wins += searched_wins(now, is_cancelled)
             if best := self._shortest(wins):
                 self.found.append(best)

@@ -46,9 +46,9 @@ def items(now: Position, quiet: Collection[str] = ()) -> list[Item]:
     )
     return [
         *(Item("process", each) for each in processes),
-        *[Item("end")] * ("round" in allowed),
+        *([Item("end")] if "round" in allowed else []),
         *sorted(flying, key=lambda each: is_idle(now, each)),
-        *[Item("end")] * ("calm" in allowed),
+        *([Item("end")] if "calm" in allowed else []),
         *reversed([Item("received", at, each) for at, each in enumerate(inbox(now))]),
         *reversed([Item("earlier", at, envelope(each)) for at, each in enumerate(now.repeatable)]),
     ]

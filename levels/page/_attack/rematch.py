@@ -37,7 +37,8 @@ def rematch(target: Target, attack: Sequence[Decision], fix: Program) -> Rematch
         if after is None and decision.verb == "calm":
             with suppress(DecisionError):
                 after = calmed(now)  # To see the fix finish its work.
-        skipped += [decision] * (after is None)
+        if after is None:
+            skipped.append(decision)
         now = after or now
     return Rematch(fix, now, tuple(skipped))
 

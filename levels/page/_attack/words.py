@@ -146,9 +146,8 @@ def step_words(now: Position, step: Transition, has_values: bool = False, quiet:
         return f"{who} {join_names(done)}." if done else ""
     done = done or _assignments(effects)
     is_idle = step.before.locals == step.after.locals and not any(each.commands for each in effects)
-    return (
-        f"{who} {join_names([_trigger(now, event, words), *done])}{', to no effect' * (is_idle and not done)}."
-    )
+    effect = ", to no effect" if is_idle and not done else ""
+    return f"{who} {join_names([_trigger(now, event, words), *done])}{effect}."
 
 
 def news(now: Position, quiet: Collection[str] = ()) -> list[str]:
@@ -158,7 +157,7 @@ def news(now: Position, quiet: Collection[str] = ()) -> list[str]:
     shared = sum(old is new for old, new in zip(now.previous.steps, now.steps, strict=False))
     cut_off = [now.names[each] for each in sorted(now.cut_off)]
     crossing = (
-        f"No letter{' between loyal processes' * bool(now.world.traitors)} crosses until you heal the cut."
+        f"No letter{' between loyal processes' if now.world.traitors else ''} crosses until you heal the cut."
     )
     stepless = {
         "hold": "The letter is held. It arrives only if you deliver it.",
@@ -214,7 +213,7 @@ def item_words(now: Position, item: Item) -> str:
         sender, receiver, message = item.envelope
         text = message_words(message, now.setup.letters[message.kind])
         kind = "held" if item.kind == "in flight" and now.is_held(item.at) else item.kind
-        idle = " It would have no effect now." * is_idle(now, item)
+        idle = " It would have no effect now." if is_idle(now, item) else ""
         return f"{upper(kind)}, from {now.names[sender]} to {now.names[receiver]}: {text}.{idle}"
     if item.kind == "end" and now.setup.rounds:
         return "All letters in flight arrive, and the round ends. Send this round's lies first."
@@ -230,7 +229,7 @@ def item_words(now: Position, item: Item) -> str:
     if item.at in now.state.down:
         return f"{who} has stopped for good."
     waiting = sum(now.world.envelope(each).receiver == item.at for each in now.in_flight)
-    timer = " Its timer is running." * (now.run.timer_of(item.at) is not None)
+    timer = " Its timer is running." if now.run.timer_of(item.at) is not None else ""
     return f"{quantity(waiting, 'letter') if waiting else 'No letters'} in flight to {who}.{timer}"
 
 
@@ -265,7 +264,7 @@ def defeat(page: Page, now: Position) -> str:
         deeds = (f"{name}()" for role in page.file.roles.values() for name in role.deeds)
         done = f"Nobody has called {' or '.join(deeds)}"
     end = "The last round is over" if now.is_over else "You have no moves left"
-    return f"{end}, and the protocol has survived.{f' {done}.' * bool(done)}"
+    return f"{end}, and the protocol has survived.{f' {done}.' if done else ''}"
 
 
 def score(page: Page, now: Position) -> str:
@@ -303,7 +302,7 @@ def prompt(level: Level) -> str:
 
 def advice_warning(level: Level, has_broken: bool) -> str:
     """What the enemy's first hint costs. Where there are none, what it costs to put the attack off."""
-    price = "a star" + ", and half of the attack's points, even if you start again" * bool(level.deal)
+    price = "a star" + (", and half of the attack's points, even if you start again" if level.deal else "")
     if has_broken:
         price = "the star and the points for a shorter attack"
     elif level.deal:
@@ -330,6 +329,6 @@ def rematch_words(page: Page, played: Rematch) -> str:
     if count > len(played.end.decisions):
         return "Most of your moves are impossible with this code, so the replay says little about it."
     first = "".join(str(each._replace(message=each.message.partition("(")[0])) for each in played.skipped[:1])
-    more = f" and {quantity(count - 1, 'later move')}" * (count > 1)
-    skipped = f" The replay skipped “{first}”{more}, which this code makes impossible." * bool(count)
+    more = f" and {quantity(count - 1, 'later move')}" if count > 1 else ""
+    skipped = f" The replay skipped “{first}”{more}, which this code makes impossible." if count else ""
     return f"Your attack no longer breaks it, but another might.{skipped}"

@@ -103,7 +103,7 @@ def _trigger(version: Version, cue: Cue) -> str:
         event = f"gets {_brief(as_call(cue.letter))}"
     else:
         event = f"reads {_message(version, cue.letter)} from {names[cue.sender]}"
-    return f"{names[cue.process]} {event}{', and crashes' * cue.crashes}"
+    return f"{names[cue.process]} {event}{', and crashes' if cue.crashes else ''}"
 
 
 def _brief(call: str) -> str:
@@ -132,7 +132,7 @@ def _other_actions(pair: Pair) -> str:
 
 
 def _listed(actions: list[str]) -> str:
-    return join_names(actions[:_MAX_ACTIONS] + ["more"] * (len(actions) > _MAX_ACTIONS))
+    return join_names(actions[:_MAX_ACTIONS] + (["more"] if len(actions) > _MAX_ACTIONS else []))
 
 
 def _actions(step: Response, other: Response, messages: list[Envelope]) -> Iterator[tuple[str, str]]:
@@ -141,12 +141,12 @@ def _actions(step: Response, other: Response, messages: list[Envelope]) -> Itera
         yield "raise", "an error"
     for call in dict.fromkeys(step.outputs):
         if step.outputs.count(call) > other.outputs.count(call):
-            yield "call", _brief(call) + " again" * (call in other.outputs)
+            yield "call", _brief(call) + (" again" if call in other.outputs else "")
     for letter, group in groupby(messages, lambda each: each.letter):
         receivers = [each.receiver for each in group]
         is_extra = any(each.letter.kind == letter.kind and each.receiver in receivers for each in other.sent)
         names = join_names([step.version.machine.names[each] for each in receivers])
-        yield "send", f"{'another ' * is_extra}{_message(step.version, letter)} to {names}"
+        yield "send", f"{'another ' if is_extra else ''}{_message(step.version, letter)} to {names}"
     for name in sorted((step.timers ^ other.timers) & (step.timers ^ step.running), key=readable):
         timer = "the timer" if name is None else f"the timer {readable(name)}"
         yield "start" if name in step.timers else "cancel", timer

@@ -39,7 +39,7 @@ class WrongEvening(Case):
         general, _ = list(self.judge.boxes)[box]
         name, span = self.names[general], self.judge.evenings_of(box)
         if self.evening not in span:
-            numbers = f"evening{'s' * (len(span) > 1)} {join_names([str(each + 1) for each in span])}"
+            numbers = f"evening{'s' if len(span) > 1 else ''} {join_names([str(each + 1) for each in span])}"
             return f"That changes what {name} does on {numbers}, so evening {self.evening + 1} is still wrong."
         (spoiled,) = self.judge.wrong(changed(self.rule, marks))
         return (

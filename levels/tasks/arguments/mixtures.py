@@ -90,7 +90,7 @@ class Armies(Case):
         for army in self.fixed(marks):
             worst, ballots = army.attacked()
             if splits(ballots):
-                half, luck = len(ballots) // 2, "An ally may have the other rule. " * (worst != army)
+                half, luck = len(ballots) // 2, "An ally may have the other rule. " if worst != army else ""
                 return (
                     f"{luck}The traitor ties {army.name}'s vote {half} : {half}, "
                     "so its new camps attack and its old camps retreat."

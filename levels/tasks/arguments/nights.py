@@ -84,9 +84,8 @@ class Night(Case):
         c, _, other = self.names
         if story.traitor:
             return f"you disobey the loyal {c}"
-        return (
-            f"the loyal {other} {'sees both orders and ' * (story.told != self.order)}{story.duty}s without you"
-        )
+        sees = "sees both orders and " if story.told != self.order else ""
+        return f"the loyal {other} {sees}{story.duty}s without you"
 
 
 class Nights(Argument):
@@ -168,7 +167,9 @@ class Nights(Argument):
             lesson = f"{_FAKES[report]} gives {other} away, so {c} is loyal, and you obey him."
         else:
             lesson = f"{c} sealed both orders. {other} has seen both too, so you {answer} together."
-        news = "no note comes" if report == "silence" else f"your letters {'dis' * (order != claim)}agree"
+        news = (
+            "no note comes" if report == "silence" else f"your letters {'dis' if order != claim else ''}agree"
+        )
         return Night(
             story=f"Tonight {news}. {c} or {other} is a traitor. Is one decision right, whoever it is?",
             targets=tuple(each if each == NEITHER else each.upper() for each in ANSWERS),

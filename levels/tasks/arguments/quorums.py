@@ -128,7 +128,7 @@ class Quorums(Argument):
             return "the goal of breaking agreement or totality, with more than three generals for each traitor"
         if isinstance(stage.task, HandoverTables) and isinstance(machine, Pbft):
             too_few = stage.goal.expect == "impossible" and stage.task.commits < machine.quorum
-            return f"commits = {machine.quorum}, which is a quorum" * too_few
+            return f"commits = {machine.quorum}, which is a quorum" if too_few else ""
         return ""
 
     def case(self, series: int, number: int) -> Inboxes:
@@ -183,7 +183,7 @@ def _rival(army: _Army) -> Inboxes:
         titles=(f"{first} has {kinds} for {value}", f"{second} needs {kinds} for {rival}"),
         rows=(kind,),
         votes=(*(Vote(p, 1, rival, why(p)) for p in range(len(names))), *(Vote(p, 0, value) for p in quorum)),
-        results=tuple(rival * (p in free) for p in range(len(names))),
+        results=tuple(rival if p in free else "" for p in range(len(names))),
         outcome=f"At most {len(free)} of the {size} needed: {rival} cannot win",
     )
 
@@ -224,7 +224,9 @@ def _relay(army: _Army) -> Inboxes:
         ),
         rows=rows,
         votes=tuple(votes),
-        results=tuple("ready" if p in helpers else "+ ready" * (p in army.loyal) for p in range(len(names))),
+        results=tuple(
+            "ready" if p in helpers else ("+ ready" if p in army.loyal else "") for p in range(len(names))
+        ),
         outcome=f"{joining} “ready” too. That makes {number_word(len(army.loyal))}, so {second} acts",
     )
 
@@ -257,7 +259,7 @@ def _new_leader(army: _Army) -> Inboxes:
         titles=(f"{first} wrote {value} after {size} commits", f"{second} waits for only {size} reports"),
         rows=("commit",),
         votes=(*(Vote(p, 1, "report", why(p)) for p in asked), *(Vote(p, 0, "commit") for p in committed)),
-        results=tuple(value * (p in witnesses) for p in range(len(names))),
+        results=tuple(value if p in witnesses else "" for p in range(len(names))),
         outcome=f"One proof is enough: {second} must propose {value} again",
     )
 

@@ -220,7 +220,9 @@ class _Crashes:
         acting = tuple(p for p, state in enumerate(states) if early and state and state.decided == number)
         if crash is None:
             return Step("every letter arrives", False, None, (), after, acting=acting)
-        letters = tuple("letter" * (p in crash.reaches) if state else None for p, state in enumerate(states))
+        letters = tuple(
+            ("letter" if p in crash.reaches else "") if state else None for p, state in enumerate(states)
+        )
         event = f"{names[crash.general]} crashes, and only {names[crash.reaches[0]]} gets his letter"
         return Step(event, True, crash.general, letters, after, acting=acting)
 

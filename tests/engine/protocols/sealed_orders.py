@@ -88,7 +88,7 @@ def outcomes(n: int, m: int, traitors: tuple[int, ...], order: str = ATTACK) -> 
     retreat = Counter(spread.histories(loyal_commander and order == RETREAT))
     found: Counter[tuple[str, ...]] = Counter()
     for (a, ways), (r, others) in product(attack.items(), retreat.items()):
-        found[tuple("A" * (i in a) + "R" * (i in r) for i in spread.loyal)] += ways * others
+        found[tuple(("A" if i in a else "") + ("R" if i in r else "") for i in spread.loyal)] += ways * others
     return found
 
 

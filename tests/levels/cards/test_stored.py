@@ -218,7 +218,7 @@ def test_plain_mode_counts_positions_for_a_person_but_not_for_a_script(scripted)
     game.scripted, limits = scripted, game.progress_limits()
     for states in range(0, 30_000, 16):
         limits.should_stop(states)
-    assert out.getvalue() == "Thinking …\n" + "20,000 positions …\n" * (not scripted)
+    assert out.getvalue() == "Thinking …\n" + ("" if scripted else "20,000 positions …\n")
 
 
 def test_in_plain_mode_ctrl_c_cancels_only_the_search(searches, monkeypatch):

@@ -219,7 +219,7 @@ def test_a_value_that_a_goal_cannot_use_is_blamed_on_the_line_that_stores_it():
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "cp1252"])
 @pytest.mark.parametrize("newline", ["\r\n", "\r"])
 def test_a_file_is_read_as_people_save_it(tmp_path, encoding, newline):
-    text = "\ufeff" * (encoding == "utf-16-be") + f"# Zoë's orders\n{OWN}".replace("    ", "\t", 9)
+    text = ("\ufeff" if encoding == "utf-16-be" else "") + f"# Zoë's orders\n{OWN}".replace("    ", "\t", 9)
     (file := tmp_path / "o.txt").write_bytes(text.replace("\n", newline).encode(encoding))
     assert read_text(str(file)).lines[1:] == text_of(OWN, "").lines
 

@@ -119,7 +119,7 @@ def test_a_new_attempt_does_not_erase_a_hint(course, second_home):
     first = course.export("first.jsonl").file
     first.write_text(re.sub(r'"began":"\d+', '"began":"2001', first.read_text("utf-8")), "utf-8")
     win(course.start(second_home))
-    assert course.grade(*[first] * (second_home != "home"))["points"] == 8.5
+    assert course.grade(*([first] if second_home != "home" else []))["points"] == 8.5
 
 
 @pytest.mark.soak

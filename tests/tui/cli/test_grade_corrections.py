@@ -92,7 +92,8 @@ def test_help_in_the_earlier_version_costs_nothing_in_the_corrected_one(supper, 
 @pytest.mark.parametrize("shorter", ["old", "lab"])
 def test_a_night_that_only_one_version_sets_costs_no_points(supper, grade, shorter):
     for folder, more in (("old", ""), ("lab", "[points]\nsolved = 9\n")):
-        more += "[nights.supper]\nlast = 1\n" * (folder == shorter)
+        if folder == shorter:
+            more += "[nights.supper]\nlast = 1\n"
         Path(folder, "pack.toml").write_text(f'format = 3\nid = "lab"\ntitle = "Lab"\n{more}')
     files = supper("old", "add b 1", "add b 2", "run")
     assert grade(files, "csv", "--earlier", "old")[:2] == (0, ["9", "0", "0"])

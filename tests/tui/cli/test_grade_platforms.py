@@ -63,7 +63,7 @@ def grade(tmp_path, monkeypatch, capsys):
                 Path(option).write_text(text, encoding="utf-8")
                 arguments += [f"--{option}", option]
         Path("out").unlink(missing_ok=True)
-        code, marks = run(arguments + ["--levels", levels] * bool(levels)), None
+        code, marks = run(arguments + (["--levels", levels] if levels else [])), None
         if Path("out").exists() and "--json" not in options:
             rows = list(csv.DictReader(Path("out").read_text("utf-8-sig").splitlines()))
             column = {"csv": "points", "moodle": "Grade"}.get(style) or list(rows.pop(0))[-1]

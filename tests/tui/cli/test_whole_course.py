@@ -133,7 +133,7 @@ def attempts(student, file, variants):
 def download_submissions(work):
     with zipfile.ZipFile("canvas.zip", "w") as canvas, zipfile.ZipFile("moodle.zip", "w") as moodle:
         for s, texts in work.items():
-            name = "".join(filter(str.isalpha, s.last + s.first)).lower() + "_LATE" * (s in DAYS_LATE)
+            name = "".join(filter(str.isalpha, s.last + s.first)).lower() + ("_LATE" if s in DAYS_LATE else "")
             canvas.writestr(f"{name}_{s.canvas}_77{s.canvas}_homework.jsonl", "".join(texts))
             moodle.writestr(f"{s.name}_{s.participant}_assignsubmission_file/homework.jsonl", "".join(texts))
 

@@ -70,5 +70,5 @@ def check_file(level: Level, file: str, number: int | None, *, as_json: bool, ou
         print_json(report.as_object(), out)
     else:
         for text in report.paragraphs():
-            print(fill(text, _WIDTH, subsequent_indent=" " * 9 * text.startswith(" ")), file=out)
+            print(fill(text, _WIDTH, subsequent_indent=" " * 9 if text.startswith(" ") else ""), file=out)
     return 0 if report.checked.verdict.holds else 1

@@ -48,7 +48,7 @@ def write_puzzles(
                 out,
             )
         else:
-            facts = f"night {each.night}, " * bool(each.night)
+            facts = f"night {each.night}, " if each.night else ""
             facts += f"{count(each.students, 'student')}, {par.name} {par.tricks}"
             print(clean(f"{file['title']} ({facts}). {each.mistake}", 400), file=out)
     if any(isinstance(each.orders, str) for each, _ in puzzles):

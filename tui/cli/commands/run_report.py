@@ -110,7 +110,9 @@ def report_text(found: Record, run: Run[Configuration]) -> str:
         f" {count(sent['packets'], 'packet')}"
     )
     if "stopped" in found:
-        lines.append(f"  stopped {found['stopped']}" + ": the run may never end" * ("seconds" not in found))
+        lines.append(
+            f"  stopped {found['stopped']}" + (": the run may never end" if "seconds" not in found else "")
+        )
     paid = {measure: cost for measure, cost in found["spent"].items() if cost and measure not in _ALREADY_SHOWN}
     spent = ", ".join(amount(cost, measure) for measure, cost in paid.items())
     if spent:

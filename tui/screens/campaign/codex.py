@@ -36,7 +36,7 @@ def list_lines(
     for number, entry in enumerate(found):
         if parts and entry.part != part:
             part = entry.part
-            shown += [Content("")] * bool(shown) + [Content.styled(part, "$gold")]
+            shown += ([Content("")] if shown else []) + [Content.styled(part, "$gold")]
         places.append(len(shown))
         here = number == cursor
         mark = (">" if ascii else "›") if here else " "

@@ -38,7 +38,8 @@ class LessonEnd(Notice):
         picture = map(coloured, landscape(ascii, cells))
         small = self.game.glyphs.small_star
         scores = (
-            stars(best_stars(id, progress), ascii) + small * progress.small_star(id) for id in self._lesson
+            stars(best_stars(id, progress), ascii) + (small if progress.small_star(id) else "")
+            for id in self._lesson
         )
         recaps = [
             Content.assemble((f"{next(scores) if title else '':<5}", "$gold"), (title, "bold"), prose(text))

@@ -89,7 +89,7 @@ def _level_lines(chapter: "Chapter", hidden: frozenset[str], can_fold: bool) -> 
             has_optional = True
         lines += levels
     if left:
-        words = f"{left} {'more' if has_optional else 'optional'} level{'s' * (left > 1)}"
+        words = f"{left} {'more' if has_optional else 'optional'} level{'s' if left > 1 else ''}"
         lines.append(ListLine(words=words, toggle=True))
     return lines
 

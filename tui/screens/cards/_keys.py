@@ -236,7 +236,7 @@ class OrdersKeys(OrdersMode):
         if id == "hand-over" and scene.night.attack_wins:
             return "This attack is up to you. Press {hint} for a hint."
         if id == "hand-over":
-            return "There is no attack to skip." * (scene.now.phase == "writing")
+            return "There is no attack to skip." if scene.now.phase == "writing" else ""
         if scene.now.phase == "invited":
             return "Press {act} to begin."
         if self._attacking:
@@ -247,7 +247,7 @@ class OrdersKeys(OrdersMode):
 
     @property
     def _attack_first(self) -> str:
-        skip = " Press {hand-over} to skip it." * (not self._scene.night.attack_wins)
+        skip = "" if self._scene.night.attack_wins else " Press {hand-over} to skip it."
         return f"You can change the orders after this attack.{skip}"
 
     def _switch_chart(self) -> None:

@@ -71,8 +71,12 @@ class LieDialog(Dialog[Trick | None]):
         self._indent = max(7, *(len(key) + 1 for values in form.lies.values() for key in values))
         self._spots: dict[tuple[int, int], Region] = {}
         """(row, index of a value) -> where it is drawn."""
-        arrows = (("↑↓", "row"),) * (form.height > 1) + (("←→", "change"),) * (form.height > 0)
-        digits = (("0-9", "type"),) * any(part.is_number and len(part.values) > 9 for part in self.parts)
+        arrows = ((("↑↓", "row"),) if form.height > 1 else ()) + (
+            (("←→", "change"),) if form.height > 0 else ()
+        )
+        digits = (
+            (("0-9", "type"),) if any(part.is_number and len(part.values) > 9 for part in self.parts) else ()
+        )
         self.KEYS = (_BUTTONS[0], *arrows, *digits, *_BUTTONS[1:])
 
     @property

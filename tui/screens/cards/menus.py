@@ -135,7 +135,7 @@ class BlockMenu(Dialog[int | None]):
         shown = range(len(parts))
         while True:
             above, below = (
-                [((f"    ({n} more)", "muted"),)] * bool(n) for n in (shown.start, len(parts) - shown.stop)
+                [((f"    ({n} more)", "muted"),)] if n else [] for n in (shown.start, len(parts) - shown.stop)
             )
             rows = [*heading, *above, *(row for each in shown for row in parts[each]), *below]
             if len(rows) <= height or len(shown) == 1:

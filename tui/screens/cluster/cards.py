@@ -14,7 +14,7 @@ class OrdersClusterScreen(ClusterScreen):
         self.clock.running = False  # An undisturbed run is over in seconds.
 
     def inactive_commands(self) -> set[str]:
-        return super().inactive_commands() | {"request", *["find-bug"] * (self._show_attack is None)}
+        return super().inactive_commands() | {"request", *(["find-bug"] if self._show_attack is None else [])}
 
     def footer_keys(self) -> list[tuple[str, str]]:
         key, keys = self.game.keyring.key("find-bug"), super().footer_keys()

@@ -158,14 +158,22 @@ class ClusterScreen(GameScreen):
         """The pokes are not here, but below the picture."""
         words = {"leave": "close"} if self.view.in_drawer else {}
         if self._waiting or self._page == LIES:
-            words |= {"send": "send", "up": "select", "right": "change" * self._waiting, "honest": "be honest"}
+            words |= {
+                "send": "send",
+                "up": "select",
+                "right": "change" if self._waiting else "",
+                "honest": "be honest",
+            }
         else:
             running = self.clock.running
-            words |= {"pause": "pause" if running else "start", "step": "step" * (not running)}
-            words |= {"faster": "speed" * running, "earlier": "rewind"}
+            words |= {"pause": "pause" if running else "start", "step": "" if running else "step"}
+            words |= {"faster": "speed" if running else "", "earlier": "rewind"}
             lie = "" if self.clock.moment.honest else "lie"
             words |= {"lie": lie} if self.match.part.words else {"find-bug": "find a bug"}
-            words |= {"next-panel": tab_labels(self.view)[1], "inspect": "inspect" * (self._page != INSPECT)}
+            words |= {
+                "next-panel": tab_labels(self.view)[1],
+                "inspect": "inspect" if self._page != INSPECT else "",
+            }
         words |= {"right": "next"} if self._page == INSPECT else {}
         words = {**words, "leave": words.get("leave", "leave"), "help": "help"}
         arrows, idle = {"up": "↑↓", "right": "←→"}, self.inactive_commands()

@@ -93,7 +93,11 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     """The most relevant (key, label) pairs that fit in the footer."""
     view, idle = screen.view, screen.inactive_commands() | screen.unoffered_commands()
     long, brief = tab_labels(view)
-    words = {"act": screen._act() or screen.board.act, "next-panel": brief, "leave": "close" * view.opened}
+    words = {
+        "act": screen._act() or screen.board.act,
+        "next-panel": brief,
+        "leave": "close" if view.opened else "",
+    }
     close = ["leave"] if view.in_drawer else []
     if screen._READ_ONLY:
         wanted = ["act", "earlier", "losing-move", "by-itself", "next-panel", "consult", *close]
@@ -102,9 +106,9 @@ def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
         ids = {name: id for id, name in LETTERS.items()}
         letters = {ids[each.key]: each for each in screen.letters() if each.key in ids}
         # A letter key that does the same as enter is omitted.
-        words |= {id: each.words * (each.words != words["act"]) for id, each in letters.items()}
+        words |= {id: (each.words if each.words != words["act"] else "") for id, each in letters.items()}
         arrows = "move" if words["act"] == "choose" else "choose"
-        words["up"] = arrows * bool(view.focused_panel and len(view.focused_panel.choices) > 1)
+        words["up"] = arrows if view.focused_panel and len(view.focused_panel.choices) > 1 else ""
         words["act"] = words["act"] or "submit"
         asks = "consult" if "hint" in screen.unsupported_commands() else "hint"
         row = view.selection.row

@@ -175,28 +175,28 @@ class Result:
         }[self._status]
         onward = "the ending" if self._ends_path else onward
         helps = self._in_story and not view.in_drawer
-        reading = ("read on" if self.page else "details") if self._more else "back" * bool(self.page)
+        reading = ("read on" if self.page else "details") if self._more else ("back" if self.page else "")
         position = self._match.step.position
-        retry = "retry for the star" * par.retry_helps(position)
+        retry = "retry for the star" if par.retry_helps(position) else ""
         if (night := par.night_to_shorten(position)) is not None:
             retry = "shorten the orders" if self._status == "between" else f"shorten stage {night + 1}"
         return {
             "next-level": onward,
             "encore": f"encore: {quantity(self._encore, 'more stage')}" if self._encore else "",
             **({} if night is None else {"restart": retry}),
-            "hint": "hint" * (helps and not self._match.refusal("hint")),
-            "claim": "impossible" * (helps and not self._match.refusal("claim")),
-            "story": "story" * (self._match.level is not None),
+            "hint": "hint" if helps and not self._match.refusal("hint") else "",
+            "claim": "impossible" if helps and not self._match.refusal("claim") else "",
+            "story": "story" if self._match.level is not None else "",
             "read-on": "" if self._in_story else reading,
-            "describe": "details" * self._in_story,
+            "describe": "details" if self._in_story else "",
             "next-panel": _frame_keys.tab_label(self._screen)
             if self._screen._in_frame
             else tab_labels(view)[1],
             "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
-            "back-to-fatal": "undo" * undoes,
+            "back-to-fatal": "undo" if undoes else "",
             "undo": "" if lost or self._match.refusal("undo") else "undo",
-            "twin": "related level" * bool(self._twin),
-            "restart": retry or "restart" * (self._status != "between" and not self._once),
+            "twin": "related level" if self._twin else "",
+            "restart": retry or ("restart" if self._status != "between" and not self._once else ""),
             "leave": "close" if view.opened or self._in_details else "leave",
         }
 
@@ -322,7 +322,7 @@ class Result:
                 tree = self._match.step.position.tree
                 midway = tree.now.run.picks != tree.root.run.picks
                 # Not "the losing move": there is none in a stage that cannot be won, which is a secret.
-                where = " Your earlier moves are kept." * midway
+                where = " Your earlier moves are kept." if midway else ""
                 screen._story_line.show(f"Last try: {self.ending.headline}{where}", "gold")
                 screen.show_keys()
             then()

@@ -92,7 +92,7 @@ class HostScreen(GameScreen):
         address = self.query_one("#join", Static)
         address.update(join_line(self._url, room.code))
         address.set_class(joining, "hidden")  # A second status line must not cut off the QR code.
-        paused = f"The timer is paused. Phones connected: {room.connected}." * lecture.paused
+        paused = f"The timer is paused. Phones connected: {room.connected}." if lecture.paused else ""
         self.say(self.notice or paused, "gold")
         self.show_keys()
 
@@ -111,10 +111,10 @@ class HostScreen(GameScreen):
         lecture, key = self.lecture, self.game.keyring.key
         keys = [
             (key("onward"), self._next_step()),
-            ("p", "pause" * (lecture.playing and not lecture.paused)),
-            ("c", "QR code" * (lecture.page != "lobby" and not self._showing_code)),
-            (key("new-hall"), "new class" * (lecture.paused or lecture.page in ("hall", "summary"))),
-            (key("leave"), "quit" * (not self._showing_code)),
+            ("p", "pause" if lecture.playing and not lecture.paused else ""),
+            ("c", "QR code" if lecture.page != "lobby" and not self._showing_code else ""),
+            (key("new-hall"), "new class" if lecture.paused or lecture.page in ("hall", "summary") else ""),
+            (key("leave"), "" if self._showing_code else "quit"),
             (key("help"), "help"),
         ]
         return [(name, words) for name, words in keys if words]
@@ -215,4 +215,4 @@ class ArmyReplay(PlaybackScreen):
 
     def footer_keys(self) -> list[tuple[str, str]]:
         last = self.index + 1 == len(self.slides) and not self.animator.running
-        return [(self.game.keyring.key("act"), "continue")] * last + super().footer_keys()
+        return ([(self.game.keyring.key("act"), "continue")] if last else []) + super().footer_keys()

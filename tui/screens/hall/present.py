@@ -136,7 +136,7 @@ class PresentScreen(GameScreen):
         if phones := show.phones.total(show.page.vote):
             return f"The vote has ended: {phones} by phone, {show.total:,} by hand."
         counted = f"{show.total:,} hands so far. " if show.total else ""
-        return f"{counted}Type how many{' raise their hands' * (not counted)}; {key('onward')} continues."
+        return f"{counted}Type how many{'' if counted else ' raise their hands'}; {key('onward')} continues."
 
     # Results are computed in the background during the vote.
 

@@ -56,7 +56,7 @@ class FinaleScreen(RunScreen):
     def _run_keys(self) -> list[tuple[str, str]]:
         key, who = self.game.keyring.key, self.narrator.story.names[self.scene.process]
         when = "once all have started" if self._is_early else "after this step"
-        stop = f"stop {who} {when}" * self._may_stop if self._is_untouched else "try another moment"
+        stop = (f"stop {who} {when}" if self._may_stop else "") if self._is_untouched else "try another moment"
         labels = {key("stop-process"): stop, key("edit-here"): "lesson" if self._has_failed else ""}
         return [(each, labels.get(each, text)) for each, text in super()._run_keys() if labels.get(each, text)]
 
@@ -71,7 +71,11 @@ class FinaleScreen(RunScreen):
             return
         if self._is_untouched:
             who, self._chosen = names[self.scene.process], self._step
-            early = f"{who} is stopped later than you chose, because everybody begins first. " * self._is_early
+            early = (
+                f"{who} is stopped later than you chose, because everybody begins first. "
+                if self._is_early
+                else ""
+            )
             self._load(self._deaths[self._step].trace)
             story = self.narrator.story
             if self._has_failed:

@@ -174,7 +174,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         following = views[(self._view + 1) % len(views)].name
         labels = {switch: following, self.game.keyring.key("story"): "task"}
         others = "fewer steps" if self._debugger.shows_all else "all steps"
-        labels[self.game.keyring.key("all-steps")] = others * bool(self.narrator.folds)
+        labels[self.game.keyring.key("all-steps")] = others if self.narrator.folds else ""
         labels[self.game.keyring.key("dare-protocol" if self._jumps else "jump-back")] = ""
         keys = [(key, labels.get(key, text)) for key, text in super().footer_keys()]
         arrows = [] if self._jumps else [("up down", "step")]  # After a jump, its keys need the room.

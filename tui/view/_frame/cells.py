@@ -92,4 +92,4 @@ def _draw_cell(sheet: Sketch, x: int, y: int, cell: Cell) -> None:
         frame = ("‹{}›" if selected else "[{}]").format(cell.text)
         sheet.stamp(x, y, frame, "gold bold" if selected else "muted")
         sheet.spots.append(Spot(cell.at, y, x, cell_len(frame)))
-    sheet.stamp(x + cell.button, y, cell.text, cell.style + " chosen" * selected)
+    sheet.stamp(x + cell.button, y, cell.text, cell.style + (" chosen" if selected else ""))

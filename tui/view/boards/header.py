@@ -31,7 +31,7 @@ def header(scene: Snapshot, sight: Visibility | None, told: str = "", clock: str
         role=role,
         short_clock=clock,
         traitor=scene.part.traitor,
-        short_stage=f"stage {scene.number + 1}/{scene.stages}" * (scene.stages > 1),
+        short_stage=f"stage {scene.number + 1}/{scene.stages}" if scene.stages > 1 else "",
     )
 
 

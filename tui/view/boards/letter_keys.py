@@ -76,7 +76,7 @@ def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
     ):
         if takes[0] and all(take == takes[0] for take in takes):
             copies = len(fates[0].subject.path)
-            words = kind + " all" * (copies > 1 and takes[0][0].action == Capture(copies))
+            words = kind + (" all" if copies > 1 and takes[0][0].action == Capture(copies) else "")
             label = takes[0][0].label
             keys.append(
                 KeyAction(FAULT_KEYS[kind], label, words, immediate=at_once, completes=True, formerly="x")

@@ -103,7 +103,7 @@ def _count(sight: Visibility, entries: list[Entry]) -> str:
 
 def _item(sight: Visibility, copies: list[Entry], everyone: set[int]) -> str:
     first, receivers = copies[0], Counter(entry.peer for entry in copies)
-    names = ", ".join(sight.name(p) + f" ({n} copies)" * (n > 1) for p, n in receivers.items())
+    names = ", ".join(sight.name(p) + (f" ({n} copies)" if n > 1 else "") for p, n in receivers.items())
     if len(copies) == len(receivers) > 2 and receivers.keys() == everyone - {first.process}:
         names = "all"
     return f"{_sender(sight, first)} to {names}: {_text(sight, first)}"

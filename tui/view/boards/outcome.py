@@ -37,7 +37,7 @@ def _facts(sight: Visibility) -> Iterator[Line]:
         elif label:
             groups.setdefault(label, []).append(sight.name(process))
     for label, names in groups.items():
-        yield Line(f"{label}{'s' * (label == 'Traitor' and len(names) > 1)}: {join_names(names)}")
+        yield Line(f"{label}{'s' if label == 'Traitor' and len(names) > 1 else ''}: {join_names(names)}")
 
 
 def _label(sight: Visibility, process: int) -> str:

@@ -167,7 +167,7 @@ def story_of(details: Details) -> str:
     if bug and moment.last_poke and moment.time - moment.last_poke.time < _POKE_NEWS:
         pokes = f"Planted bug: {bug}. At {panels.seconds(moment.last_poke.time)}, {details.latest_pokes()}."
         return " ".join((pokes, *news))
-    return f"Planted bug: {bug}. " * bool(bug) + details.story()
+    return (f"Planted bug: {bug}. " if bug else "") + details.story()
 
 
 def _buttons(details: Details, process: int) -> Buttons:
@@ -177,13 +177,13 @@ def _buttons(details: Details, process: int) -> Buttons:
         machine.is_request(key) for _, key in moment.now.timers
     )
     labels = {
-        "request": details.request_label * requests,
-        "crash": ("crash" if up else "restart") * (process not in moment.now.traitors),
-        "timeout": "time out" * any(p == process for p, _ in moment.timers),
+        "request": details.request_label if requests else "",
+        "crash": ("crash" if up else "restart") if process not in moment.now.traitors else "",
+        "timeout": "time out" if any(p == process for p, _ in moment.timers) else "",
         "split": _split_label(moment, process),
         "drop": "drop",
         "hold": "hold",
-        "heal": "heal" * any(moment.sides),
+        "heal": "heal" if any(moment.sides) else "",
     }
     return Buttons(details.model.name(process), tuple(labels[kind] for kind in BUTTONS))
 

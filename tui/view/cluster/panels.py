@@ -52,7 +52,7 @@ def messages(details: Details) -> Panel:
     rows, briefs = [], []
     for message in moment.now.wire:
         head = str(message.serial), " → ".join(details.named((message.sender, message.receiver)))
-        why, lost = machine.message_text(message.payload), "lost: " * (message.serial in moment.lost)
+        why, lost = machine.message_text(message.payload), "lost: " if message.serial in moment.lost else ""
         rows.append(Row((*head, lost + why), message.serial, why=why))
         briefs.append((*head, lost + details.brief(message)))
     empty = Prose((Line("No message is on its way.", "muted"),))

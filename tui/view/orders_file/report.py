@@ -40,10 +40,10 @@ class Report:
 
     @property
     def headline(self) -> str:
-        states = f"{self.checked.verdict.states:,} state" + "s" * (self.checked.verdict.states != 1)
+        states = f"{self.checked.verdict.states:,} state" + ("s" if self.checked.verdict.states != 1 else "")
         if self.checked.verdict.holds is None:
             return f"No verdict: the search gave up after {states}."
-        within = " within the bounds" * bool(bounds_text(self.night))
+        within = " within the bounds" if bounds_text(self.night) else ""
         return "Your orders fail." if self.run else f"Your orders hold in every run{within} ({states})."
 
     @property
@@ -105,8 +105,8 @@ class Report:
         return code[found.line].lines[0] if code and found and found.line is not None else None
 
     def conclusion(self, brief: bool = False) -> str:
-        line = f"See line {self.line}." * bool(self.line)
-        excuse = "No orders can win this night." * bool(self.night.impossible)
+        line = f"See line {self.line}." if self.line else ""
+        excuse = "No orders can win this night." if self.night.impossible else ""
         return " ".join(filter(None, ("" if brief else self.consequence, self.cause, line, excuse)))
 
     def paragraphs(self) -> list[str]:
@@ -115,7 +115,7 @@ class Report:
             return [first, self.headline, *self.notes()]
         steps = [f"  {each}" for each in self.steps()]
         which = "A" if self.night.faults else "The simplest"
-        return [first, self.headline + f" {which} failing run:" * bool(steps), *steps, self.conclusion()]
+        return [first, self.headline + (f" {which} failing run:" if steps else ""), *steps, self.conclusion()]
 
     def as_object(self) -> dict[str, object]:
         verdict = self.checked.verdict

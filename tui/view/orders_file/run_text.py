@@ -48,7 +48,7 @@ def effects(run: Run, step: int) -> Mapping[int, str]:
         done += (
             f"{kind} to {run.name(reaction.process)} is dropped, as a letter to oneself" for kind in dropped
         )
-        if done := done + ["stops"] * result.stopped:
+        if done := done + (["stops"] if result.stopped else []):
             found[at] = "; ".join(done)
         before = result.variables
     return found

@@ -151,5 +151,5 @@ def views(narrator: Narrator, note: str = "", debugger: Debugger | None = None) 
     return [
         View("board", board, [*caption, (note, "gold")]),
         View("code", partial(_draw_with, code), caption[:1]),
-        *[View("clients", draw_timeline, explanation(narrator))] * bool(narrator.clients),
+        *([View("clients", draw_timeline, explanation(narrator))] if narrator.clients else []),
     ]

@@ -14,7 +14,7 @@ _FATES = {"captured": ", captured", "silent": ", silent", "draft": ", not yet se
 
 def dagger_legend(traitors: bool, lies: bool, glyphs: Glyphs) -> InkLine:
     """What the dagger means in a drawing; empty if it has none."""
-    meaning = ", or ".join(["traitor"] * traitors + ["a lie"] * lies)
+    meaning = ", or ".join((["traitor"] if traitors else []) + (["a lie"] if lies else []))
     return ((glyphs.dagger, "lie"), (f" {meaning}", "muted")) if meaning else ()
 
 

@@ -55,7 +55,7 @@ class Queues(Body):
                     break
                 blocks.append([tint(("  " if at else " ") + part) for at, part in enumerate(parts)])
                 listed += number
-            note = f" ({'last ' * latest}{listed:,} shown)" if 0 < listed < size else ""
+            note = f" ({'last ' if latest else ''}{listed:,} shown)" if 0 < listed < size else ""
             lines.append(((f"{heading}: {size:,}", f"{tone} bold"), (note, "muted")))
             lines += (line for block in (reversed(blocks) if latest else blocks) for line in block)
         return Drawing(lines)

@@ -164,9 +164,9 @@ class Notes(Scene):
         sheet.button(x + 4, y, f"[{note.value:<7}]" if at else f" {note.value}", tone, at)
         fate = "late" if note.delayed else "counts" if note.counted else "unread"
         if note.turn:
-            fate = f"{'sent ' * wide}{('1st', '2nd', '3rd')[note.turn - 1]}"
+            fate = f"{'sent ' if wide else ''}{('1st', '2nd', '3rd')[note.turn - 1]}"
         elif not (wide or note.delayed):
-            fate = sheet.glyphs.check * note.counted
+            fate = sheet.glyphs.check if note.counted else ""
         if self.tick is None or self.tick > y:
             sheet.put(x + 14, y, fate, "gold" if note.delayed else "loyal" if note.counted else "muted")
 
@@ -181,7 +181,7 @@ class Notes(Scene):
             x = len(title) + 1 + index * (6 if title else 5)
             for offset, order in enumerate(throw):
                 sheet.put(x + offset, y, order, f"{tone_of(order)} bold")
-            sheet.put(x + len(throw), y, sheet.glyphs.check * (len(set(throw)) == 1), "loyal")
+            sheet.put(x + len(throw), y, sheet.glyphs.check if len(set(throw)) == 1 else "", "loyal")
 
 
 def round_scene(

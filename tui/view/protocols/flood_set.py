@@ -68,10 +68,14 @@ def _rows(sight: Visibility) -> dict[Place, Row]:
         # Space toggles the crash, instead of going through every subset of the letters.
         turns = options[sight.drafted(place) == options[0].label].label if options[1:] else ""
         rows[p, 1] = replace(
-            rows[p, 1], why=f"Crash {sight.name(p)}?" * (p not in down and bool(turns)), turns=turns
+            rows[p, 1], why=f"Crash {sight.name(p)}?" if p not in down and bool(turns) else "", turns=turns
         )
         for q in choice.subject.path:
-            why = f"Crash {sight.name(p)} before he sends this letter?" * (p not in down and bool(options[1:]))
+            why = (
+                f"Crash {sight.name(p)} before he sends this letter?"
+                if p not in down and bool(options[1:])
+                else ""
+            )
             if q in down:
                 why = f"{sight.name(q)} crashes in this round, so he reads nothing."
             rows[p, q + 2] = replace(rows[p, q + 2], why=why)
@@ -155,7 +159,7 @@ def _pending(sight: Visibility) -> Iterator[Event]:
         p, receivers = choice.subject.process, choice.subject.path
         reached, orders = set(down.get(p, receivers)) - down.keys(), payloads[p].orders
         # Each letter names its sender, so that it does not look as if a neighbour passed it on.
-        label = f"{sight.name(p)}: {'both' if orders[1:] else shown(orders[0])}" * labelled
+        label = f"{sight.name(p)}: {'both' if orders[1:] else shown(orders[0])}" if labelled else ""
         targets = tuple(End(q, label, "arrives" if q in reached else "lost", (p, q + 2)) for q in receivers)
         event = _letter(payloads[p], End(p, at=(p, 1)), targets, p in down)
         yield replace(event, text="") if labelled else event
@@ -164,7 +168,7 @@ def _pending(sight: Visibility) -> Iterator[Event]:
 def _person(sight: Visibility, process: int, crashed: bool) -> Person:
     state, order = sight.ahead.now.states[process], sight.leaning[process]
     heard = "both plans" if len(state.orders) > 1 else f"only {shown(''.join(state.orders))}"
-    notes: tuple[str, ...] = (*[f"{order}s"] * bool(order), f"knows {heard}")
+    notes: tuple[str, ...] = (*([f"{order}s"] if order else []), f"knows {heard}")
     if crashed:
         decision = sight.ahead.now.decisions[process]
         notes = (f"{decision}ed", "then crashed") if decision else ("crashed",)
@@ -176,7 +180,7 @@ def _outcome(sight: Visibility) -> str:
         order: [given_name(sight.name(p)) for p in sight.processes if sight.leaning[p] == order]
         for order in sorted(filter(None, sight.leaning))
     }
-    parts = [f"{join_names(names)} {order}{'s' * (len(names) == 1)}" for order, names in camps.items()]
+    parts = [f"{join_names(names)} {order}{'s' if len(names) == 1 else ''}" for order, names in camps.items()]
     return f"{', but '.join(parts) or 'Nobody has decided'}."
 
 

@@ -34,7 +34,7 @@ class VectorAccount(Account):
         (other,) = set(votes) - {process}
         name, silent = self.label(other), {t.receiver for t in mine if self.mishap(t)}
         here = "silence counts as" if process in silent else "your vote here:"
-        relayed = "your " * (other not in silent) + votes[other]
+        relayed = ("your " if other not in silent else "") + votes[other]
         return (
             (f"{here} {votes[process]}", f"you: {votes[process]}"),
             (f"{name} passes on {relayed}", f"{name} relays {relayed}", f"{name}: {votes[other]}"),

@@ -14,7 +14,11 @@ class SlotNarrator(Narrator):
 
     def notes(self, process: int) -> tuple[str, ...] | None:
         slots = [str(slot) for slot in self.states[process].given]
-        return (f"gave out slot{'s' * (len(slots) > 1)} {join_names(slots)}" if slots else "gave out no slot",)
+        return (
+            f"gave out slot{'s' if len(slots) > 1 else ''} {join_names(slots)}"
+            if slots
+            else "gave out no slot",
+        )
 
     def failure(self) -> Cause | None:
         if self.goal != "one-a-slot" or not self.day.lines:

@@ -298,7 +298,7 @@ def histories(run: Run[Any], paxos: Paxos) -> tuple[tuple[tuple[str, ...], ...],
     actions = list(_actions(run, paxos))
     wrong = next((action for action in actions if action.mistake), None)
     texts = tuple(
-        tuple("× " * (action is wrong) + action.text for action in actions if action.process == p)
+        tuple(("× " if action is wrong else "") + action.text for action in actions if action.process == p)
         for p in range(paxos.processes)
     )
     return texts, f"{upper(run.protocol.name(wrong.process))} {wrong.mistake}" if wrong else ""
@@ -316,24 +316,28 @@ def _actions(run: Run[Any], paxos: Paxos) -> Iterator[Action]:
                 opened[p] = ballot
                 yield Action(p, f"opens ballot {ballot}")
             case "sent", Promise(ballot):
-                late = f"answers ballot {ballot} after ballot {answered[p]}" * (ballot < answered[p])
+                late = f"answers ballot {ballot} after ballot {answered[p]}" if ballot < answered[p] else ""
                 yield Action(p, f"answers {run.protocol.name(entry.peer)}", late)
                 answered[p] = ballot
             case "sent", Accepted(ballot, order):
-                late = f"votes in ballot {ballot} after answering ballot {answered[p]}" * (ballot < answered[p])
+                late = (
+                    f"votes in ballot {ballot} after answering ballot {answered[p]}"
+                    if ballot < answered[p]
+                    else ""
+                )
                 yield Action(p, f"votes {shown(order)}", late)
             case "sent", Accept(ballot, order) if ballot not in proposed:
                 proposed.add(ballot)
                 yield from _proposal(p, order, replies[ballot], paxos.majority)
             case "decided", order:
                 votes = sum(isinstance(reply, Accepted) for reply in replies[opened[p]])
-                hasty = f"decides after only {plural(votes, 'vote')}" * (votes < paxos.majority)
+                hasty = f"decides after only {plural(votes, 'vote')}" if votes < paxos.majority else ""
                 yield Action(p, f"decides {shown(order)}", hasty)
 
 
 def _proposal(p: int, order: str, answers: list[Promise], majority: int) -> Iterator[Action]:
     ballot, heard = max(((each.accepted, each.value) for each in answers), default=(0, ""))
-    mistake = f"proposes after only {plural(len(answers), 'answer')}" * (len(answers) < majority)
+    mistake = f"proposes after only {plural(len(answers), 'answer')}" if len(answers) < majority else ""
     if ballot:
         yield Action(p, f"hears {shown(heard)}")
         if heard != order:

@@ -43,7 +43,7 @@ class Kings(Account):
         if kind == RULES:
             return "The votes are counted. You are the king, so announce the result to each general."
         reign = "You are" if king in self.sight.seats else f"{self.names(king)} is"
-        last = "last " * (king == self.machine.faults)
+        last = "last " if king == self.machine.faults else ""
         what = "vote" if kind == HOLDS else "proposal"
         return f"{reign} the {last}king. Before the king speaks, everyone sends everyone a {what}."
 

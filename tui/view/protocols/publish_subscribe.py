@@ -61,7 +61,7 @@ class PubSubNarrator(Narrator):
         if self.goal == "at-most-once" and step in self._overtaking_release():
             return f"forgets {self.machine.title(step.payload.ident)}"
         titles = ", then ".join(map(self.machine.title, self._read(step)))
-        return titles and f"reads {titles}" + " again" * (self._read(step)[0] in step.before.read)
+        return titles and f"reads {titles}" + (" again" if self._read(step)[0] in step.before.read else "")
 
     def turning_points(self) -> Evidence:
         """The notes below the chart already list what was read."""

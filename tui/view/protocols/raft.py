@@ -86,7 +86,7 @@ class RaftDetails(Details):
         terms = Counter(self.states[p].term for p in leaders)
         if twice := [p for p in leaders if terms[self.states[p].term] > 1]:
             spans.append((f" ← voted for {join_names(self.named(twice))}", "lie bold"))
-        return (("…" * bool(min(widths, default=0)), "muted"), *spans)
+        return (("…" if min(widths, default=0) else "", "muted"), *spans)
 
     def _columns(self) -> dict[int, int]:
         """Index -> width, for the last entries that fit."""

@@ -106,7 +106,9 @@ class Broadcast(Account):
         kinds = {
             getattr(getattr(c.option(None).action, "payload", None), "kind", "") for c in self.sight.scene.batch
         }
-        return "Enough echoes have reached you. The others now expect your “ready”." * (kinds == {"ready"})
+        return (
+            "Enough echoes have reached you. The others now expect your “ready”." if kinds == {"ready"} else ""
+        )
 
     def cause(self) -> Cause | None:
         if not self.united:

@@ -28,7 +28,7 @@ class Seals(Account):
         return tuple(lines)
 
     def rank(self, process: int) -> str:
-        return "seal stolen" * (process in self.machine.stolen)
+        return "seal stolen" if process in self.machine.stolen else ""
 
     def reason(self, process: int) -> Caption:
         held = ("no order", "one order", "two orders")[min(2, len(self.now.states[process].held))]
@@ -66,8 +66,8 @@ class Seals(Account):
         told = {t.order for t in self.lies}
         process, chain = max(relayed, key=lambda each: (each[1].order in told, each[1].signers[-1]))
         forwards = f"{self.names(chain.signers[-1])} forwards {shown(chain.order)} to {self.names(process)}"
-        paid = "There is still gold when " * bool(self.sight.model.faults.roads.price)
-        return Cause(process, f"{paid}{forwards}{' in time' * (not paid)}, so {result}.")
+        paid = "There is still gold when " if self.sight.model.faults.roads.price else ""
+        return Cause(process, f"{paid}{forwards}{'' if paid else ' in time'}, so {result}.")
 
     def grounds(self, process: int) -> str:
         sight, held = self.sight, self._orders(process)

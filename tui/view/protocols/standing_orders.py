@@ -41,7 +41,9 @@ class OrdersDetails(Details):
         note = "dawn" if round_ > setup.rounds else f"round {round_}" if round_ else ""
         note = "asleep" if self.states[process].asleep else note
         role = setup.cast[name := self._machine.names[process]]
-        return Look(role * (role != name.lower()), note * (process not in self.moment.now.traitors))
+        return Look(
+            role if role != name.lower() else "", note if process not in self.moment.now.traitors else ""
+        )
 
     def row(self, process: int) -> InkLine:
         """The variables that are neither empty nor zero. The State panel has them all."""
@@ -70,7 +72,7 @@ class OrdersDetails(Details):
         if not self._is_over:
             return super().story()
         failures = [each.why for each in moment.violations] + self._missed
-        met = "This one run has met every goal" + ", but another has broken these orders" * bool(broken)
+        met = "This one run has met every goal" + (", but another has broken these orders" if broken else "")
         return f"Nothing is left to happen. {failures[0] if failures else f'{met}.'}"
 
     def event_story(self, entry: Entry) -> str:

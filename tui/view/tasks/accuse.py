@@ -123,7 +123,7 @@ def build_scene(snapshot: Snapshot, task: Accuse) -> Scene:
         camps.append(Camp((plate, verdict, *testimony(sight, task.general, p)), style))
     card = legend(sight, task.general) if world is None else _lies(task, world, now.right)
     return Accusation(
-        Map(tuple(camps), card=card, note="One story that fits your letters" * bool(objection and world)),
+        Map(tuple(camps), card=card, note="One story that fits your letters" if objection and world else ""),
         tuple(_evidence(task, p) for p in sight.processes if snapshot.forecast),
         rows={} if now.right else {(p, 0): row for p, row in rows.items()},
         headline=_headline(task) if now.right else "",

@@ -146,17 +146,20 @@ def build_scene(snapshot: Snapshot, task: Blame) -> Scene:
     roads = [Road(at[1], at[0], letter, "gold") for at, letter in letters.items() if triangle]
     roads += _sent_roads(task, run)
     more = len(ahead.picks) > len(run.picks) + len(rows)
-    caveat = (Line("This preview assumes no more lies, but you can lie again next round.", "muted"),) * more
+    caveat = (
+        (Line("This preview assumes no more lies, but you can lie again next round.", "muted"),) if more else ()
+    )
     writers = join_names([name(p) for p in sorted({at[1] for at in rows})])
     cause = "" if exposed is None else f"{name(exposed)} {task.why(run, exposed)}."
     return Framing(
         Map(tuple(camps), tuple(roads)),
         tuple(Prose((*_reader(task, ahead, p), *caveat)) for p in sight.processes if snapshot.forecast),
         rows=rows,
-        headline=cause or headline * run.over,
+        headline=cause or (headline if run.over else ""),
         cause=cause,
         story=f"The orders have arrived. As {writers}, tell the others what C told you: the truth, or a lie."
-        * bool(run.picks and rows),
+        if run.picks and rows
+        else "",
         covers=REPLACED_PANELS,
     )
 
@@ -165,7 +168,7 @@ def _draft(task: Blame, at: Place, row: Row) -> Label:
     """A letter that the player is writing. With three generals it lies on its road."""
     value = shown(row.value)
     text = "no letter" if row.value not in ORDERS else f"“C told me {value}”" if at[1] else f"“{value}”"
-    to = f"to {task.protocol.name(at[0])}: " * _too_many_lieutenants(task)
+    to = f"to {task.protocol.name(at[0])}: " if _too_many_lieutenants(task) else ""
     shortest = f"{task.protocol.name(at[0])} {value}" if to else value
     return Label(to + text, to + (value if row.value in ORDERS else text), at=at, shortest=shortest)
 

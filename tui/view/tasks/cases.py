@@ -33,7 +33,7 @@ def board(snapshot: Snapshot, task: Cases) -> Board:
     told = "corrected" if now.missed and now.solved else f"{streak} of {task.length} in a row"
     if snapshot.over and not snapshot.run.over:
         told = "moved on"  # The board is back at the last right answer, which may be from an earlier series.
-    built = assemble_board(seen, None, panels, "", told=told * (task.length > 1))
+    built = assemble_board(seen, None, panels, "", told=told if task.length > 1 else "")
     return replace(built, act=NEXT, describe=()) if now.solved and snapshot.batch else built
 
 
@@ -58,7 +58,7 @@ def _view(snapshot: Snapshot, task: Cases) -> CaseView[Any]:
 
 def _praise(now: CasesState, task: Cases) -> str:
     """The story after a right answer. It has the count, for which a narrow header may have no room."""
-    lesson, again = task.case(now).lesson, f" Now get {task.length} right in a row." * (task.length > 1)
+    lesson, again = task.case(now).lesson, f" Now get {task.length} right in a row." if task.length > 1 else ""
     if now.missed:
         return f"Right, but not at the first try. {lesson}{again}"
     return f"Right, {now.number + 1} of {task.length}. {lesson}"

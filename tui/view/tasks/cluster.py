@@ -58,7 +58,8 @@ class _Timers(RaftDetails):
         choice = "itself" if state.voted_for == process else self.model.name(state.voted_for or 0)
         term = max(each.term for each in self.states)
         vote = f"votes for {choice}" if state.term == term and state.voted_for is not None else "has not voted"
-        vote += f" in term {term}" * bool(term)
+        if term:
+            vote += f" in term {term}"
         left = f" {span.end - self.moment.time:>3} ms   "
         return (
             ("■" * full, "gold"),
@@ -90,7 +91,7 @@ def _story(task: Cluster, details: RaftDetails, move: str) -> str:
     if len(up) > len(details.states) / 2 and details.model.machine.current_leader(up) is None:
         return " ".join((*details.news()[-1:], format_sentence(election_text(details.model, up))))
     # Leave out heartbeats unless timers are the subject, and the need for a write that the player cannot make.
-    idle = [Says.LEADS] * (not _shows_timers(task)) + [Says.NEEDS_WRITE] * (not task.clients)
+    idle = ([] if _shows_timers(task) else [Says.LEADS]) + ([] if task.clients else [Says.NEEDS_WRITE])
     told = [each for each in (*details.news(), *details.situation()) if getattr(each, "kind", None) not in idle]
     kinds = [getattr(each, "kind", None) for each in told]
     if Says.WINS in kinds and task.terms.timeouts != () and (failed := _failed_election(details, up)):
@@ -107,14 +108,14 @@ def _clients(task: Cluster, progress: Progress) -> InkLine:
     for client in task.clients.values() if task.terms.entries == "written" else ():
         entry, text, tone = dict(progress.writes).get(client), "no write yet", "muted"
         if entry in progress.entries("committed"):
-            unaware = ", but no reply" * (entry.command not in answered)
+            unaware = ", but no reply" if entry.command not in answered else ""
             text, tone = f"{entry.command} committed{unaware}", "loyal bold"
         elif entry and any(entry in state.log for state in states):
             text, tone = f"waiting for {entry.command}", "gold"
         elif entry:
             text, tone = f"{entry.command} is gone", "lie bold"
         name = "The leader" if client == LEADER else task.model.name(client)
-        spans += ("    " * bool(spans) + f"{name}'s client: ", "plain"), (text, tone)
+        spans += (("    " if spans else "") + f"{name}'s client: ", "plain"), (text, tone)
     return tuple(spans)
 
 
@@ -169,7 +170,7 @@ class PokeScene(Scene):
     def _draw_servers(self, sketch: Sketch, height: int) -> None:
         """Timers are compared in the picture's table. A log is short here, so it goes below its server."""
         table, picture = _shows_timers(self.task), self.picture
-        legend = picture.legend * (len(picture.legend) <= sketch.width)
+        legend = picture.legend if len(picture.legend) <= sketch.width else ""
         # The servers cannot be selected, so they get a sketch of their own, without the cursor.
         ring = Sketch(replace(sketch.room, cursor=None), height if table else height - 1 - bool(legend))
         (picture if table else replace(picture, legend="")).paint(ring)
@@ -244,7 +245,7 @@ def build_scene(snapshot: Snapshot, task: Cluster) -> PokeScene:
         if move in labels
     )
     judged = task.judge(now, over)
-    why = format_sentence(judged.why) * over
+    why = format_sentence(judged.why) if over else ""
     story = ""
     if now.picks and not over:
         story = _story(

@@ -119,7 +119,7 @@ def _decision(task: Dawn, now: DawnState, sight: Visibility) -> Panel:
     full = decision.panel(sight, task.question(now) or ALONE)
     assert isinstance(full.body, Rows)
     rows = tuple(replace(row, cells=row.cells[:1]) for row in full.body.rows)
-    asked = (Line(task.question(now)),) * bool(task.question(now))
+    asked = (Line(task.question(now)),) if task.question(now) else ()
     return replace(full, body=replace(full.body, rows=rows, above=asked))
 
 

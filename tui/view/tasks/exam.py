@@ -177,7 +177,7 @@ class QuestionScene(Scene):
         if isinstance(shows, Prose):
             # Indent what wraps, so that the facts do not run into each other.
             wrapped = (prose(line, max(1, width - 2), room.glyphs) for line in shows.lines)
-            table = [(("  " * bool(n), "plain"), *line) for each in wrapped for n, line in enumerate(each)]
+            table = [(("  " if n else "", "plain"), *line) for each in wrapped for n, line in enumerate(each)]
         else:
             table = list(drawn(shows, RenderContext(width, 0, room.glyphs)).lines)
         table[:0] = [()] * ((sketch.height - len(table)) // 2)

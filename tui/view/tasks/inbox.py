@@ -71,7 +71,7 @@ class FriendsLetters(Scene):
         paste(sketch, picture, 0, 0)
         for at, row in self.choices().items():
             if row.sets:
-                text = shown(row.sets) + f" {room.glyphs.check}" * row.chosen
+                text = shown(row.sets) + (f" {room.glyphs.check}" if row.chosen else "")
                 Label(text, at=at).write(sketch, x + 13 * at[0], top, room.width)
             else:
                 Label(row.value or "choose", at=at).write(sketch, x + 6, top + 1, room.width)

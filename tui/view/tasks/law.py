@@ -128,7 +128,7 @@ def world_panel(drawn: Draft) -> Panel:
         choice_row((text, shown(value)), CELLS + i, value, SPINNERS[i], why, drawn.open)
         for i, (text, value, why) in enumerate(zip(texts, values, whys, strict=True))
     )
-    body = Rows((), rows, below=(Line(f"{world.outcome(drawn.law)}."),) * drawn.revealed)
+    body = Rows((), rows, below=(Line(f"{world.outcome(drawn.law)}."),) if drawn.revealed else ())
     return Panel("world", "Your world", body, "side", WORLD_HELP, first=not drawn.now.struck)
 
 

@@ -175,7 +175,7 @@ def _cause(run: Run) -> str:
     # A traitor's silence is a move too, although it uses no power.
     has_traitors = any(each.enemy.traitors for each in run.night.setups)
     is_idle = powers_used(run.trace) == Enemy() and not has_traitors
-    note = f"{upper(run.night.words.enemy)} did not have to do anything." * is_idle
+    note = f"{upper(run.night.words.enemy)} did not have to do anything." if is_idle else ""
     return f"{run.explanation.cause or 'The orders fail in this run.'} {note}".strip()
 
 
@@ -191,7 +191,7 @@ def _ending(task: StandingOrders, now: OrdersState) -> str:
     """What the last run of an impossible night counts as, and which failures are still wanted."""
     labels = dict(zip(task.night.impossible, task.night.failure_labels, strict=True))
     if not (left := [labels[goal] for goal in task.still_to_fail(now)]):
-        return " You have now seen each kind of failure." * bool(labels)
+        return " You have now seen each kind of failure." if labels else ""
     last = now.trace.failure.goal if now.trace and now.trace.failure else ""
     text = f" This counts as {labels[last]}." if last in labels else " This failure does not count."
     if seen := [label for goal, label in labels.items() if goal in now.failed and goal != last]:
@@ -230,7 +230,7 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
 def _order_lines(night: Night, orders: Orders) -> Iterator[Line]:
     for block, heading in night.headings.items():
         letter = block_letter(night, block)
-        yield Line(f"{letter})  {heading}{' (fixed)' * (block not in night.open)}:", "network")
+        yield Line(f"{letter})  {heading}{' (fixed)' if block not in night.open else ''}:", "network")
         yield from (Line(f"{letter}{at:<2}   {night.text(line)}") for at, line in enumerate(orders[block], 1))
 
 
@@ -242,11 +242,13 @@ def step_lines(run: Run) -> Iterator[Line]:
             when = Trick(step, move).crash_moment(run.night, run.trace, quotes_line=False)
             sentence = f"{sentence.removesuffix('.')} {when}."
         letters = Counter(run.words(each.envelope) for each in run.sent_in(step))
-        sent = ", ".join(words + f" ({copies} letters)" * (copies > 1) for words, copies in letters.items())
+        sent = ", ".join(
+            words + (f" ({copies} letters)" if copies > 1 else "") for words, copies in letters.items()
+        )
         mark = ""
         if found and found.step == step:
             mark = " (decisive)" if found.line is None else f" (decisive: line {found.line + 1})"
-        yield Line(f"{step + 1:>2}  {sentence}{f' Sent: {sent}.' * bool(sent)}{mark}")
+        yield Line(f"{step + 1:>2}  {sentence}{f' Sent: {sent}.' if sent else ''}{mark}")
     if run.explanation:
         yield Line(run.explanation.consequence, "lie")
 
@@ -257,10 +259,12 @@ def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
         yield Line(f"{block.role}, on {block.event}({', '.join(fields)}):  # {heading}", "network")
         for line in orders[block]:
             card = night.cards[line.card]
-            yield Line(f"    # {night.text(line)}{f': {card.term}' * bool(card.term)}", "muted")
+            yield Line(f"    # {night.text(line)}{f': {card.term}' if card.term else ''}", "muted")
             yield from (Line(f"    {each}") for each in card.code[line.setting].source.strip().splitlines())
-        yield from [Line("    pass")] * (not orders[block])
-    yield from [Line("")] * bool(night.words.terms)
+        if not orders[block]:
+            yield (Line("    pass"))
+    if night.words.terms:
+        yield (Line(""))
     yield from (Line(f"{word} is {term}", "gold") for word, term in night.words.terms)
 
 
@@ -279,7 +283,7 @@ def _night_lines(night: Night) -> Iterator[Line]:
         )
     if night.typed:
         return
-    calm = " while nobody interferes" * night.setups[0].enemy.asynchronous
+    calm = " while nobody interferes" if night.setups[0].enemy.asynchronous else ""
     yield Line(f"The road holds {night.setups[0].road} letters{calm}.", "network")
     yield Line(f"At most {MAX_LINES} lines fit under one heading.", "network")
 

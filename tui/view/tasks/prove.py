@@ -138,7 +138,7 @@ def _card(sketch: Siege, x: int, y: int, card: Card, at: Place) -> None:
     styles = {card.marked: "gold bold chosen"}
     sketch.label(x, y, f" {card.day} ", styles.get("day", "plain"))
     sketch.choice(x, y + 1, card.order, at, styles.get("order", "plain bold"))
-    seals = f"seal{'s' * (len(card.seals) > 1)}: {', '.join(card.seals)}"
+    seals = f"seal{'s' if len(card.seals) > 1 else ''}: {', '.join(card.seals)}"
     Label(seals, plural(len(card.seals), "seal"), styles.get("seals", "lie bold")).write(
         sketch, x, y + 2, inner
     )
@@ -164,7 +164,7 @@ def build_scene(snapshot: Snapshot, task: Prove) -> Scene:
         speech = f"{accused}, a traitor? Show me two letters that prove it."
         return Proof(cards, speech, "(o_o)", rows=choices, covers=("letters",))
     marked, cause = _objection(*(card for card in cards if card.on_table))
-    cards = tuple(replace(card, marked=marked * card.on_table) for card in cards)
+    cards = tuple(replace(card, marked=marked if card.on_table else "") for card in cards)
     return Proof(cards, task.refutation(picks), "(-_-)", rows=choices, cause=cause, covers=("letters",))
 
 

@@ -103,7 +103,9 @@ def _strategies(task: MiningRace, over: Picks | None) -> Panel:
         lines = [Line("Averages over many thefts:", "muted"), Line("gives up  succeeds  profit", "muted")]
         for strategy in task.give_up_results(STRATEGY_COUNT):
             yours, gold = strategy.behind == own, round(REWARD * strategy.gain, 1)
-            text = f"{strategy.behind} behind  {strategy.works:>8.0%}  {gold:>+4} gold{' (you)' * yours}"
+            text = (
+                f"{strategy.behind} behind  {strategy.works:>8.0%}  {gold:>+4} gold{' (you)' if yours else ''}"
+            )
             lines.append(Line(text, "gold" if yours else "plain"))
     news = "" if over is None else "habits"
     return Panel(
@@ -146,7 +148,7 @@ class Chains(Scene):
             y, tone = top + 3 + 5 * side, "muted" if self.winner == 1 - side else ("retreat", "gold")[side]
             sheet.stamp(4, y, "∙ " * ((room.width - 5) // 2), "line")
             sheet.stamp(4, y, "━" * (column(length) - 4), tone)
-            sheet.stamp(6, y + 2, titles[side] + " (wins)" * (self.winner == side), tone)
+            sheet.stamp(6, y + 2, titles[side] + (" (wins)" if self.winner == side else ""), tone)
             for block in range(skipped + 1, length + 1):
                 x = column(block) + self.slides[side] * (block == length)
                 sheet.sprite_on(x, y + 1, ("▄▄▄▄▄", f"█{block:^3}█", "▀▀▀▀▀"), tone)

@@ -24,6 +24,9 @@ from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
 from tui.view.scenes.sketch import Sketch
 
+_TABLE_FRAME_ROWS = 4
+_FIRST_BALLOT_ROWS, _OTHER_BALLOT_ROWS, _CARD_ROWS = 5, 3, 4
+
 _MAX_VOTERS = 10
 """Larger tables are shown as a panel, which can collapse."""
 _TICKS = 8
@@ -116,9 +119,9 @@ class TableScene(Scene):
     def _legend(self) -> str:
         default = shown(self.default)
         if self.letters:
-            silence = " or a missing letter" * any(not order for _, order in self.letters)
+            silence = " or a missing letter" if any(not order for _, order in self.letters) else ""
             return f"A tie{silence} counts as {default}."
-        traitor = f", “{vote_table.ANY}” could be either" * bool(self.liar)
+        traitor = f", “{vote_table.ANY}” could be either" if self.liar else ""
         return f"A is ATTACK, R is RETREAT{traitor}. A tie counts as {default}."
 
     @property
@@ -126,40 +129,49 @@ class TableScene(Scene):
         """Whether to draw the letters. With several ballots to compare, only if the player must read them."""
         return not self.others or any(cell.value or cell.options for cell in self.grid.rows[self._votes].cells)
 
+    @property
+    def _evidence_height(self) -> int:
+        """The rows for the table of votes, or for the ballots and the letters that they count."""
+        if not self.letters:
+            return self._votes + _TABLE_FRAME_ROWS
+        height = _FIRST_BALLOT_ROWS + _OTHER_BALLOT_ROWS * len(self.others)
+        return height + _CARD_ROWS if self._shows_cards else height
+
     def draw(self, room: RenderContext) -> Drawing:
         legend = wrap(self._legend, max(1, room.width - 2))
-        evidence = 5 + 4 * self._shows_cards + 3 * len(self.others) if self.letters else self._votes + 4
-        upper, lower = evidence + len(legend), max(3, len(self.deciders))
+        upper, lower = self._evidence_height + len(legend), max(3, len(self.deciders))
         scenery = room.height > upper + lower
         height = upper + (lower + 1 if scenery else len(self.deciders))
         air = min(2, max(0, room.height - height) // 2)
         top = max(0, room.height - height - air) // 2
         sketch = Sketch(room, top + height + air)
         (self._draw_letters if self.letters else self._draw_reports)(sketch, top)
-        for y, line in enumerate(legend, top + evidence):
+        for y, line in enumerate(legend, top + self._evidence_height):
             sketch.label(room.width // 2, y, line, "muted")
         self._draw_armies(sketch, scenery)
         return sketch.drawing()
 
     def _draw_letters(self, sketch: Sketch, y: int) -> None:
         count, middle = len(self.letters), sketch.width // 2
-        pitch, box = min(22, (sketch.width - 2) // count), y + 2 + 4 * self._shows_cards
+        pitch, box = min(22, (sketch.width - 2) // count), y + 2 + (_CARD_ROWS if self._shows_cards else 0)
         word = shown if pitch > 9 else initial
         for number, name in enumerate(self.deciders):
-            sketch.card(middle, box + 3 * number, pitch * count + 2, "", "gold")
-            sketch.label(middle, box + 3 * number + 2, f" the votes that {name} counts ", "gold")
+            sketch.card(middle, box + _OTHER_BALLOT_ROWS * number, pitch * count + 2, "", "gold")
+            sketch.label(
+                middle, box + _OTHER_BALLOT_ROWS * number + 2, f" the votes that {name} counts ", "gold"
+            )
         for column, (sender, order) in enumerate(self.letters):
             x, at = middle + pitch * (2 * column + 1 - count) // 2, (self._votes, column)
             voter, cell = self.grid.columns[column], self.grid.rows[self._votes].cells[column]
             sketch.camp(x, y, fit(voter if self.others else sender, pitch, sketch.glyphs))
-            own = ["own order: " * (name == voter and pitch > 18) for name in self.deciders]
+            own = ["own order: " if name == voter and pitch > 18 else "" for name in self.deciders]
             if self._shows_cards:
                 said = "I was told " if sender == voter else f"{sender} orders "
-                text = said * (pitch > 20 and bool(order)) + word(order or None)
+                text = (said if pitch > 20 and bool(order) else "") + word(order or None)
                 sketch.card(x, y + 2, pitch, text, "gold" if at == sketch.room.cursor else "line")
                 sketch.label(x, y + 5, sketch.glyphs.down, "network")
             vote = cell.value or order or self.default
-            text = "" if cell.mark == "blank" else own[0] * (not self._shows_cards) + word(vote)
+            text = "" if cell.mark == "blank" else ("" if self._shows_cards else own[0]) + word(vote)
             _slot(sketch, x, box + 1, at, cell, text, pitch)
             for number, votes in enumerate(self.others, 1):
                 sketch.label(x, box + 1 + 3 * number, own[number] + word(votes[column]))
@@ -193,7 +205,7 @@ class TableScene(Scene):
                 sketch.label(x, y + 2 + at, text, "lie" if cell.mark == "lie" else style)
             cell = self.grid.rows[self._votes].cells[column]
             text = TIE if cell.text == initial(TIE) and pitch > 5 else cell.text
-            own = "own " * (cell.mark == "own" and pitch > 5)
+            own = "own " if cell.mark == "own" and pitch > 5 else ""
             _slot(sketch, x, bottom, (self._votes, column), cell, own + text, pitch)
 
     def _draw_armies(self, sketch: Sketch, scenery: bool) -> None:

@@ -2,16 +2,22 @@
 
 from collections.abc import Callable, Iterator
 from functools import cache, partial
+from typing import Final
 
 from engine.checker._earlier.enemy.attacker import PythonAttacker
 from engine.checker._simulator.attacker import Weather
 from engine.checker.replay.counterexample import Counterexample
+from engine.checker.search.asynchronous._earlier_storm import Storm
 from engine.checker.setup import Orders
 from engine.checker.world.acts import Act
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from strategikon.released.storm import Storm
-from strategikon.released.weathers import LONG_RUNS, QUICK_RUNS, SHORT_RUNS
+
+QUICK_RUNS: Final = 2
+LONG_RUNS: Final = 9
+"""The random runs for each input: before the exhaustive search, and after one that has bounds or gives up."""
+SHORT_RUNS: Final = 400
+"""The short runs before those. With bounds, runs are costly, so all of them use the first input."""
 
 
 class FirstAttacker(PythonAttacker):

@@ -183,7 +183,7 @@ class ExpressionWriter(ABC):
             left, right = self._kept(left, steps), self._kept(right, steps)
             steps += self._watch(node, left, right)
         return _sequence(
-            [*steps, "!" * function.startswith("!") + self._call(function.lstrip("!"), left, right)]
+            [*steps, ("!" if function.startswith("!") else "") + self._call(function.lstrip("!"), left, right)]
         )
 
     def _comparison(self, node: ast.Compare) -> str:
@@ -225,8 +225,10 @@ class ExpressionWriter(ABC):
                 given = self._kept(given, steps)
                 steps += self._watch(node, f"{given}[0].items[0]", f"{given}[0].items[1]")
         self._tables.used.add("BUILTINS")
-        options = [f"{{{', '.join(f'{e.arg}: {self.value(e.value)}' for e in node.keywords)}}}"] * bool(
-            node.keywords
+        options = (
+            [f"{{{', '.join(f'{e.arg}: {self.value(e.value)}' for e in node.keywords)}}}"]
+            if node.keywords
+            else []
         )
         builtin = self._tables.define(f"BUILTINS[{json.dumps(name)}]")
         return _sequence([*steps, self._call("call", builtin, given, *options)])

@@ -55,7 +55,7 @@ class _FunctionWriter(ExpressionWriter):
             if self._is_watched and not isinstance(node, LoadCells):
                 if block is None:
                     lines.append(f"{self._call('reach', block := self._tables.blocks(place_of(node)))};")
-                self._tables.lines[block].update([place_of(node)[0]] * (not isinstance(node, ast.Pass)))
+                self._tables.lines[block].update([] if isinstance(node, ast.Pass) else [place_of(node)[0]])
             cost, code = self._costed(partial(self._statement, node))
             lines.append(f"frame.left -= {1 + cost}; {code}")
             block = None if isinstance(node, ast.If | ast.For | ast.While) else block

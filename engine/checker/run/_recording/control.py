@@ -100,7 +100,7 @@ def _obstacles(reached: Execution, ahead: tuple[Site, ...]) -> Iterator[Executio
     if wanted.call:
         blocks = [each.body for each in reached.calls if each.node is wanted.call]
     else:
-        blocks = [reached.body] * any(each.site.branch == wanted.branch for each in reached.body[:1])
+        blocks = [reached.body] if any(each.site.branch == wanted.branch for each in reached.body[:1]) else []
     if not blocks:
         yield from _way_out(reached) if reached.unfinished_call else [reached]
     for block in blocks:

@@ -81,7 +81,8 @@ def _timeouts_to_leave_out(acts: Sequence[Act]) -> Iterator[list[int]]:
     """
     timeouts = defaultdict[int, list[int]](list)
     for at, act in enumerate(acts):
-        timeouts[act.process] += [at] * (act.event == TIMER)
+        if act.event == TIMER:
+            timeouts[act.process].append(at)
     size = max(map(len, timeouts.values()), default=0)
     while size:
         chunks = [[own[at : at + size] for at in range(0, len(own), size)] for own in timeouts.values()]

@@ -131,15 +131,15 @@ class Steps:
         """What a process can react to, if these messages have been sent."""
         own = self.locals[local]
         if own.due or own.down:
-            return [own.due] * bool(own.due)
-        return [*bits_of(road & self.inboxes[own.process]), *[TIMER] * own.timer]
+            return [own.due] if own.due else []
+        return [*bits_of(road & self.inboxes[own.process]), *([TIMER] if own.timer else [])]
 
     def useful_events(self, local: int, road: int) -> list[Event]:
         """Like `events`, but it may leave out messages that change nothing."""
         own = self.locals[local]
         if own.due or own.down:
             return self.events(local, road)
-        return [*self.useful_letters(local, road), *[TIMER] * own.timer]
+        return [*self.useful_letters(local, road), *([TIMER] if own.timer else [])]
 
     def useful_letters(self, local: int, road: int) -> list[Event]:
         own = self.locals[local]
@@ -250,7 +250,7 @@ class Steps:
             return ()
         steps = [self.step(local, event, None)]
         if not (may_crash or steps[0].bits):
-            return (steps[0],) * (steps[0].after != local)
+            return (steps[0],) if steps[0].after != local else ()
         if may_crash:
             steps += (self.step(local, event, count) for count in range(self.world.line_count(cause) + 1))
             crashed = self.locals[steps[1].after]

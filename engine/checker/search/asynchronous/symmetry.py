@@ -69,8 +69,9 @@ def _candidates(steps: Steps) -> Iterator[tuple[int, int]]:
     names, roles, victims = steps.world.machine.names, steps.world.machine.role_ids, steps.world.enemy.victims
     for one, other in combinations(range(len(names)), 2):
         is_next = roles[one] == roles[other] and roles[one] not in roles[one + 1 : other]
-        if is_next and (names[one] in victims) == (names[other] in victims):
-            yield from [(one, other)] * (not goals_read(steps.world, (names[one], names[other])))
+        are_alike = is_next and (names[one] in victims) == (names[other] in victims)
+        if are_alike and not goals_read(steps.world, (names[one], names[other])):
+            yield one, other
 
 
 def _swap(steps: Steps, graph: LocalGraph, one: int, other: int) -> Symmetry | None:
@@ -104,7 +105,8 @@ def _swap(steps: Steps, graph: LocalGraph, one: int, other: int) -> Symmetry | N
             for step, twin in zip(choices, twins, strict=True):
                 if steps.deed_order(local, step) != steps.deed_order(images[local], twin):
                     return None
-                queue += [step.after] * (step.after not in images)
+                if step.after not in images:
+                    queue.append(step.after)
                 if images.setdefault(step.after, twin.after) != twin.after:
                     return None
     return swap

@@ -204,7 +204,7 @@ class TallySearch:
         places = (at for at, name in enumerate(self._names(process)) if name in self._collections)
         items = tuple((at, item) for at in places for item in values[at])
         tally = (*self._nothing[:process], items, *self._nothing[process + 1 :])
-        for answer in sent * (round_ < self._world.setup.rounds):
+        for answer in sent if round_ < self._world.setup.rounds else ():
             tally = _sum(tally, self._effect(round_ + 1, answer))
         return tally
 

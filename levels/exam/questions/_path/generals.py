@@ -96,7 +96,8 @@ def table(draw: SeededRandom) -> Question:
             QuestionPart(_ORDERS, shown(column.result), f"vote of column L{liar}"),
             QuestionPart(_ORDERS, shown(final.result), f"L{who}'s decision"),
         ),
-        f"Column L{liar} has {column.attacks} of 6 for ATTACK{', a tie' * column.tie}, so {final.attacks} of "
+        f"Column L{liar} has {column.attacks} of 6 for ATTACK{', a tie' if column.tie else ''}, "
+        f"so {final.attacks} of "
         "the 7 columns say ATTACK.",
         "your-own-lies",
         exhibit=DataTable(

@@ -17,9 +17,9 @@ _MAX_LETTERS: Final = 4
 
 def why_awaited(say: Phrases, question: Awaited) -> Answer:
     steps = say.record.steps_of(question.process, range(question.until + 1))
-    other = "other " * any(each.event == question.event for each in steps)
+    other = "other " if any(each.event == question.event for each in steps) else ""
     what = "timeout" if question.event == TIMER else question.event
-    until = f" up to step {question.until}" * (question.until < len(say.story.steps))
+    until = f" up to step {question.until}" if question.until < len(say.story.steps) else ""
     if question.event == TIMER:
         findings = tuple(_timers(say, question))
     else:
@@ -90,7 +90,7 @@ def _from_sender(say: Phrases, question: Awaited, never: Never) -> Iterator[Find
     letters = (letter for step in steps for letter in step.sent if letter.envelope.receiver == question.process)
     sent = [each for each in letters if each.envelope.letter.kind == kind]
     deaths = [[", and stops for good in ", steps_named([each])] for each in steps if each.event == DEATH]
-    action = f"send {'another ' * bool(sent)}{kind} to {receiver}"
+    action = f"send {'another ' if sent else ''}{kind} to {receiver}"
     link = Part("no other" if sent else f"no {kind}", Never(never.process, never.sites, action, never.steps))
     if sent:
         yield finding(f"{name} sends {receiver} {'these' if sent[1:] else 'this one'} and ", link, deaths, ":")

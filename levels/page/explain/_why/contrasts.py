@@ -100,7 +100,7 @@ def contrast(say: Phrases, difference: Difference) -> Phrase:
     one, other = map(say.record.read, places)
     sides = list[Phrase]()
     for value, held, beside in zip(difference, (one, other), (other, one), strict=True):
-        when = f" in step {value.step}" * (difference.one.process == difference.other.process)
+        when = f" in step {value.step}" if difference.one.process == difference.other.process else ""
         text = "none" if held is ABSENT else shown(held, beside)
         sides.append([f"{say.names[value.process]} has ", Part(text, value), when])
     if places[0].path != places[1].path:
@@ -116,7 +116,7 @@ def origins(say: Phrases, difference: Difference) -> Iterator[Finding]:
         held, change, who = say.record.read(value), source(say.record, value), say.names[value.process]
         if change and change.write:
             step = say.record.step(change.step)
-            when = f" in round {step.round}" * bool(step.round and step.letter)
+            when = f" in round {step.round}" if step.round and step.letter else ""
             yield finding(say.opening(step), f"{when}, and {effect(value, change)}.", step=step.number)
         elif change:
             yield finding(

@@ -113,7 +113,7 @@ def _written(say: Phrases, value: Value, change: Change) -> Iterator[Finding]:
     execution = change.write.execution
     targets = getattr(execution.site.node, "targets", ())
     only_stores = bool(targets) and all(isinstance(each, ast.Subscript) for each in targets)
-    yield from reasons(say, execution, without=value.name * only_stores)
+    yield from reasons(say, execution, without=value.name if only_stores else "")
 
 
 def _idle_restart(say: Phrases, value: Value, crash: int) -> Iterator[Finding]:
@@ -174,7 +174,7 @@ def _copies(say: Phrases, value: Value) -> Iterator[Finding]:
         yield finding(
             f"That {shown(held)} comes ",
             origin(say, found),
-            f". It is {'last ' * bool(earlier[_MAX_CHANGES:])}passed on in:",
+            f". It is {'last ' if earlier[_MAX_CHANGES:] else ''}passed on in:",
         )
         for each in reversed(earlier[:_MAX_CHANGES]):
             step = say.record.step_of(each)

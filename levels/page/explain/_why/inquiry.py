@@ -52,7 +52,7 @@ class Inquiry:
     @cached_property
     def summary(self) -> Answer:
         """The explanation shown first, before any question. A run that does not fail has no findings."""
-        ending = [finding(self._telling.ending)] * bool(self._telling.ending)
+        ending = [finding(self._telling.ending)] if self._telling.ending else []
         return Answer(
             "Why is the promise broken?", (*self.overview.findings, *ending), self.overview.step.number
         )

@@ -97,15 +97,16 @@ def losses(say: Phrases, receivers: Collection[int], wanted: Any = None) -> Iter
         groups = [
             e for e in groups if wanted is not None and words <= set(words_in(e[0].envelope.letter.values))
         ]
-        groups *= len(groups) <= _MAX_SPELLED_OUT
+        if len(groups) > _MAX_SPELLED_OUT:
+            groups = []
     for same in groups:
         sender, receiver = (say.names[each] for each in same[0].envelope[:2])
         letter = f"{sender}'s {say.letter(same[0])} to {receiver}, sent in "
         yield finding(letter, sent_in(say, same), f", {loss(say, same[-1])}", _no_retry(say, same[-1]), ".")
     if rest := [each for same in lost.values() if same not in groups for each in same]:
         kinds = joined(list(dict.fromkeys(each.envelope.letter.kind for each in rest)))
-        final = ", and are not sent again" * all(_no_retry(say, each) for each in rest)
-        more = "Other " * bool(groups)
+        final = ", and are not sent again" if all(_no_retry(say, each) for each in rest) else ""
+        more = "Other " if groups else ""
         yield finding(more, kinds, " letters from ", sent_in(say, rest), f" never arrive{final}.")
 
 
@@ -132,7 +133,9 @@ def ignored(say: Phrases, readers: Collection[int]) -> Iterator[Finding]:
     for step in (each for each in say.story.steps if each.letter and each.process in readers and is_idle(each)):
         kinds.setdefault(step.event, []).append(step)
     if kinds:
-        groups = [["; " * bool(at), f"{kind} in ", steps_named(kinds[kind])] for at, kind in enumerate(kinds)]
+        groups = [
+            ["; " if at else "", f"{kind} in ", steps_named(kinds[kind])] for at, kind in enumerate(kinds)
+        ]
         yield finding("These letters are read and change nothing: ", groups, ".")
 
 

@@ -49,13 +49,17 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
         line, subject = sites[0].line, _subject(say, sites[0])
         blocked, ran = _attempts(say, question, sites)
         if blocked and blocked == told and not ran:
-            yield finding(subject, f" is skipped for the same reason{'s' * bool(told[1:])}.", line=line)
+            yield finding(subject, f" is skipped for the same reason{'s' if told[1:] else ''}.", line=line)
             continue
         told = blocked
         if ran:
             links = step_links({say.record.step_of(each).number: Ran(each) for each in ran})
             verb, what = say.action(ran[-1])
-            last = f", and {'last ' * bool(ran[1:])}{verb}s {what}" * bool(ran[-1].arguments and verb != "run")
+            last = (
+                f", and {'last ' if ran[1:] else ''}{verb}s {what}"
+                if ran[-1].arguments and verb != "run"
+                else ""
+            )
             yield finding(subject, " runs in ", links, last, ".", line=line)
             subject = f"Line {line}"
         for same in blocked:
@@ -132,7 +136,11 @@ def _obstacle(say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Seq
         result = result_of(say, last) or (" comes first" if is_exit else " does not get to that helper")
         earlier = (finding(_values_in(say, each)).text for each in same[:-1])
         varies = bool(values) and (len(same) > _MAX_COMPARED or any(e != finding(values).text for e in earlier))
-        when = (" the last time" if steps.count(steps[-1]) > 1 else f" in step {steps[-1].number}") * varies
+        when = (
+            (" the last time" if steps.count(steps[-1]) > 1 else f" in step {steps[-1].number}")
+            if varies
+            else ""
+        )
         quote = code(test_of(say, last)[0])
         reason = [
             f"in line {last.line}, ",
@@ -191,7 +199,8 @@ def _not_reached(say: Phrases, question: Never, sites: Sequence[Site]) -> Iterat
 
 def _conditions_before(site: Site) -> Iterator[Site]:
     for outer, inner in zip(site.ancestry, site.ancestry[1:], strict=False):
-        yield from [outer] * (outer.test is not None and inner.call is None)
+        if outer.test is not None and inner.call is None:
+            yield (outer)
         earlier = outer.children[: outer.children.index(inner)]
         yield from (
             e for e in earlier if e.test and e.exits and (e.branch, e.call) == (inner.branch, inner.call)
@@ -217,13 +226,13 @@ def _awaited(say: Phrases, question: Never, absent: Sequence[str]) -> Phrase:
         )
         for each in absent
     ]
-    since = f" after step {question.steps.start - 1}" * (question.steps.start > 1)
+    since = f" after step {question.steps.start - 1}" if question.steps.start > 1 else ""
     until = (
         f" up to step {question.steps[-1]}"
         if question.steps and question.steps[-1] < len(say.story.steps)
         else ""
     )
-    so_far = " in these steps" * (say.story.trace.ending in ("cut", "harassed"))
+    so_far = " in these steps" if say.story.trace.ending in ("cut", "harassed") else ""
     return [joined(events, "or"), f", and {say.names[question.process]} gets none{since}{until or so_far}."]
 
 

@@ -40,7 +40,8 @@ def _parts(phrase: Phrase) -> Iterator[Part]:
     if isinstance(phrase, Part):
         yield phrase
     elif isinstance(phrase, str):
-        yield from [Part(phrase)] * bool(phrase)
+        if phrase:
+            yield (Part(phrase))
     else:
         for each in phrase:
             yield from _parts(each)
@@ -96,7 +97,7 @@ def place_name(value: Value, relation: str = "in") -> str:
     text = value.name.rpartition(".")[2].strip()
     for key in value.path:
         if isinstance(key, Member):
-            return f"{'another ' * (key.copy > 1)}{shown(key.value)} {relation} {text}"
+            return f"{'another ' if key.copy > 1 else ''}{shown(key.value)} {relation} {text}"
         text += f"[{', '.join(map(shown, key if isinstance(key, tuple) and key[1:] else [key]))}]"
     return text
 
@@ -213,13 +214,13 @@ class Phrases:
     def event(self, step: Scene) -> Phrase:
         """What triggers a step, as in "reads Bruno's VOTE(yes=True)"."""
         if step.letter:
-            sender = "the traitor " * is_lie(step) + self.names[step.letter.envelope.sender]
+            sender = ("the traitor " if is_lie(step) else "") + self.names[step.letter.envelope.sender]
             letter = Part(self.letter(step.letter), Trigger(step.number))
-            return [f"reads {sender}'s ", letter, " again" * step.is_repeat]
+            return [f"reads {sender}'s ", letter, " again" if step.is_repeat else ""]
         if step.event == TIMER:
             return Part(_EVENTS[TIMER], Trigger(step.number))
         if step.call:
-            return f"gets {_call(*step.call)}{' again' * self.story.is_retry(step)}"
+            return f"gets {_call(*step.call)}{' again' if self.story.is_retry(step) else ''}"
         return _EVENTS[step.event]
 
     def opening(self, step: Scene) -> Phrase:

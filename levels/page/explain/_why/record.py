@@ -161,7 +161,8 @@ class Record:
         for letter, sender in self.senders.items() if wanted else ():
             if own := wanted.intersection(seals_in(letter.envelope.letter.values)):
                 wanted -= own
-                found += [sender] * any(each.signer == self.story.names[letter.envelope.sender] for each in own)
+                if any(each.signer == self.story.names[letter.envelope.sender] for each in own):
+                    found.append(sender)
         return found
 
     # Values.

@@ -46,7 +46,7 @@ def result_of(say: Phrases, execution: Execution) -> str:
         return " does not finish"
     if execution.outcome is not None:
         return f" is {str(execution.outcome).lower()}"
-    return " has nothing to loop over" * (execution.site.is_loop and not execution.body)
+    return " has nothing to loop over" if execution.site.is_loop and not execution.body else ""
 
 
 def _passes(execution: Execution) -> Iterator[Execution]:

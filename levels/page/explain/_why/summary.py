@@ -111,7 +111,7 @@ def _flood(say: Phrases, command: str) -> Summary:
     found = Summary(say.story.steps[-1], "the limit is reached")
     for line, same in sorted(lines.items(), key=lambda each: -len(each[1])):
         step = record.step_of(same[-1])
-        often = f" That line runs {len(same)} times." * (len(same) > 1)
+        often = f" That line runs {len(same)} times." if len(same) > 1 else ""
         phrases = say.opening(step), f", and line {line} ", say.does(same[-1]), ".", often
         found.findings.append(finding(*phrases, step=step.number, line=line))
     return found
@@ -195,7 +195,7 @@ def _never(say: Phrases, missing: Missing, process: int) -> Never:
     calls = " or ".join(
         f"{each}()" for each in sorted(missing.outputs.intersection(say.story.role(process).deeds))
     )
-    action = f"call {calls}{' again' * has_called}"
+    action = f"call {calls}{' again' if has_called else ''}"
     return Never(
         process, sites, action if missing.ticket is None else f"reply to ticket {missing.ticket}", steps
     )

@@ -71,7 +71,7 @@ def arrivals(inbox: frozenset[Letter], traitor: str, most: int) -> Iterator[tupl
 def survives(variant: Variant, traitor: str, order: str) -> bool:
     """Each lieutenant is told up to two lies in round 1, and one in round 2."""
     loyal = [each for each in LIEUTENANTS if each != traitor]
-    first = frozenset([("Anna", "ORDER", order)] * (traitor != "Anna"))
+    first = frozenset([("Anna", "ORDER", order)] if traitor != "Anna" else [])
 
     @cache
     def decisions(me: str, votes: Votes, notes: frozenset[Letter]) -> set[bool]:
@@ -98,7 +98,7 @@ QUICK = (Variant(),)
 
 @pytest.mark.parametrize(
     "variant",
-    [pytest.param(Variant(*each), marks=[pytest.mark.soak] * (each not in QUICK)) for each in FAMILY],
+    [pytest.param(Variant(*each), marks=[pytest.mark.soak] if each not in QUICK else []) for each in FAMILY],
     ids=lambda each: "-".join(map(str, each)),
 )
 @pytest.mark.usefixtures("short_attacks")

@@ -89,7 +89,8 @@ def results(recording):
     """The values of each statement's expressions. For a loop, the item of each turn."""
     found = {e: [part.value for part in e.evaluations if not e.site.is_loop] for e in recording.executions[1:]}
     for write in recording.writes:
-        found[write.execution] += [write.value] * (write.execution.site.branch == "turn")
+        if write.execution.site.branch == "turn":
+            found[write.execution].append(write.value)
     return {address(each): values for each, values in found.items()}
 
 

@@ -52,7 +52,7 @@ def test_question_is_asked_in_plain_mode(tmp_path: Path) -> None:
     level = shipped().level(today_id(today()))
     told = typed(tmp_path, lines="today\nquit\n")
     # At the weekend it is a level of the campaign, which has its own title.
-    chapter = "Question of the day: " * (today().weekday() >= 5)
+    chapter = "Question of the day: " if today().weekday() >= 5 else ""
     assert f"\n> {chapter}{level.title}\n" in told
 
 

@@ -128,7 +128,7 @@ async def test_a_win_shows_a_looping_storm_above_its_name_and_scores(tmp_path, m
         await you.press("enter")
         await run(you, treaty.TWO_PHASE)
         storm, pictures = "A sample run of your protocol in Fever", []
-        for _ in range(len(pacing(you.screen._show[0])) + 1):
+        for _ in range(len(pacing(you.screen._storm._show[0])) + 1):
             pictures.append(you.shown())
             you.screen._next_frame()
             await you.settled()

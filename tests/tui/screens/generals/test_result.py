@@ -204,7 +204,8 @@ def test_pages_fit_and_contain_the_whole_debrief(id):
     session = won(id)
     debrief, end = session.debrief, ending(session.step)
     expected = [debrief.text, debrief.bet, *debrief.proof, *debrief.repaired]
-    expected += [debrief.why] * bool(debrief.answers)
+    if debrief.answers:
+        expected.append(debrief.why)
     expected += [each.why for each in (*debrief.stars, *debrief.answers)]
     expected += [event.partition("  ")[2] for event, _ in review_of(debrief).trace]
     expected += [] if debrief.answers else [debrief.idea, debrief.theorem, debrief.source]

@@ -90,7 +90,7 @@ def started(monkeypatch, tmp_path):
 def test_network_address_requires_confirmation(started, monkeypatch, capsys, typed, code):
     monkeypatch.setattr("sys.stdin", io.StringIO(typed))
     assert run(["host", "--port", "9000"]) == code
-    assert [app.server.address.url for app in started] == ["http://192.0.2.7:9000"] * (code == 0)
+    assert [app.server.address.url for app in started] == (["http://192.0.2.7:9000"] if code == 0 else [])
     shown = capsys.readouterr().out
     assert "http://192.0.2.7:9000" in shown
     assert "192.0.2.8" in shown

@@ -68,10 +68,10 @@ class AttackScreen(AttackBoard):
             return [(defeat, "plain bold")]
         if self.match.level and not self.now.previous and (prompt := words.prompt(self.match.level)):
             return [(prompt, "gold")]
-        return [(_NEWS, "muted")] * (not self.now.previous and not words.clients(self.now))
+        return [(_NEWS, "muted")] if not self.now.previous and not words.clients(self.now) else []
 
     def so_far(self) -> str:
-        return self._table.so_far or _UNDER_WAY * bool(self._table.opening)
+        return self._table.so_far or (_UNDER_WAY if self._table.opening else "")
 
     @property
     def _has_failed(self) -> bool:
@@ -105,7 +105,7 @@ class AttackScreen(AttackBoard):
             "attack-run",
             *_SHORTCUTS,
             "undo",
-            *["ask-why"] * bool(self.now.previous),
+            *(["ask-why"] if self.now.previous else []),
             "hint",
             "attack-code",
             "story",

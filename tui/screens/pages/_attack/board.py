@@ -133,7 +133,7 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
     def _header(self, width: int, _: int) -> list[InkLine]:
         title, (middle, right) = f"{self.page.file.title}  ", self.headings()
         room = width - len(right) - 1
-        left = (title * (len(title + middle) < room), "gold bold"), (middle, "plain bold")
+        left = (title if len(title + middle) < room else "", "gold bold"), (middle, "plain bold")
         return [(*fill(crop(left, room, self.game.glyphs), room + 1), (right, "muted"))]
 
     def _debugger(self) -> Debugger:

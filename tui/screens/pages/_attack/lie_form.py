@@ -143,7 +143,7 @@ class TypedLie(Dialog[Form | None]):
         with titled_box("Type the letter"):
             yield Static(
                 "Any values will do."
-                + " Write a seal as seal(WHO, value)." * self._form.forge.now.setup.has_seals
+                + (" Write a seal as seal(WHO, value)." if self._form.forge.now.setup.has_seals else "")
             )
             yield steady(Input(self._form.decision.message, max_length=MAX_LENGTH, select_on_focus=False))
             yield Static(id="complaint")

@@ -90,8 +90,8 @@ class AttackPlay:
     def score(self) -> str:
         screen = self._screen
         shorter = f" For another star, undo ({screen.game.keyring.key('undo')}) and find a shorter way."
-        return words.score(screen.page, screen.now) + shorter * self.progress.may_gain_star(
-            self.table.par, bool(self._level.deal)
+        return words.score(screen.page, screen.now) + (
+            shorter if self.progress.may_gain_star(self.table.par, bool(self._level.deal)) else ""
         )
 
     def inactive_commands(self) -> set[str]:

@@ -103,7 +103,7 @@ class EnemySearch:
         """Run a search with a progress bar. If the simulator cannot run, offer the slower enemy."""
         tested, proved = (mark(each, self._screen.game.glyphs)[0] for each in ("tested", "proved"))
         legend = f"{tested} no failure yet, {proved} {proved_label(self._page)}"
-        label = f"{'Slower enemy. ' * self._is_slower}{doing} ({legend})"
+        label = f"{'Slower enemy. ' if self._is_slower else ''}{doing} ({legend})"
         wait = Wait(label, has_bar=False, has_count=False)
         self._progress = progress = SearchProgress(text, wait, *self._views())
         progress.on_report = partial(self._show_contender, progress)

@@ -86,7 +86,7 @@ def _sentences_for(
 def _note(sight: Visibility, message: VisibleMessage) -> str:
     """Abbreviate a message: "L3 A" if L3 said ATTACK, "L3: L2 A" if L3 said that L2 said so."""
     who = ": ".join(sight.name(p) for p in reversed(message.path[1:]))
-    return f"{who} {initial(message.order or None)}{' (a lie)' * message.lie}"
+    return f"{who} {initial(message.order or None)}{' (a lie)' if message.lie else ''}"
 
 
 def _content(sight: Visibility, path: tuple[int, ...], order: str) -> str:

@@ -43,10 +43,12 @@ def panel(sight: Visibility, brief: bool = False) -> Panel | None:
             cells.append(sight.leaning[p] and shown(sight.leaning[p]))
             clauses.append(cells[-1] and f"would decide {cells[-1]}")
         kind = [sight.kind(p)] if sight.kind(p) in ("traitor", "crashed") else []
-        rows.append(GridRow(", ".join([sight.name(p), *kind]), tuple(map(Cell, cells)), "you" * (p in marked)))
+        rows.append(
+            GridRow(", ".join([sight.name(p), *kind]), tuple(map(Cell, cells)), "you" if p in marked else "")
+        )
         used.append(tuple(at for at in range(len(cells)) if at == len(columns) or columns[at] in facts))
-        sentences.append(_sentence(sight.name(p), kind + ["you"] * (p in marked), clauses))
-    heads = (*(presenter_of(machine).column(name)[0] for name in columns), *["decides"] * deciding)
+        sentences.append(_sentence(sight.name(p), kind + (["you"] if p in marked else []), clauses))
+    heads = (*(presenter_of(machine).column(name)[0] for name in columns), *(["decides"] if deciding else []))
     body = StateTable("", heads, tuple(rows), used=tuple(used), sentences=tuple(sentences))
     return Panel("facts", "Votes" if machine.voting else "State", body, "side", HELP)
 

@@ -271,7 +271,8 @@ def _earlier_rounds(sight: Visibility, sealed: Sequence[VisibleMessage]) -> Iter
             paths.setdefault(each.path, []).append(each)
         for path, group in paths.items():
             says = "  ".join(
-                f"{sight.name(t.receiver)} {initial(t.order or None)}{' (a lie)' * t.lie}" for t in group
+                f"{sight.name(t.receiver)} {initial(t.order or None)}{' (a lie)' if t.lie else ''}"
+                for t in group
             )
             prefix = f"{quote_chain(sight.model, path)}  " if len(paths) > 1 else ""
             yield Line(f"{prefix}{says}")

@@ -24,7 +24,9 @@ class Results(Rows):
         _, first, second, _ = self.columns
         lines = []
         for now, one, other, result, seen in (row.cells for row in self.rows):
-            marks = ", ".join(["the current forecast"] * (now != " ") + ["seen"] * (seen != " "))
+            marks = ", ".join(
+                (["the current forecast"] if now != " " else []) + (["seen"] if seen != " " else [])
+            )
             lines.append(f"{first} {one}, {second} {other}: {result}{f' ({marks})' if marks else ''}")
         return [*lines, *(line.text for line in self.below)]
 

@@ -48,7 +48,7 @@ def panel(sight: Visibility) -> Panel | None:
     if not columns:
         return None if type(sight.model.machine).ballots is Machine.ballots else _NO_VOTES
     nested = any(column.reports for column in columns.values())
-    notes = ["Each lieutenant's vote is the majority of all reports about him."] * nested
+    notes = ["Each lieutenant's vote is the majority of all reports about him."] if nested else []
     title = "Votes, if nothing changes" if sight.ahead is not sight.run else "Votes"
     return Panel("votes", title, _table(sight, columns, notes), "side", REPORTS_HELP if nested else HELP)
 
@@ -123,7 +123,7 @@ def _sent(sight: Visibility) -> dict[int, _Column]:
 def _so_far(sight: Visibility, columns: Mapping[int, _Column]) -> Panel:
     if not columns:
         return _NO_VOTES
-    notes = ["Later reports can overturn a note."] * (sight.model.machine.rounds > 2)
+    notes = ["Later reports can overturn a note."] if sight.model.machine.rounds > 2 else []
     return Panel("votes", "Votes so far", _table(sight, columns, notes, totals=False), "side", HELP)
 
 
@@ -144,7 +144,7 @@ def _table(
         rows.append(GridRow(shown(order), tuple(counts), rule_above=order == ATTACK))
     if any(decisions := [column.decision for column in columns.values()]):
         rows.append(GridRow("decides", tuple(Cell((shown if spelled else initial)(d)) for d in decisions)))
-    legend = ["A is ATTACK, R is RETREAT."] * (not spelled)
+    legend = [] if spelled else ["A is ATTACK, R is RETREAT."]
     below = (*_lies(sight, columns), *(Line(text, "muted") for text in (*legend, *notes)))
     return Grid("to", tuple(map(sight.name, columns)), tuple(rows), below=below)
 

@@ -95,7 +95,7 @@ def live_frame(
     details, frame = details_of(film.clock.model, moment), frame_of(film.clock.model, moment)
     texts = [(story_of(details), "lie bold" if moment.violations else "plain")] if lines else []
     parts = live_parts(
-        details, board, frame, [*texts, *outcome_of(details) * bool(moment.now.noted)], lines, glyphs
+        details, board, frame, [*texts, *(outcome_of(details) if moment.now.noted else [])], lines, glyphs
     )
     return list(
         board.draw(

@@ -102,7 +102,7 @@ def listing(text: str, first: int, width: int, glyphs: Glyphs) -> list[InkLine]:
     for number, source in enumerate(sources[first - 1 :], first):
         margin = " " * min((len(source) - len(source.lstrip())) // (1 + is_tight), width // 2)
         parts = list(_wrapped(highlighted(source.strip()), width - _GUTTER - len(margin), 2))
-        rows += [((f"{number:>3} {margin}", "line"), *each) for each in parts[:1] or [()] * (not is_tight)]
+        rows += [((f"{number:>3} {margin}", "line"), *each) for each in parts[:1] or ([] if is_tight else [()])]
         rows += (((" " * _GUTTER + f"{margin}{glyphs.wire_draft} ", "muted"), *each[1:]) for each in parts[1:])
     return rows
 
@@ -148,11 +148,15 @@ class AttackView:
     def draw(self, width: int, height: int, glyphs: Glyphs) -> Drawing:
         is_roomy = height >= _TALL and width >= WIDE
         rounds, round_ = self.now.setup.rounds, self.now.state.round
-        label = "dawn" if round_ > rounds else f"round {round_} of {rounds}" * bool(rounds)
+        label = "dawn" if round_ > rounds else (f"round {round_} of {rounds}" if rounds else "")
+        queue_rows = 0 if self.now.is_over else _MIN_QUEUE
+        outcome_rows = 3 if is_roomy else 2
+        if self.now.setup.service:
+            outcome_rows += 1
         parts = Parts(
             partial(self._lower, glyphs),
-            height // 2 if is_roomy else _MIN_CHART + 1 + _MIN_QUEUE * (not self.now.is_over),
-            partial(self._outcome, 2 + is_roomy + bool(self.now.setup.service), glyphs),
+            height // 2 if is_roomy else _MIN_CHART + 1 + queue_rows,
+            partial(self._outcome, outcome_rows, glyphs),
             self.debugger.label(self.step) if self.is_rewound else label,
             has_code=True,
             is_framed=is_roomy,
@@ -181,7 +185,7 @@ class AttackView:
             )
         else:
             told = _latest("Clients: ", words.clients(self.now), "; ", "gold", width, 1 + (lines > 3), glyphs)
-            start, news = "Your last move: " * self.is_rewound, words.news(self.now, self.quiet)
+            start, news = "Your last move: " if self.is_rewound else "", words.news(self.now, self.quiet)
             shown = [*_latest(start, news, " ", "plain", width, lines - len(told), glyphs), *told]
         return [*shown, *[()] * (lines - len(shown))]
 
@@ -229,7 +233,8 @@ class AttackView:
             lines = listing(narrator.story.program.text, self.line, width, glyphs)
             return Box("Code", width, Drawing(lines), f"{pane.keys} scroll, {self.code_key} what ran")
         note = f"{narrator.story.names[step.process]}, step {step.number}"
-        note += f"; {self.code_key} handler" * bool(self.queue.selected.envelope)
+        if self.queue.selected.envelope:
+            note += f"; {self.code_key} handler"
         return Box("Code", width, pane.draw(narrator, step, width, height, glyphs), note)
 
 
@@ -240,7 +245,7 @@ def _latest(
     lines = list[InkLine]()
     for first in reversed(range(len(texts))):
         longer = _paragraph(
-            [(start + f"{glyphs.more} " * bool(first) + joint.join(texts[first:]), style)], width
+            [(start + (f"{glyphs.more} " if first else "") + joint.join(texts[first:]), style)], width
         )
         if lines and len(longer) > height:
             break

@@ -84,7 +84,8 @@ class ProtocolBoard:
         return list(dict.fromkeys(each.name for each in self.survey.variables))
 
     def draw(self, frame: Frame, parts: Parts, width: int, height: int, glyphs: Glyphs) -> Drawing:
-        width, height = width - 4 * parts.is_framed, height - parts.is_framed
+        if parts.is_framed:
+            width, height = width - 4, height - 1
         least = _least_height(frame)
         spare = height - least - _CHART_AND_TITLES if parts.has_targets else height
         outcome = parts.outcome(width, max(2, min(height // 3, max(_MIN_OUTCOME, spare))))
@@ -189,7 +190,11 @@ class ProtocolBoard:
         lists = {"variables not shown:": fit.left_out, "hidden:": hidden}
         notes = [f"{text} {', '.join(names)}" for text, names in lists.items() if names]
         count = len(fit.left_out) + len(hidden)
-        versions = notes, [quantity(count, "more variable")] * bool(count), [f"{count} more"] * bool(count)
+        versions = (
+            notes,
+            [quantity(count, "more variable")] if count else [],
+            [f"{count} more"] if count else [],
+        )
         texts = ["; ".join(filter(None, (label, *each))) for each in versions]
         return next((each for each in texts if len(each) <= width), texts[-1])
 
@@ -228,7 +233,7 @@ class ProtocolBoard:
         changed = [
             name for each in watched for name, value in each.values.items() if value != each.before[name]
         ]
-        first = [*changed, *self.votes, *concerned[:_MAX_FIRST], *[TIMERS] * self.favours_changes]
+        first = [*changed, *self.votes, *concerned[:_MAX_FIRST], *([TIMERS] if self.favours_changes else [])]
 
         def rank(each: Variable) -> tuple[int, ...]:
             place = [*first, each.name].index(each.name)

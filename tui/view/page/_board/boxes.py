@@ -49,7 +49,7 @@ def joined(rows: Sequence[Row], is_framed: bool, glyphs: Glyphs) -> Drawing:
                 ((f"{glyphs.wall} ", "line"), *line, (f" {glyphs.wall}", "line")) if is_framed else tuple(line)
             )
         above = walls
-    return Drawing([*lines, *[((_rule(len(rule), above, [], glyphs), "line"),)] * is_framed], spots)
+    return Drawing([*lines, *([((_rule(len(rule), above, [], glyphs), "line"),)] if is_framed else [])], spots)
 
 
 def stacked(upper: Box, lower: Box, glyphs: Glyphs) -> Box:

@@ -84,7 +84,9 @@ class Drawn:
             (each.key[0], plain(each.cells[process]).strip()) for each in self.columns if process in each.cells
         ]
         texts = (
-            f"{key * (self.shape is not Shape.LIST)} {text}".strip() for key, text in own if text != ASCII.dot
+            f"{key if self.shape is not Shape.LIST else ''} {text}".strip()
+            for key, text in own
+            if text != ASCII.dot
         )
         return f"{self.variable.title} = {' '.join(texts) or 'empty'}" if own else ""
 
@@ -220,14 +222,17 @@ class Painter:
             if variable.counts:
                 cells[process.number] = (" ", "plain"), _mark(is_new), (text, "plain")
             else:
-                conflict = self._glyphs.differs * is_conflict, "lie bold"
+                conflict = self._glyphs.differs if is_conflict else "", "lie bold"
                 cells[process.number] = _mark(is_new), *block(text, self._survey.tone(own[key])), conflict
         heading = f"[{key}]" if type(key) is int else compact(key)
         style = "lie bold" if is_conflict or is_wanted else "muted"
         has_news &= variable.counts or key not in self._survey.names  # Or else the columns would keep moving.
         weight = 4 * is_wanted + 2 * has_news + is_conflict
         return Column(
-            (heading * has_key, style), cells, weight, partial(self._place, variable, rows, key, has_key)
+            (heading if has_key else "", style),
+            cells,
+            weight,
+            partial(self._place, variable, rows, key, has_key),
         )
 
     def _unaligned(self, rows: _Rows) -> Iterator[Column]:

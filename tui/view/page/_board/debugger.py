@@ -64,7 +64,9 @@ class Debugger:
     def draw(self, step: Scene, caption: Sequence[Span], width: int, height: int, glyphs: Glyphs) -> Drawing:
         frame, is_framed = recording_of(self.narrator).frame(step), height >= _TALL and width >= WIDE
         if self.reading and (height < _TALL or _is_crowded(self.narrator.story)):
-            width, height = width - 4 * is_framed, height - is_framed - 2  # Both rows have a title.
+            if is_framed:
+                width, height = width - 4, height - 1
+            height -= 2  # Both rows have a title.
             answer = self._outcome(caption, glyphs, width, (height + 1) // 2)
             rest = height - len(answer.drawing.lines)
             rows = Row(rest, self._lower(step, glyphs, width, rest)), Row(height - rest, [answer])
@@ -140,7 +142,7 @@ class Debugger:
             rows = [row for row in rows if not 0 < row.scene.number <= skipped]
         own = [at for at, row in enumerate(rows) if row.scene is step]
         top = max(0, min((own[0] + own[-1] + 1 - room) // 2, own[0], len(rows) - room))
-        more = f" {glyphs.up * (top > 0)}{glyphs.down * (top + room < len(rows))}"
+        more = f" {glyphs.up if top > 0 else ''}{glyphs.down if top + room < len(rows) else ''}"
         lines = [((more.ljust(_GUTTER), "gold"), *_from(chart.heading, _GUTTER))]
         spots = [
             Spot((-1, 0), y, 0, width, node=e.scene.number) for y, e in enumerate(rows[top : top + room], 1)
@@ -152,7 +154,7 @@ class Debugger:
             line = fill(row.within(width, glyphs), width)
             lines.append(restyle(line, "chosen") if row.scene is step else line)
         hidden = sum(map(len, folds))
-        note = f"{len(story.steps) - hidden} of {len(story.steps)} steps" * bool(hidden)
+        note = f"{len(story.steps) - hidden} of {len(story.steps)} steps" if hidden else ""
         return Box("Messages", width, Drawing(lines, spots), note)
 
 
@@ -178,7 +180,7 @@ def wrong_replies(narrator: Narrator) -> str:
     texts = (f"{e.ticket} ({e.request}) gets {value}" for (_, e), value in zip(marked, values, strict=True))
     # Without a lost entry, nothing else would say what is wrong with them.
     reasons = list(narrator.clients.sentences())[len(marked) :] if highlights(narrator).entry is None else []
-    return " ".join((f"Ticket {', then '.join(texts)}.", *reasons)) * bool(marked)
+    return " ".join((f"Ticket {', then '.join(texts)}.", *reasons)) if marked else ""
 
 
 def failure_caption(narrator: Narrator) -> list[Span]:

@@ -73,7 +73,8 @@ class Map:
             x, y, _ = path[round(flight.progress * (len(path) - 1))]
             symbol = self._glyphs.cross if flight.is_lost else self._glyphs.bullet
             sketch.put(x, y, symbol, f"{tone_of_flight(self._survey, flight)} bold")
-            sketch.spots += [Spot((-1, 0), y, x - 1, 3, node=flight.serial)] * (flight.serial is not None)
+            if flight.serial is not None:
+                sketch.spots.append(Spot((-1, 0), y, x - 1, 3, node=flight.serial))
         return sketch.drawing()
 
     def _points(self, width: int, height: int) -> dict[int, Point]:

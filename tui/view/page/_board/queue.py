@@ -60,14 +60,14 @@ class Queue:
         top = max(0, min(own[-1] + 2 - height, own[0], len(rows) - height))
         shown = rows[top : top + height]
         spots = [Spot((-1, 0), y, 0, width, node=at) for y, (at, _) in enumerate(shown) if at]
-        more = glyphs.up * (top > 0) + glyphs.down * (top + height < len(rows))
+        more = (glyphs.up if top > 0 else "") + (glyphs.down if top + height < len(rows) else "")
         flying = sum(each.kind == "in flight" for each in (*self.items, *self.hidden))
         note = f"{flying or 'none'} in flight {more}".rstrip()
         return Box("Queue", width, Drawing([line for _, line in shown], spots), note)
 
     def _summary(self) -> InkLine:
         earlier = sum(each.kind == "earlier" for each in self.hidden)
-        kinds = ["idle"] * (earlier < len(self.hidden)) + ["past"] * bool(earlier)
+        kinds = (["idle"] if earlier < len(self.hidden) else []) + (["past"] if earlier else [])
         count = quantity(len(self.hidden), f"{' or '.join(kinds)} letter")
         return (" Press ", "muted"), (self.key, "gold"), (f" for {count}", "muted")
 
@@ -93,4 +93,4 @@ class Queue:
     def _mark(self, item: Item) -> Span:
         now, is_flying = self.now, item.kind == "in flight"
         is_cut = is_flying and now.crosses_cut(now.in_flight[item.at])
-        return "held " if is_flying and now.is_held(item.at) else "cut " * is_cut, "lie"
+        return "held " if is_flying and now.is_held(item.at) else ("cut " if is_cut else ""), "lie"

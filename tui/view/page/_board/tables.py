@@ -44,11 +44,12 @@ def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _
     """
     key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
     heading: InkLine = (" ", "plain"), key
-    title = drawn.variable.title + f" (+{drawn.more})" * bool(drawn.more and has_title)
+    title = drawn.variable.title + (f" (+{drawn.more})" if drawn.more and has_title else "")
     if column.key == REMOVED:
         heading = (" " * (margin + 1), "plain"), (f"{key[0]} {title}", key[1])
     elif has_title:
-        title += ":" * (drawn.variable.counts and column.key[0][:1].isalpha())
+        if drawn.variable.counts and column.key[0][:1].isalpha():
+            title += ":"
         is_narrow = key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
         overhangs = margin and cell_len(title) > _MAX_ALIGNED_TITLE
         indent = max(0, cell_len(title) + (-1 - margin if overhangs else 1)) if is_narrow else 1
@@ -155,7 +156,7 @@ class Table:
         for drawn in variables:
             own = _side_by_side(drawn)
             spare = min(room, self.reserved.get((drawn.variable.role, drawn.variable.title), 0)) - _width(own)
-            own = own + [_Placed((), Column(("", "plain"), {}), 0, spare)] * (spare > 0)
+            own = own + ([_Placed((), Column(("", "plain"), {}), 0, spare)] if spare > 0 else [])
             band = next((each for each in bands if not each or _width(each) + _width(own) <= room), None)
             if band is None:
                 bands += [[]] if _width(own) <= room else []
@@ -177,14 +178,16 @@ class Table:
                 headings = (fill(e.heading, e.width + margin * (e is columns[0])) for e in columns)
                 lines.append(tuple(span for each in headings for span in each))
             for at, process in enumerate(processes):
-                lines += [()] * (self.is_spaced and at > 0)
-                spots += [Spot((process.number, 0), len(lines), 0, margin)] * is_first
+                if self.is_spaced and at > 0:
+                    lines.append(())
+                if is_first:
+                    spots.append(Spot((process.number, 0), len(lines), 0, margin))
                 line = list(fill(self._label(process, is_first), margin))
-                for _, column, indent, width, variable in columns * (process.status != "traitor"):
+                for _, column, indent, width, variable in columns if process.status != "traitor" else []:
                     if variable:
                         spots.append(target(Cell(process.number, variable), len(lines), width_of(line), width))
                     line += fill(((" " * indent, "plain"), *column.cells.get(process.number, ())), width)
-                lines.append((*line, ("  traitor" * (process.status == "traitor"), "lie")))
+                lines.append((*line, ("  traitor" if process.status == "traitor" else "", "lie")))
         return Drawing([crop(_trimmed(each), self.width, self.glyphs) for each in lines], spots)
 
     def _status(self, process: Process) -> str:

@@ -40,7 +40,7 @@ class Dawning:
         if witness == self.general:
             return f"you {did}"
         if witness or not self.sight.has_commander:
-            lied = f"{traitors} lied, and " * bool(traitors)
+            lied = f"{traitors} lied, and " if traitors else ""
             does = f"{self._decision(witness)}s" if self._decision(witness) in ORDERS else "decides otherwise"
             return f"{lied}the loyal {name(witness)} {self._why(witness)[0]}{does}: you {did}"
         if read := self._misread(0):
@@ -70,7 +70,7 @@ class Dawning:
             }
             who = "You count" if process == self.general else f"{self.sight.name(process)} counts"
             count = (Label(who, style="gold"), *by_order({self.sight.name(p): votes[p] for p in sorted(votes)}))
-            card = (*(replace(label, late=True) for label in count), *[Label("")] * bool(card), *card)
+            card = (*(replace(label, late=True) for label in count), *([Label("")] if card else []), *card)
             if process != self.general:
                 roads += tuple(Road(p, process, letter=v[0].upper(), visible=False) for p, v in votes.items())
         return replace(picture, camps=tuple(camps), roads=roads, card=card)

@@ -45,10 +45,10 @@ class Label:
             text = text if self.at == sketch.room.cursor else f"[{text}]"
             sketch.choice(x, y, text, self.at, self.style)
         else:
-            sketch.label(x, y, text, self.style + " chosen" * self.marked)
+            sketch.label(x, y, text, self.style + (" chosen" if self.marked else ""))
         size = cell_len(text) + 2 * (self.at is not None and self.at == sketch.room.cursor)
         if self.marked and size <= width:
-            rule = (g.rule + " ") * (size + 4 <= width)
+            rule = g.rule + " " if size + 4 <= width else ""
             sketch.put(x - size // 2 - len(rule) - 1, y, g.slope_right + rule, "gold")
             sketch.put(x - size // 2 + size, y, rule[::-1] + g.slope_left, "gold")
 
@@ -177,7 +177,8 @@ class Map:
             named = _write_block(sketch, [result], city[0], [city[1] + dy for dy in (3, 2, -3)], sketch.width)
             # The fallen are shown only with the caption that explains them.
             marches = [[at for at in path if sketch.is_clear(*at, 2)] for path in marches]
-            marches *= named or self.city_falls
+            if not (named or self.city_falls):
+                marches = []
         if sketch.width >= 60 and (len(self.camps) < 5 or sketch.height > 18):
             sketch.scenery()
         if progress >= ARRIVAL_PROGRESS:

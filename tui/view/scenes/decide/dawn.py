@@ -120,12 +120,12 @@ def dawn_scene(sight: Visibility, general: int, world: Run[Any], order: str, ano
     traitors = [given_name(sight.name(p)) for p in sorted(world.now.traitors)]
     culprit = with_verb(traitors, "was the traitor", "were the traitors") if traitors else "Nobody lied"
     picture = replace(view(sight, general, world, decisions), city_falls=falls, title=story.removesuffix("."))
-    picture = replace(picture, note=upper(_ANOTHER) * another)
+    picture = replace(picture, note=upper(_ANOTHER) if another else "")
     dawning = Dawning(sight, general, world, order)
     return Decision(
         dawning.marked(picture, general if right else dawning.witness),
         revealed=True,
         headline=f"{story} {culprit}.",
-        cause="" if right else format_sentence(f"on {_ANOTHER}, " * another + dawning.cause()),
+        cause="" if right else format_sentence((f"on {_ANOTHER}, " if another else "") + dawning.cause()),
         covers=REPLACED_PANELS,
     )

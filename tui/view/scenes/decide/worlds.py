@@ -46,7 +46,7 @@ def testimony(sight: Visibility, general: int, sender: int) -> list[Label]:
         return [quote(model, [payload]) for payload in direct]
     echoes = {sight.name(t.sender): initial(t.order) for t in letters if _is_echo(sight, t, sender)}
     reports = Label("  ".join(map(" ".join, echoes.items())), " ".join(echoes.values()))
-    return [quote(model, direct), *[reports] * bool(echoes)]
+    return [quote(model, direct), *([reports] if echoes else [])]
 
 
 def _is_echo(sight: Visibility, letter: VisibleMessage, about: int) -> bool:

@@ -35,7 +35,8 @@ class PlannedLetters(PlanView):
         valley.paint(sheet, y - gap, self.camps, (self.progress - _RIDE) / (1 - _RIDE))
         pitch = min(6, sheet.width // count)
         for at, (sender, fate) in enumerate(self.letters):
-            fate *= at < count * self.progress / _RIDE
+            if at >= count * self.progress / _RIDE:
+                fate = ""
             end = "×" if fate == "captured" else "→←"[sender]
             x = (sheet.width + pitch * (2 * at + 1 - count)) // 2
             sheet.centre(x, y + sender, f"{end}[{at + 1}]" if sender else f"[{at + 1}]{end}", _TONES[fate])
@@ -47,7 +48,7 @@ class PlannedLetters(PlanView):
 
 
 def _needs(letters: int) -> str:
-    return f"needs {letters} letter{'s' * (letters > 1)}" if letters else "marches anyway"
+    return f"needs {letters} letter{'s' if letters > 1 else ''}" if letters else "marches anyway"
 
 
 def _cause(letters: list[tuple[int, str]], camps: tuple[Camp, ...]) -> str:

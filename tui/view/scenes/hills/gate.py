@@ -86,7 +86,7 @@ class Gate(Scene):
             letter, progress = cards[index]
             x += round(reach * (0.5 - progress if letter.sender else progress - 0.5))
             stopped = letter.state in (CAPTURED, LOST) and progress == 0.5
-            at, foot, tone = None, f" {letter.state} " * stopped, "lie" if stopped else "plain"
+            at, foot, tone = None, f" {letter.state} " if stopped else "", "lie" if stopped else "plain"
             if waiting:
                 at, row = (index, 0), self.rows[index]
                 here, stopped = sheet.room.cursor == at and not self.read_only, row.value != row.options[0]
@@ -191,7 +191,7 @@ def build(snapshot: Snapshot, model: Model) -> Gate | None:
     ended = snapshot.over or snapshot.run.over
     camps = tuple(
         Camp(
-            names[p] + " (you)" * (p in sight.seats),
+            names[p] + (" (you)" if p in sight.seats else ""),
             presenter.camp(sight, p, groups) if sight.viewers is None or p in sight.viewers else "?",
             order == ATTACK if armies and ended and order else None,
             valley.TENTS if armies else valley.HOUSE,

@@ -32,7 +32,7 @@ class LetterGroup:
     @property
     def title(self) -> str:
         """Such as "letter 4" or "letters 1-3"."""
-        return f"letter{'s' * (self.copies > 1)} {self.name}"
+        return f"letter{'s' if self.copies > 1 else ''} {self.name}"
 
     @property
     def fate(self) -> str:
@@ -51,7 +51,7 @@ def titles(groups: Sequence[LetterGroup], noun: bool = True) -> str:
     if len(groups) > 4:
         return f"{count} letters"
     names = join_names([letter.name for letter in groups])
-    return f"letter{'s' * (count > 1)} {names}" if noun else names
+    return f"letter{'s' if count > 1 else ''} {names}" if noun else names
 
 
 def letters(sight: Visibility) -> Iterator[LetterGroup]:

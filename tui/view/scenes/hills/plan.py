@@ -45,7 +45,7 @@ def paint(sheet: Sketch, top: int, rows: list[Thread], camps: Sequence[str], ton
             if letter := row.get(column):
                 partly = 0 < letter.arrived < letter.copies
                 fate = f"{number_word(letter.arrived)} arrived" if partly else letter.state
-                tone = tones.get(letter.state, "muted") + " bold" * (letter.state == GATE)
+                tone = tones.get(letter.state, "muted") + (" bold" if letter.state == GATE else "")
                 sheet.write(x, y, letter.name, f"{tones.get(letter.state, 'plain')} bold")
                 sheet.write(x + len(letter.name) + 1, y, "planned" if fate == UNSENT else fate, tone)
                 if letter.answers is not None:

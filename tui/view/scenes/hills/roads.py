@@ -59,7 +59,7 @@ class Roads(PlanView):
         gap = 2 if spare >= 3 + len(self.dials) else 1
         y = sheet.height - gap * len(self.dials) - 3 * self.by_chance
         left = self.captures - sum(lane.captured for lane in self.lanes if self.progress >= _RIDE)
-        city = f" {amount(left, 'captures')} left " * bool(self.captures)
+        city = f" {amount(left, 'captures')} left " if self.captures else ""
         valley.paint(sheet, y, self.camps, (self.progress - _RIDE) / (1 - _RIDE), city)
         lanes = {lane.dial: lane for lane in self.lanes}
         for dial in self.dials:
@@ -184,9 +184,9 @@ def build(draft: Draft) -> PlanView | None:
             # Show the likelier of the two ways to lose everybody on this road.
             shut = probability(enemy, "closed")
             closed = shut > (1 - shut) * probability(enemy, "loss") ** count
-            lanes.append(
-                Lane(dial, title, 0, count * (marches[1] is False), count * (marches[1] is True), closed)
-            )
+            captured = count if marches[1] is False else 0
+            arrived = count if marches[1] is True else 0
+            lanes.append(Lane(dial, title, 0, captured, arrived, closed))
         elif knob.sets in _SENDERS:
             sender = _SENDERS[knob.sets]
             kinds: list[str] = [entry.kind for entry in run.journal if entry.process == sender] if run else []

@@ -112,7 +112,7 @@ class ChartView:
         shown.draw(figures, split, most)
         cursor = None if step is None or room.cursor is None else run.places[step]
         chart = replace(self.chart(run, step is None), lanes=shown.lanes(room.width, split), inset=True)
-        chart = replace(chart, key="{up}" * bool(room.cursor and not self.source))
+        chart = replace(chart, key="{up}" if room.cursor and not self.source else "")
         drawn = table
         if charted or not table.lines:
             drawn = chart.draw(
@@ -138,8 +138,8 @@ class ChartView:
         """
         if not (is_result or self._table_below_chart(run, room)) or (table := table_of(run)) is None:
             return Drawing([])
-        note = table.legend + " Press {up} for the chart." * bool(room.cursor)
-        note = spell(note, room.glyphs).strip() * is_result
+        note = table.legend + (" Press {up} for the chart." if room.cursor else "")
+        note = spell(note, room.glyphs).strip() if is_result else ""
         return draw_table(table, room, note)
 
     def _running(self, run: Run, index: int, room: RenderContext) -> Drawing:
@@ -173,7 +173,7 @@ class ChartView:
 
     def chart(self, run: Run, overview: bool = True) -> RunChart:
         """The chart of a run. An `overview` keeps the important rows in view, not those around the cursor."""
-        lesson = (self.night.lesson_for(self.now.orders) or self.night.lesson) * (self.now.phase == "won")
+        lesson = self.night.lesson_for(self.now.orders) or self.night.lesson if self.now.phase == "won" else ""
         return chart_of(run, self.playhead, overview, lesson)
 
 

@@ -42,5 +42,9 @@ def letter_text(run: Run, letter: Journey) -> str:
     """A message's text, with its sender or receiver if another message reads the same."""
     (sender, receiver, _), words = letter.envelope, run.words(letter.envelope)
     alike = [each.envelope for each in run.journeys if run.words(each.envelope) == words]
-    source = f" from {run.name(sender)}" * any(each.sender != sender for each in alike)
-    return words + source + f" to {run.name(receiver)}" * any(each.receiver != receiver for each in alike)
+    source = f" from {run.name(sender)}" if any(each.sender != sender for each in alike) else ""
+    return (
+        words
+        + source
+        + (f" to {run.name(receiver)}" if any(each.receiver != receiver for each in alike) else "")
+    )

@@ -104,7 +104,7 @@ class RunChart:
         steps = sum(each.steps for each in events)
         lost = sum(end.fate == "lost" for each in events if each.steps for end in each.targets)
         amount = count(steps or len(events), f"{adjective} {'step' if steps else 'letter'}")
-        return amount + f" ({count(lost, 'letter')} lost)" * bool(lost)
+        return amount + (f" ({count(lost, 'letter')} lost)" if lost else "")
 
     def _shown(self, cursor: Place | None, heights: Sequence[int], size: int) -> set[int]:
         """The indices of the events to draw in `size` lines.
@@ -147,7 +147,7 @@ def _follow_run(lifelines: Lifelines, event: Event) -> None:
 
 
 def _number(sheet: Sheet, y: int, event: Event, number: int) -> None:
-    text = sheet.glyphs.cursor * 2 if event.marked else str(number) * bool(event.steps)
+    text = sheet.glyphs.cursor * 2 if event.marked else (str(number) if event.steps else "")
     sheet.put(0, y, text.rjust(_GUTTER), "gold bold" if event.marked else "muted")
 
 
@@ -163,7 +163,7 @@ def _row(sheet: Sheet, y: int, event: Event, pieces: list[_Piece], lanes: Sequen
     if event.kind in ("heading", "option"):
         sheet.put(_GUTTER, y, sheet.glyphs.rule * (lanes[-1] + 2 - _GUTTER), "line")
     for each in pieces if done >= 1 else ():
-        style = each.style + " bold" * (event.marked and "bold" not in each.style)
+        style = each.style + (" bold" if event.marked and "bold" not in each.style else "")
         sheet.button(each.x, y + each.down, each.text, style, each.at)
 
 
@@ -246,8 +246,8 @@ class _Layout:
         text = f" {text} "
         size, style = cell_len(text), self._event.tone
         between = [(a.right + b.x - size) // 2 for a, b in pairwise(marks) if b.x - a.right >= size]
-        left = [marks[0].x - size] * (marks[0].x - size >= _GUTTER)
-        right = [marks[-1].right] * (marks[-1].right + size - 1 <= self._width)
+        left = [marks[0].x - size] if marks[0].x - size >= _GUTTER else []
+        right = [marks[-1].right] if marks[-1].right + size - 1 <= self._width else []
         if not self._event.targets:
             places = right + left + between
         else:

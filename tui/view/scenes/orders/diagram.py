@@ -187,9 +187,11 @@ class _Events:
         for each in self._run.journeys:
             is_due = self._missed.get(each.number, step + 1) <= step
             if each not in self._unsent:
-                yield from self._leaving([each] * is_due, step)
+                yield from self._leaving([each] if is_due else [], step)
             elif each is self._from(each.envelope.sender)[0]:
-                yield from self._leaving([each] * (is_due or (each.is_pending and each.held is None)), step)
+                yield from self._leaving(
+                    [each] if is_due or (each.is_pending and each.held is None) else [], step
+                )
 
     def _missed_in(self, letter: Journey) -> int:
         """The step in which a letter is dropped, or else the start of the round in which it is due."""
@@ -214,7 +216,11 @@ class _Events:
         is_new = letter in self._unsent or letter.sent == letter.ended
         self._unsent = [each for each in self._unsent if each is not letter]
         is_late = letter.late and not is_new and end.fate == "arrives" and not letter.is_copy
-        notes = " copy" * letter.is_copy + " late" * is_late + " to self" * (sender == end.lane)
+        notes = (
+            (" copy" if letter.is_copy else "")
+            + (" late" if is_late else "")
+            + (" to self" if sender == end.lane else "")
+        )
         return Event(
             "message" if is_new else "arrival",
             self._run.words(letter.envelope) + notes,

@@ -64,7 +64,8 @@ class Listing:
         lines, spots = list[InkLine](), list[Spot]()
         fixed = [each for each in blocks if self._is_closed(each)]
         for block in (*(each for each in blocks if each not in fixed), *fixed):
-            lines += [()] * (spaced and bool(lines))
+            if spaced and bool(lines):
+                lines.append(())
             if block in fixed[:1] and not self.night.attack_wins:
                 lines.append(((_fixed_rule(room), "muted"),))
             for place, drawn in self._rows(block, room):
@@ -127,7 +128,8 @@ class Listing:
         title: list[InkLine] = [((e, f"{tone} bold"),) for e in wrap(spell(f"{heading}:", glyphs), room.width)]
         if block in self.shut:
             note = f" ({count(len(lines), 'line') if lines else 'no orders'})"
-            title += [()] * (cell_len(plain(title[-1]) + note) > room.width)
+            if cell_len(plain(title[-1]) + note) > room.width:
+                title.append(())
             yield place_of(night, block, 0), [*title[:-1], (*title[-1], (note, "muted"))]
             return
         yield None, title

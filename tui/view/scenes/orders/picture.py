@@ -126,7 +126,7 @@ class Picture:
         found = []
         for each in self.people:
             if notes := [note for note in each.notes if each.process or not _is_drawing(note)]:
-                found.append(f"{each.name}{':' * (not each.name.endswith('?'))} {'; '.join(notes)}")
+                found.append(f"{each.name}{'' if each.name.endswith('?') else ':'} {'; '.join(notes)}")
         return found
 
 
@@ -214,7 +214,9 @@ def _picture(
     timers, later = (state.later, ()) if world.setup.clock else ((), state.later)
     running = {cast[process] for process in (*state.timers, *(world.envelope(each).sender for each in timers))}
     note = (f"{night.words.timer} running",)
-    people = tuple(each._replace(notes=each.notes + note * (each.process in running)) for each in people)
+    people = tuple(
+        each._replace(notes=each.notes + (note if each.process in running else ())) for each in people
+    )
     crashed = tuple(name for process, name in enumerate(cast) if process in (*state.down, crashing))
     road = tuple(map(world.envelope, (*state.road, *later)))
     asleep = tuple(cast[process] for process in state.asleep)

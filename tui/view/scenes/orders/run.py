@@ -119,7 +119,7 @@ class Run:
         if deeds or not reaction or not reaction.envelope:
             return deeds
         stopped = any(result.stopped for result in reaction.lines)
-        return [f"sends {kind}" for kind in self.kinds_sent(step)[:1]] or ["stops"] * stopped
+        return [f"sends {kind}" for kind in self.kinds_sent(step)[:1]] or (["stops"] if stopped else [])
 
     def _deeds(self, step: int, text: Callable[[Card], tuple[Template, ...]]) -> list[str]:
         """Fill in the `text` of each card that changes a variable in a step. Repeats are counted ("×2")."""
@@ -135,7 +135,7 @@ class Run:
             with suppress(CodeError):
                 deeds[fill(template, names)] += result.variables != before
             before = result.variables
-        return [deed + f" ×{times}" * (times > 1) for deed, times in deeds.items() if deed and times]
+        return [deed + (f" ×{times}" if times > 1 else "") for deed, times in deeds.items() if deed and times]
 
     def kinds_sent(self, step: int) -> list[str]:
         return [each.envelope.letter.kind for each in self.sent_in(step)]
@@ -153,7 +153,9 @@ class Run:
         return self.trace.world.machine.processes > 2
 
     def _described(self, journey: Journey) -> str:
-        return self.words(journey.envelope) + f" from {self.name(journey.envelope.sender)}" * self.crowded
+        return self.words(journey.envelope) + (
+            f" from {self.name(journey.envelope.sender)}" if self.crowded else ""
+        )
 
     def sentence(self, step: int) -> str:
         """What happens in a step."""
@@ -165,16 +167,18 @@ class Run:
                 return self.bell_text(step, "Round {} ends.", "The clock shows {} {}.")
             verb = "copies" if journey.is_copy else "holds back" if journey.held == step else "captures"
             to = self.name(journey.envelope.receiver)
-            return f"{upper(words.enemy)} {verb} {self._described(journey)}{f' to {to}' * self.crowded}."
+            return (
+                f"{upper(words.enemy)} {verb} {self._described(journey)}{f' to {to}' if self.crowded else ''}."
+            )
         who, deeds = self.name(reaction.process), self.deeds(step)
         if reaction.event == DAWN:
             return f"At dawn, {who} {join_names(deeds) or 'does nothing'}."
         if journey:
-            which = "The copy of " if journey.is_copy else "The late " * journey.late
+            which = "The copy of " if journey.is_copy else ("The late " if journey.late else "")
             text = f"{which}{self._described(journey)} reaches {who}"
         else:
-            text = upper(who) + "'s" * (reaction.event == TIMER) + f" {self.event_text(reaction)}"
-        done = join_names([*deeds, *[words.crashes] * (move.crash is not None)])
+            text = upper(who) + ("'s" if reaction.event == TIMER else "") + f" {self.event_text(reaction)}"
+        done = join_names([*deeds, *([words.crashes] if move.crash is not None else [])])
         subject = ", who" if journey else f", and {who}" if reaction.event == TIMER else ", and"
         return f"{text}{subject} {done}." if done else f"{text}."
 

@@ -88,13 +88,13 @@ def _pieces(cell: Cell, width: int, boxes: bool) -> list[_Piece]:
         _Piece(f"[{each.text}{_LIE}]", "lie bold", is_box=True)
         if each.switch.is_on
         else _Piece(f"[{each.text} ]", "muted", is_box=True)
-        for each in cell.boxes * boxes
+        for each in (cell.boxes if boxes else ())
     ]
     marks = [each for each in cell.marks if not (each.is_lie and pieces)]
     pieces += [
         _Piece(part, "lie bold" if each.is_lie else "plain", each.step)
         for each in marks
-        for part in wrap(each.text + _LIE * each.is_lie, width)
+        for part in wrap(each.text + (_LIE if each.is_lie else ""), width)
     ]
     return pieces + [_Piece(each, "gold bold") for each in (wrap(cell.says, width) if cell.says else ())]
 

@@ -48,7 +48,8 @@ class Column:
         beside = width >= MIN_MAP + WIDTH + 2 and self._title_width + value + 2 <= WIDTH
         left = width - WIDTH - 2 if beside else 0
         rows = -(-len(self.links) // self._link_grid(width - left)[0])
-        return left, len(self.listed) + rows + bool(rows) + bool(self.legend) + bool(self.cost)
+        single_lines = sum(1 for part in (rows, self.legend, self.cost) if part)
+        return left, len(self.listed) + rows + single_lines
 
     def _link_grid(self, width: int) -> tuple[int, int]:
         """The number of links in a row, and the width of each."""
@@ -76,7 +77,7 @@ class Column:
             sheet.write(left, y, f"{self.heading}{each}:", "muted")
             across, size = self._link_grid(sheet.width - left)
             for index, (dial, name) in enumerate(self.links):
-                text = glyphs.check * dial.on + name
+                text = (glyphs.check if dial.on else "") + name
                 x, row = left + index % across * size, y + 1 + index // across
                 dial.draw(sheet, x + (len(text) + 2) // 2, row, text, "loyal bold" if dial.on else "plain")
                 if len(prices) > 1:
@@ -97,6 +98,6 @@ def paint_evidence(sheet: Sketch, evidence: Sequence[Block], left: int, lines: r
         if len(rows) <= free:
             blocks.append(rows)
             free -= len(rows)
-    gap = [("", "plain")] * (free >= len(blocks) - 1)
+    gap = [("", "plain")] if free >= len(blocks) - 1 else []
     for y, (line, style) in zip(lines, (row for rows in blocks for row in rows + gap), strict=False):
         sheet.write(left, y, line, style)

@@ -56,8 +56,9 @@ class Report:
         name, does = self.sight.name(process), f"{decided[process]}s"
         why = self._why(process)
         if not self.broken:
-            lead = "No lies work: if " * bool(self._told) + (self._how and f"{self._how}, ")
-            lead += "but " * bool(lead and not self._told)
+            lead = ("No lies work: if " if self._told else "") + (self._how and f"{self._how}, ")
+            if lead and not self._told:
+                lead += "but "
             others = " with the others" if len(self._account.followers) > 1 else ""
             return upper(f"{lead}{name} still {why}, and {does}{others}.")
         other = next((p for p in self._account.followers if decided[p] != decided[process]), None)
@@ -78,7 +79,8 @@ class Report:
         if len(lines) > MAX_LINES:
             senders = sorted({t.sender for t in self._told})
             lines = [f"{amount(len(self._told), 'lies')} from {', '.join(map(self.sight.name, senders))}"]
-        lines += [f"{self._congestion}."] * bool(self._congestion)
+        if self._congestion:
+            lines.append(f"{self._congestion}.")
         return ("The attack:" if self.broken else "An attack that fails:", *lines) if lines else ()
 
     def count(self) -> Block:
@@ -90,7 +92,7 @@ class Report:
         captions = (*(account.routes(self.marked) or account.evidence(self.marked)), *tent.captions)
         lines = (wording_for(each, WIDTH) for each in captions)
         misread = self._misread(self.marked)
-        return (f"At {sight.name(self.marked)}:", *[f"He misreads {misread}."] * bool(misread), *lines)
+        return (f"At {sight.name(self.marked)}:", *([f"He misreads {misread}."] if misread else []), *lines)
 
     def legs(self) -> tuple[Leg, ...]:
         """On a map, each step of the routes by which the marked tent got its orders."""
@@ -138,7 +140,8 @@ class Report:
         silent = sorted({t.sender for t in self._told if not t.forged} - set(liars))
         if 0 in liars:
             orders = {t.order for t in sight.visible_messages if t.round == 1}
-            parts += [f"{name(0)} sends different orders"] * (len(orders) > 1)
+            if len(orders) > 1:
+                parts.append(f"{name(0)} sends different orders")
             liars = liars[len(orders) > 1 :]
         for group, verbs in ((liars, ("lies", "lie")), (silent, ("stays silent", "stay silent"))):
             parts += [with_verb([name(p) for p in group], *verbs)] if group else []
@@ -173,7 +176,9 @@ class Report:
                 said = "nothing" if t.payload is None else shown(t.order)
                 if t.path[1:] and t.payload is not None and not presenter_of(self.sight.model.machine).signed:
                     said = f"{name(t.path[-1])} said {said}"
-                readers.setdefault(("Forged, " * t.forged + name(t.sender), said), []).append(name(t.receiver))
+                readers.setdefault((("Forged, " if t.forged else "") + name(t.sender), said), []).append(
+                    name(t.receiver)
+                )
         senders: dict[str, list[str]] = {}
         for (sender, said), group in readers.items():
             senders.setdefault(f"{' '.join(dict.fromkeys(group))}: {said}", []).append(sender)

@@ -148,7 +148,12 @@ def _explained(army: Army, draft: Draft, run: Run[Any]) -> Army:
         army,
         marked=report.marked,
         routes=report.legs(),
-        evidence=(report.attack(), report.count(), (narrow,) * bool(narrow and broken), report.cross_check()),
+        evidence=(
+            report.attack(),
+            report.count(),
+            (narrow,) if narrow and broken else (),
+            report.cross_check(),
+        ),
         cause=army.cause and (sentence or army.cause),
     )
 
@@ -161,7 +166,7 @@ def _tolerance_headline(who: str, enemy: Mapping[str, Any], machines: bool) -> s
     if not {"agreement", "validity"} <= set(enemy.get("conditions") or ("agreement", "validity")):
         return ""
     noun = "fault" if machines else "traitor"
-    return f"Your {who} withstand any {number_word(most)} {noun}{'s' * (most > 1)}."
+    return f"Your {who} withstand any {number_word(most)} {noun}{'s' if most > 1 else ''}."
 
 
 def _split_headline(camps: tuple[Camp, ...]) -> str:

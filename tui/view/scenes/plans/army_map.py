@@ -214,7 +214,7 @@ class Army(props.QuestionView):
         posts = [(each, f"+{self.camps[there].name[:3]}") for each, there in self._signposts.get(index, ())]
         signs = "".join(f"[{text}]" for _, text in posts)
         texts = [
-            signs if self._signposts else person * (person != camp.name[:3]),
+            signs if self._signposts else (person if person != camp.name[:3] else ""),
             price and f"[{price}]",
             *lines,
         ]
@@ -294,7 +294,8 @@ class Army(props.QuestionView):
         dial = next((dial for dial, seat in self.bribes if seat == index), None)
         if dial is not None:
             text, word = "bribed" if dial.on else dial.price or "bribe", "" if dial.on or not index else word
-            word *= wide
+            if not wide:
+                word = ""
             shift = (len(word) + 1) // 2 if word else 0
             dial.draw(sheet, x - shift, y + 1, text, "lie" if dial.on else "muted")
             x += (len(text) + 1) // 2 + 2 - shift + len(word) // 2
@@ -307,7 +308,7 @@ class Army(props.QuestionView):
         camp = self.camps[index]
         order = camp.order if self._over else ""
         style = "lie" if camp.traitor else order if order in ORDERS else "network" if camp.note else "plain"
-        word = f"{order}s" if order in ORDERS else shown(order) or camp.note * (not wide)
+        word = f"{order}s" if order in ORDERS else shown(order) or ("" if wide else camp.note)
         if camp.traitor:
             word = "faulty" if self.machines else "traitor"
         elif order and not index and (self.machines or camp.name == "C"):

@@ -47,7 +47,10 @@ class Post(props.QuestionView):
 
     def paint_cost(self, sheet: Sketch) -> None:
         sheet.write(
-            sheet.width - len(self.cost) - 1, sheet.height - 1, self.cost * (sheet.width >= 78), self.cost_style
+            sheet.width - len(self.cost) - 1,
+            sheet.height - 1,
+            self.cost if sheet.width >= 78 else "",
+            self.cost_style,
         )
 
     def paint(self, sheet: Sketch) -> None:
@@ -88,7 +91,11 @@ class Post(props.QuestionView):
 def _paint_letter(sheet: Sketch, start: int, end: int, y: int, letter: ExampleMessage) -> None:
     glyphs, length, style = sheet.glyphs, abs(end - start) - 1, "lie" if letter.lost or letter.copy else "plain"
     sheet.put(min(start, end) + 1, y, glyphs.rule * length, "lie" if letter.lost else "muted")
-    text = fit("lost: " * letter.lost + "again: " * letter.copy + letter.text, max(1, length - 4), glyphs)
+    text = fit(
+        ("lost: " if letter.lost else "") + ("again: " if letter.copy else "") + letter.text,
+        max(1, length - 4),
+        glyphs,
+    )
     sheet.centre((start + end + 1) // 2, y, f" {text} ", style)
     head = glyphs.cross if letter.lost else glyphs.right if end > start else glyphs.left
     sheet.put(end - 1 if end > start else end + 1, y, head, style)

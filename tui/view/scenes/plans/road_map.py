@@ -116,8 +116,9 @@ def _route(camps: tuple[Point, ...], start: int, end: int, others: tuple[Path, .
             )
         # A road that touches a third camp would seem to lead there.
         touched = {tents.get((x + dx, y)) for dx in (-2, -1, 1, 2)} | {tents.get((x, y + dy)) for dy in (-1, 1)}
-        cost += _CLOSE * (touched != {None}) * (1 + 2 * (step != onward))
-        return cost + _MISLEADING * bool(touched - {None, start, end})
+        if touched != {None}:
+            cost += _CLOSE if step == onward else 3 * _CLOSE
+        return cost + _MISLEADING if touched - {None, start, end} else cost
 
     ports = (cell for cell, seat in tents.items() if seat == start)
     queue: list[tuple[int, Path, Point]] = sorted((0, (cell,), step) for cell in ports for step in _STEPS)

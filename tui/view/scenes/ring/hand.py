@@ -38,9 +38,9 @@ class EditableMessage(NamedTuple):
         spans = (
             *tint(f"{lead} ".lstrip(), "gold" if selected else "plain", letters=False),
             (left, style),
-            (self.value, f"{tone_of(self.value, 'plain')} bold{' chosen' * selected}"),
+            (self.value, f"{tone_of(self.value, 'plain')} bold{' chosen' if selected else ''}"),
             (right, style),
-            (lie * (self.row.lie and not self.explained), "lie"),
+            (lie if self.row.lie and not self.explained else "", "lie"),
         )
         return tuple((spell(text, glyphs), style) for text, style in spans)
 

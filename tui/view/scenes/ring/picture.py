@@ -122,7 +122,8 @@ class Picture:
                 sheet.put(x + half + 2 if right else x - half - 1 - len(tent.rank), y - 1, tent.rank, "muted")
         else:
             # There is no line for the tent, so it stands beside the name.
-            name += f", {tent.rank}" * (wide and bool(tent.rank) and len(name + tent.rank) < width - 7)
+            if wide and bool(tent.rank) and len(name + tent.rank) < width - 7:
+                name += f", {tent.rank}"
             sheet.sprite(x - cell_len(name) // 2 - 2, y, shape, tent.tone)
         here = cursor is not None and cursor[0] == process
         named = f"‹{name}›" if here and not 0 < len(self.letters_at(process)) <= MAX_AT_TENT else name
@@ -163,7 +164,8 @@ class Picture:
             lines[:0] = [(None, self._caption(sheet, tent, each, width)) for each in tent.evidence]
         if tent.marked and lines and width_of(last := lines[-1][1]) <= width - 2:
             rule = room.glyphs.rule * max(0, (width - width_of(last)) // 2 - 2) + " "
-            rule *= width_of(last) <= width - 4
+            if width_of(last) > width - 4:
+                rule = ""
             left, right = room.glyphs.slope_right + rule, rule[::-1] + room.glyphs.slope_left
             lines[-1] = (lines[-1][0], ((left, "gold"), *last, (right, "gold")))
         return lines[:most]
@@ -186,7 +188,8 @@ class Picture:
         free = len(gap) - len(card) - bool(card)
         cities = (g.city_large, g.city, g.city_small) if width > 20 else (g.city_small,)
         walls = next((walls for walls in cities if len(walls) + 2 * (len(walls) - 3) * 2 <= free), ())
-        walls *= self.army
+        if not self.army:
+            walls = ()
         # Soldiers appear only if there is a line for the caption that explains them.
         battle = free > len(walls)
         above = len(walls) + battle + bool(card) if walls else 0

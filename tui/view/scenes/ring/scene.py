@@ -57,7 +57,7 @@ class Ring(Picture, Scene):
         menu = self.menu.draw(replace(room, height=0)) if self.menu else Drawing([], [])
         below = [
             *menu.lines,
-            *all_prose((Line(self.forecast, "muted"),) * bool(self.forecast), room.width, room.glyphs),
+            *all_prose((Line(self.forecast, "muted"),) if self.forecast else (), room.width, room.glyphs),
         ]
         space = replace(room, height=room.height - len(below), cursor=None if self.menu else room.cursor)
         ring = Picture.draw(self._with_offer(room.cursor), space)
@@ -132,7 +132,7 @@ class Ring(Picture, Scene):
         if len(letters) <= MAX_AT_TENT:
             tails = (letter.tail for letter in letters[cursor[1] :][:1])
             return Prose(tuple(Line(text) for text in (*tails, tent.detail) if text))
-        return Hand(f"Letters to {full_name(tent.name)}", letters, (Line(tent.detail),) * bool(tent.detail))
+        return Hand(f"Letters to {full_name(tent.name)}", letters, (Line(tent.detail),) if tent.detail else ())
 
     def _rounds(self, before: "Ring") -> list[tuple[Rider, ...]]:
         """The riders of each round of this turn. If there are too many, the player's come first."""

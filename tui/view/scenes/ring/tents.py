@@ -39,7 +39,9 @@ def tents(sight: Visibility, after: int | None = None) -> tuple[Tent, ...]:
 def _tent(account: Account, process: int, verdict: bool) -> Tent:
     sight = account.sight
     name, kind = sight.name(process), sight.kind(process)
-    rank = account.rank(process) or "commander" * (process == 0 and sight.has_commander and is_army(sight))
+    rank = account.rank(process) or (
+        "commander" if process == 0 and sight.has_commander and is_army(sight) else ""
+    )
     mine, given = process in sight.seats, sight.model.inputs[process]
     if kind == "traitor":
         faulty = "traitor" if is_army(sight) else "faulty"
@@ -58,7 +60,8 @@ def _tent(account: Account, process: int, verdict: bool) -> Tent:
     if any(choice.subject.kind == "seat" for choice in sight.scene.batch):
         role = (f"plans to {shown(given)}", shown(given)) if given else ("lieutenant",)
         return Tent(name, "loyal", rank, (role,))
-    order *= verdict
+    if not verdict:
+        order = ""
     return Tent(
         name,
         "gold" if mine else order if order in ORDERS else "loyal",

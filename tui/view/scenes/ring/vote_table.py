@@ -37,13 +37,13 @@ class VoteTable(NamedTuple):
         for order in ORDERS if counted else ():
             counts = ((f" {each.count(order)} ", order) if all(each) else _cell("", False) for each in notes)
             lines.append((*tint(f"loyal {initial(order)} ", "muted"), *counts))
-        return lines + [tint("A ATTACK, R RETREAT", "muted")] * (len(lines) < most)
+        return lines + ([tint("A ATTACK, R RETREAT", "muted")] if len(lines) < most else [])
 
 
 def _cell(vote: str | None, selected: bool) -> tuple[str, str]:
     if not vote:
         return " - " if vote is None else " ? ", "muted"
-    return f" {initial(vote)} ", f"{tone_of(vote)} bold{' chosen' * selected}"
+    return f" {initial(vote)} ", f"{tone_of(vote)} bold{' chosen' if selected else ''}"
 
 
 def vote_table(sight: Visibility) -> VoteTable | None:

@@ -78,7 +78,7 @@ class Sheet(Sketch):
             tone = "muted" if person.crashed else "lie" if person.traitor else person.tone
             for y, line in enumerate(figure):
                 self.in_lane(x, y, line, tone, width)
-            name = full_name(person.name) + " traitor" * person.traitor
+            name = full_name(person.name) + (" traitor" if person.traitor else "")
             if cell_len(name) >= width:
                 name = person.name
             self.in_lane(x, len(figure), name, f"{tone} bold", max(3, width - 1))

@@ -191,7 +191,7 @@ class Chart(Scene):
         if ground < sheet.height:
             sheet.put(0, ground, room.glyphs.full * room.width, "line")
             hidden = 0 if folding else len(texts) - len(kept)
-            caption = self.caption + f" ({_steps(hidden, 'other')} not shown)" * bool(hidden)
+            caption = self.caption + (f" ({_steps(hidden, 'other')} not shown)" if hidden else "")
             sheet.clip(1, ground, f" {caption} ", "muted", room.width)
         for x, lines in zip(lanes, notes, strict=True) if self.playhead is None else ():
             for y, line in enumerate(lines, ground + 1):
@@ -205,7 +205,9 @@ class Chart(Scene):
         if width < 50 or all(_text_gap(event, lanes, width)[1] >= cell_len(event.text) for event in events):
             return width
         words = [
-            word for p in self.people for word in (p.name + " traitor" * p.traitor, *" ".join(p.notes).split())
+            word
+            for p in self.people
+            for word in (p.name + (" traitor" if p.traitor else ""), *" ".join(p.notes).split())
         ]
         named = len(lanes) * max(8, *(cell_len(word) + 1 for word in words))
         least = max(min(width - 24, named), min(width, 5 * len(lanes)))
@@ -251,7 +253,7 @@ def _follow_schedule(lifelines: Lifelines, event: Event) -> None:
 
 
 def _steps(count: int, adjective: str) -> str:
-    return f"{count} {adjective} step{'s' * (count > 1)}"
+    return f"{count} {adjective} step{'s' if count > 1 else ''}"
 
 
 def _wrapped(notes: tuple[str, ...], width: int, height: int) -> list[str]:

@@ -156,8 +156,8 @@ def _question(seen: VisibleDay, at: Place) -> str:
     kind = next(kind for kind, key in FAULT_KEYS.items() if key == seen.keys[at][0][0])
     alone = line.message.sender != line.message.receiver and not line.more
     if kind == "crash":
-        return f"Crash {reader} before {text}{' arrives' * alone}?"
-    question = f"{kind.capitalize()} {text}{f' to {reader}' * alone}"
+        return f"Crash {reader} before {text}{' arrives' if alone else ''}?"
+    question = f"{kind.capitalize()} {text}{f' to {reader}' if alone else ''}"
     return question if question.endswith("?”") else f"{question}?"
 
 

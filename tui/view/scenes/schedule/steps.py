@@ -52,7 +52,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         ahead = [
             Event(
                 "option",
-                "  ".join(row.cells) + " ✓" * row.chosen,
+                "  ".join(row.cells) + (" ✓" if row.chosen else ""),
                 (End(0, at=(y, 0) if (y, 0) in rows else None),),
             )
             for y, row in enumerate(body.rows)
@@ -69,7 +69,8 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         # The chart shows all that these rows would say, except that a letter is stale.
         stale = {end.at for event in ahead for end in event.targets if event.tone == "muted"}
         rows = {
-            at: replace(row, why="It no longer changes anything." * (at in stale)) for at, row in rows.items()
+            at: replace(row, why="It no longer changes anything." if at in stale else "")
+            for at, row in rows.items()
         }
     if kinds == {"fate"} and model.faults.captures:
         chosen = sum(end.fate == "lost" for event in ahead for end in event.targets)
@@ -96,7 +97,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
 def _message(sight: Visibility, told: VisibleMessage) -> Event:
     fate: Fate = "lost" if told.state == "captured" else "arrives" if _arrived(sight, told) else "waiting"
     target = End(told.receiver, fate=fate)
-    text = "lie: " * told.lie + sight.model.machine.message_text(told.payload)
+    text = ("lie: " if told.lie else "") + sight.model.machine.message_text(told.payload)
     return Event("message", text, (End(told.sender),), (target,), "lie" if told.lie else colour(told.sender))
 
 

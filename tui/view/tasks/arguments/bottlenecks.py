@@ -40,7 +40,7 @@ class ValleyView(SketchedView[Valley]):
             arrow = glyphs.left if road < min(self.marks) else glyphs.right
             sketch.centre(x, ground + 2, arrow * load, "lie bold" if lost else "loyal bold")
             sketch.centre(x, ground + 4, count(load, "letter"), "lie bold" if lost else "loyal")
-            sketch.centre(x, ground + 5, f"{glyphs.cross} {lost} lost" * bool(lost), "lie bold")
+            sketch.centre(x, ground + 5, f"{glyphs.cross} {lost} lost" if lost else "", "lie bold")
         if self._loads:
             village = min(self.marks)
             sketch.centre(xs[village], max(0, ground - 1 - case.sizes[village]), "(o_o)", "gold bold")

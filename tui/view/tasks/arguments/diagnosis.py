@@ -83,7 +83,10 @@ class ShipView(SketchedView[FlightRecord]):
         return [
             f"The admiral orders {shown(case.order)}.",
             f"The computers hear it from {case.targets[SOURCE]}, and {self._design}.",
-            *(f"{name} {did}s{', and is voted out' * (p in case.voted_out)}." for p, (name, did) in computers),
+            *(
+                f"{name} {did}s{', and is voted out' if p in case.voted_out else ''}."
+                for p, (name, did) in computers
+            ),
         ]
 
 

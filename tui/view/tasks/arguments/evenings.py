@@ -44,7 +44,9 @@ class RepairView(SketchedView[WrongEvening]):
             lines.append(f"Evening {index + 1}, {world.title}: {'WRONG' if index in wrong else 'right'}.")
         for box, text in enumerate(self.case.targets):
             numbers = [str(index + 1) for index in judge.evenings_of(box)]
-            lines.append(f"{text}: {rule[box]} (evening{'s' * (len(numbers) > 1)} {join_names(numbers)}).")
+            lines.append(
+                f"{text}: {rule[box]} (evening{'s' if len(numbers) > 1 else ''} {join_names(numbers)})."
+            )
         return lines
 
 

@@ -40,7 +40,7 @@ class ForgeryView(SketchedView[Forgery]):
     def facts(self) -> list[str]:
         case = self.case
         facts = [f"He starts from: {', '.join(self._parts(case.source))}.", f"{case.trick}."]
-        result = ", ".join(self._parts(case.letter)) + ", broken" * case.broken
+        result = ", ".join(self._parts(case.letter)) + (", broken" if case.broken else "")
         return facts if self.verdict == "open" else [*facts, f"{case.names[case.receiver]} gets: {result}."]
 
 

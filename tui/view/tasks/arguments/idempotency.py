@@ -41,7 +41,8 @@ class CallsView(SketchedView[Calls]):
         facts = []
         for call in self.case.calls:
             facts.append(f"“{call.request}”: balance {call.balances[0]}, and the {call.lost} is lost.")
-            facts += [f"It is {_result(call)}."] * (self.verdict != "open")
+            if self.verdict != "open":
+                facts.append(f"It is {_result(call)}.")
         return facts
 
 

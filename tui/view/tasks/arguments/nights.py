@@ -107,7 +107,7 @@ class NightView(SketchedView[Night]):
         if self.case.report == "old":
             return Label(f"“{claim}”, dated yesterday", f"old “{claim}”")
         said = f"“{self.case.names[0]} told me {claim}”"
-        return Label(said + ", no letter" * (self.case.report == "hearsay"), f"“{claim}”")
+        return Label(said + (", no letter" if self.case.report == "hearsay" else ""), f"“{claim}”")
 
     def facts(self) -> list[str]:
         case, (c, _, other) = self.case, self.case.names

@@ -36,7 +36,7 @@ class QuorumView(CaseView[Inboxes]):
         rows.append(below + 1 + gap)
         result = rows[-1] + any(vote.row == len(case.rows) for vote in case.votes)
         _frame(sheet, top, middle, case.titles[0], "")
-        _frame(sheet, below, result + 1 + gap, case.titles[1], case.outcome * (self.verdict == "right"))
+        _frame(sheet, below, result + 1 + gap, case.titles[1], case.outcome if self.verdict == "right" else "")
         for index, vote in enumerate(case.votes):
             if index < len(case.targets):
                 self.target(sheet, lanes[vote.member], rows[vote.row], index, vote.text[: column - 5])
@@ -47,7 +47,7 @@ class QuorumView(CaseView[Inboxes]):
             sheet.in_lane(x, result, text, style, column)
             if text and text != "?":
                 for line in range(middle + 1, below):
-                    sheet.stamp(x, line, sheet.glyphs.down * bool(case.results[p]), style)
+                    sheet.stamp(x, line, sheet.glyphs.down if case.results[p] else "", style)
         return sheet.drawing()
 
     def _arrives(self, member: int) -> tuple[str, str]:
@@ -55,12 +55,12 @@ class QuorumView(CaseView[Inboxes]):
         case = self.case
         mistake = case.mistake(self.marks) if self.verdict == "wrong" else None
         if self.verdict != "right" and (mistake is None or case.votes[mistake].member != member):
-            return "?" * (case.votes[0].row == 0), "muted"
+            return "?" if case.votes[0].row == 0 else "", "muted"
         if mistake is not None and case.votes[mistake].row == 0 and case.results[member]:
             return "too few", "lie bold"
         if case.results[member]:
             return case.results[member], "loyal bold"
-        return "×" * any(vote.member == member for vote in case.votes[: len(case.targets)]), "lie bold"
+        return "×" if any(vote.member == member for vote in case.votes[: len(case.targets)]) else "", "lie bold"
 
     def facts(self) -> list[str]:
         case = self.case
@@ -73,7 +73,7 @@ class QuorumView(CaseView[Inboxes]):
             f"{case.titles[0]}:",
             *letters,
             f"{case.titles[1]}.",
-            *[f"{case.outcome}."] * (self.verdict == "right"),
+            *([f"{case.outcome}."] if self.verdict == "right" else []),
         ]
 
     def _names(self, members: Sequence[int]) -> str:

@@ -51,14 +51,14 @@ class AttackView(CaseView[Attack]):
             y += spare > 0
             for line in range(y + 1, y + 2 + 2 * gap + bool(step.votes)):
                 for p, x in enumerate(lanes):
-                    sheet.stamp(x, line, "│" * bool(step.after[p]), "line")
+                    sheet.stamp(x, line, "│" if step.after[p] else "", "line")
             self._heading(sheet, index, y)
             y += 1 + gap
             for p, (order, votes) in enumerate(step.votes):
                 text = _phrase(
                     f"sees {votes}" if column >= _WIDE else str(votes), (order,), column, always=True
                 )
-                sheet.in_lane(lanes[p], y, text * bool(step.after[p]), "plain", column)
+                sheet.in_lane(lanes[p], y, text if step.after[p] else "", "plain", column)
             y += bool(step.votes)
             _letters(sheet, step, lanes, y)
             y += 1 + gap
@@ -80,7 +80,7 @@ class AttackView(CaseView[Attack]):
                 style = "loyal bold" if step.united else "plain"
             if p in step.acting and len(acting := f"{text} (acts)") < column:
                 text = acting
-            sheet.in_lane(x, y, text * bool(orders), style, column)
+            sheet.in_lane(x, y, text if orders else "", style, column)
         if index in self._revealed and step.united:
             sheet.put(0, y, sheet.glyphs.check, "loyal bold")
 
@@ -97,7 +97,7 @@ class AttackView(CaseView[Attack]):
         yield f"In {when}, {step.event}."
         for p, (order, votes) in enumerate(step.votes):
             if step.after[p]:
-                told = f"; the king tells him {shown(step.letters[p])}" * bool(step.letters[p])
+                told = f"; the king tells him {shown(step.letters[p])}" if step.letters[p] else ""
                 yield f"{names[p]} sees {votes} votes for {shown(order)}{told}."
         if step.acting:
             yield f"{with_verb([names[p] for p in step.acting], 'acts', 'act')} at the end of {when}."
@@ -121,7 +121,12 @@ def _letters(sheet: Sheet, step: Step, lanes: Sequence[int], y: int) -> None:
         alive = [x for x, orders in zip(lanes, step.after, strict=True) if orders]
         sheet.stamp(alive[0], y, "─" * (alive[-1] - alive[0]), "network")
         for x in alive:
-            sheet.stamp(x - (x > alive[0]), y, f"{'→' * (x > alive[0])}●{'←' * (x < alive[-1])}", "network")
+            sheet.stamp(
+                x - (x > alive[0]),
+                y,
+                f"{'→' if x > alive[0] else ''}●{'←' if x < alive[-1] else ''}",
+                "network",
+            )
         return
     start, column = lanes[step.sender], sheet.width // len(lanes)
     letters = [(x, said) for x, said in zip(lanes, step.letters, strict=True) if said]

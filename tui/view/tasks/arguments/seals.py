@@ -37,7 +37,7 @@ class LastLetterView(SketchedView[LastLetter]):
             sketch.centre(x, top - 1, f"{index + 1}: {'notes' if index else 'orders'}", "muted")
         self._paint_hops(sketch, xs, ys)
         bottom = min(sketch.height - 1, ys[-1] + 2)
-        sketch.write(1, bottom, f"{case.names[case.receiver]} accepts it in round" * wide, "gold")
+        sketch.write(1, bottom, f"{case.names[case.receiver]} accepts it in round" if wide else "", "gold")
         for index, x in enumerate(xs):
             self.target(sketch, x, bottom, index, NEVER if case.targets[index] == NEVER else str(index + 1))
 

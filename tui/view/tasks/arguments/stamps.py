@@ -45,7 +45,9 @@ class DiaryView(SketchedView[Diary]):
 
     def facts(self) -> list[str]:
         return [
-            f"{each.moment}: {shown(each.order)}" + f", stamped “{each.stamp}”" * (at in self.marks) + "."
+            f"{each.moment}: {shown(each.order)}"
+            + (f", stamped “{each.stamp}”" if at in self.marks else "")
+            + "."
             for at, each in enumerate(self.case.letters)
         ]
 

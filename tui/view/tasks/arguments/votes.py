@@ -66,10 +66,10 @@ class PlannedVotes(CaseView[Plan]):
             )
             self._letter(sketch, (x, y + 1 + line), index, label.within(width - 2), writer)
         y += len(ballot.votes) + 1
-        count = f"{ballot.attacks} : {len(ballot.votes) - ballot.attacks}{' tie' * ballot.tie}"
+        count = f"{ballot.attacks} : {len(ballot.votes) - ballot.attacks}{' tie' if ballot.tie else ''}"
         sketch.label(x, y, count, "muted")
         result = Label(self._result(ballot), shown(ballot.result)).within(width - 2)
-        sketch.label(x, y + 1, result, f"{ballot.result} bold{' chosen' * (process == case.victim)}")
+        sketch.label(x, y + 1, result, f"{ballot.result} bold{' chosen' if process == case.victim else ''}")
 
     def _letter(self, sketch: Sketch, at: tuple[int, int], index: int, text: str, writer: int) -> None:
         """Once an answer is in, its letter is highlighted together with the one that it has to repeat."""
@@ -103,7 +103,7 @@ class PlannedVotes(CaseView[Plan]):
         others = [case.names[p] for p in case.traitors if p != case.about[-1]]
         first, rest = ("note", "reports") if case.about[1:] else ("order", "notes")
         kind = "Other traitor" if case.about[-1] in case.traitors else "Traitor"
-        who = f" {kind}{'s' * (len(others) > 1)}: {', '.join(others)} (not shown)." * bool(others)
+        who = f" {kind}{'s' if len(others) > 1 else ''}: {', '.join(others)} (not shown)." if others else ""
         return f"Tents count his {first} and {rest} about it.{who}"
 
     def facts(self) -> list[str]:

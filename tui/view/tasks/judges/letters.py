@@ -130,7 +130,7 @@ def _brief(run: Run[Any], general: int) -> str:
     if held:
         if len(held) > 2:
             return f"has {len(held)} letters"
-        return f"has letter{'s' * (len(held) > 1)} {', '.join(held)}"
+        return f"has letter{'s' if len(held) > 1 else ''} {', '.join(held)}"
     if general:
         return "has no letter"
     return "has no answer" if any(entry.kind == "sent" for entry in run.journal) else "sent nothing"

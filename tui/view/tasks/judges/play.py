@@ -63,7 +63,7 @@ class Council(PlanView):
             elif self.progress == 1:
                 for index, vote in enumerate(scribe.votes):
                     marked = decisive and not index
-                    text = "*" * marked + (vote if width > 14 else vote.split()[-1])
+                    text = ("*" if marked else "") + (vote if width > 14 else vote.split()[-1])
                     sheet.centre(x, top + 6 + index, text, "lie bold" if marked else "plain")
         if self.progress == 1 and any(scribe.decisive for scribe in self.scribes):
             sheet.centre(middle, top + 8, "* these votes had made an order final", "lie bold")

@@ -43,7 +43,7 @@ class Law(PlanView):
         sheet.put(1, y - 1, sheet.glyphs.rule * (sheet.width - 2), "line")
         failing = self.case.seen if self.case and not self.holds else ()
         changed = [dial.value != INITIAL_RULE[view] for dial, view in zip(self.dials, VIEWS, strict=True)]
-        legend = ["* changed"] * any(changed) + ["× fails here"] * bool(failing)
+        legend = (["* changed"] if any(changed) else []) + (["× fails here"] if failing else [])
         sheet.centre(sheet.width // 2, y - 1, f" Your rule: {', '.join(legend) or 'nine boxes'} ", "gold")
         for index, heard in enumerate(HEARD):
             word = describe_case(heard) if wide else initial(heard)
@@ -51,7 +51,7 @@ class Law(PlanView):
             sheet.centre(xs[index], y, note, "muted")
             sheet.write(max(1, head - 7), y + 1 + index, f"C says {word}", "muted")
         for dial, view in zip(self.dials, VIEWS, strict=True):
-            marks = "*" * changed[dial.place] + " ×" * (view in failing)
+            marks = ("*" if changed[dial.place] else "") + (" ×" if view in failing else "")
             text = shown(dial.value) if wide else initial(dial.value)
             dial.draw(
                 sheet,

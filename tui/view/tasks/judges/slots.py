@@ -30,7 +30,10 @@ class Airport(PlanView):
 
     def paint_cost(self, sheet: Sketch) -> None:
         sheet.write(
-            sheet.width - len(self.cost) - 1, sheet.height - 1, self.cost * (sheet.width >= 78), self.cost_style
+            sheet.width - len(self.cost) - 1,
+            sheet.height - 1,
+            self.cost if sheet.width >= 78 else "",
+            self.cost_style,
         )
 
     def min_height(self, width: int) -> int:
@@ -49,8 +52,9 @@ class Airport(PlanView):
         sheet.centre(middle, top + 5, "landing slots", "muted")
         y = top + 6
         for number, ((north, south), slots, circling) in enumerate(self.hours):
-            calls = f"{'or else ' * bool(number)}{north} planes call North, {south} call South"
-            calls += f": {circling} circling" * bool(circling)
+            calls = f"{'or else ' if number else ''}{north} planes call North, {south} call South"
+            if circling:
+                calls += f": {circling} circling"
             sheet.centre(middle, y, calls, "lie bold" if number == self.failed else "muted")
             for index, x in enumerate(columns(sheet.width, len(slots))):
                 by = slots[index] if index < self.progress * len(slots) else FREE

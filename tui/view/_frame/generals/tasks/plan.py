@@ -107,7 +107,7 @@ def _votes(sight: Visibility, is_broken: bool) -> Pane:
 
 def _count(sight: Visibility, general: int) -> Iterator[Line]:
     ballot = sight.ballots(general)[0]
-    yield Line(f"{sight.name(general)} counts {votes.tally(ballot)}{', a tie' * ballot.tie}", "gold")
+    yield Line(f"{sight.name(general)} counts {votes.tally(ballot)}{', a tie' if ballot.tie else ''}", "gold")
     for order in sorted(set(ballot.votes)):
         voters = (p for p, vote in zip(ballot.voters, ballot.votes, strict=True) if vote == order)
         yield Line(f"{shown(order)} {messages.names(sight, voters)}")

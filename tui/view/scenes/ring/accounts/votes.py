@@ -22,8 +22,8 @@ class Votes(Account):
             return ()
         count = tally(ballot.votes)
         return (
-            f"{count}{' tie' * ballot.tie}, so {self.sight.pronoun}",
-            f"{count}{' tie' * ballot.tie},",
+            f"{count}{' tie' if ballot.tie else ''}, so {self.sight.pronoun}",
+            f"{count}{' tie' if ballot.tie else ''},",
             count.replace(" ", ""),
         )
 
@@ -41,7 +41,9 @@ class Votes(Account):
     def story(self) -> str:
         sight = self.sight
         if not sight.seats:
-            return "Now the lieutenants send each other notes about what they heard." * (sight.round == 2)
+            return (
+                "Now the lieutenants send each other notes about what they heard." if sight.round == 2 else ""
+            )
         writers = sorted({choice.subject.process for choice in sight.scene.batch})
         who = " and ".join(given_name(sight.name(p)) for p in writers)
         if sight.round == 1:
@@ -67,7 +69,7 @@ class Votes(Account):
             return self._outvoted(process, ballot)
         start = f"{self.idle}, and" if self.idle else "They still agree:"
         count = "tied" if ballot.tie else f"{score(ballot.votes, ballot.result)} for {shown(ballot.result)}"
-        tie = f", and a tie means {shown(ballot.result)}" * ballot.tie
+        tie = f", and a tie means {shown(ballot.result)}" if ballot.tie else ""
         return Cause(process, f"{start} in every loyal tent the vote is {count}{tie}.")
 
     def _lost_lie(self, process: int, ballot: Ballot) -> bool:
@@ -105,7 +107,7 @@ class Votes(Account):
         mishaps = [t for t in self._heard(process) if t.sender in lost and self.mishap(t) in ("late", "lost")]
         losers = self.names(*lost)
         if len(mishaps) == len(lost):
-            losers = f"the {self.mishap(mishaps[0])} letter{'s' * (len(lost) > 1)}"
+            losers = f"the {self.mishap(mishaps[0])} letter{'s' if len(lost) > 1 else ''}"
         elif not self.sight.seats and not self.sight.ahead.now.traitors:
             losers += ", who missed the order"
         elif any(t.receiver == process and t.path[1:] and t.path[1] in lost for t in self.lies):

@@ -7,6 +7,8 @@ from itertools import count, islice
 from typing import Final
 
 from engine.cached import cached_property
+from engine.checker._earlier.duels import DUEL, duels, later_attempts
+from engine.checker._earlier.exchanges import exchange
 from engine.checker.search.asynchronous.exact_search import LOST_ATTEMPTS as LOST_ATTEMPTS
 from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH as SMALL_SEARCH
 from engine.checker.search.asynchronous.exact_search import WITHOUT_GRAPH as WITHOUT_GRAPH
@@ -33,8 +35,6 @@ from engine.checker.search.asynchronous.steps import (
 )
 from engine.checker.setup import TIMER
 from engine.checker.world.trace import Ending, Trace
-from strategikon.released.duels import DUEL, duels, later_attempts
-from strategikon.released.exchanges import exchange
 
 AFTER_A_DUEL: Final = 60
 """The short runs that continue each duel."""

@@ -4,6 +4,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from engine.checker._earlier.enemy.first_attacker import LONG_RUNS as LONG_RUNS
+from engine.checker._earlier.enemy.first_attacker import QUICK_RUNS as QUICK_RUNS
+from engine.checker._earlier.enemy.first_attacker import SHORT_RUNS as SHORT_RUNS
 from engine.checker.search.driver import Options, check
 from engine.checker.search.fault_models import is_calm
 from engine.checker.search.verdicts import Verdict
@@ -12,11 +15,6 @@ from engine.oracle.question import SearchLimits
 
 Weather = Sequence[Setup]
 
-QUICK_RUNS: Final = 2
-LONG_RUNS: Final = 9
-"""The random runs for each input: before the exhaustive search, and after one that has bounds or gives up."""
-SHORT_RUNS: Final = 400
-"""The short runs before those. With bounds, runs are costly, so all of them use the first input."""
 SHORTENING: Final = 1_500
 """The limit in states on the search for a shorter failure: with the same input, and again with the others."""
 OUT_OF_REACH: Final = 15
