@@ -19,7 +19,7 @@ from engine.checker.search.rounds.forgery import situations
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.campaign import page_topics, shipped
 from levels.format.page.page import Page, page_of
-from levels.page._earlier_rules import under_release
+from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import LONGER, read, tidied
 from tests.engine.checker.simulator import deep_bugs
 from tests.engine.checker.simulator.mutants import mutants

@@ -34,9 +34,14 @@ def majority(votes: Iterable[Order | None], default: Order = RETREAT) -> Order:
             attacks += 1
         else:
             retreats += 1
-    if attacks == retreats:
+    return _winner(attacks, attacks + retreats, default)
+
+
+def _winner(attacks: int, votes: int, default: Order) -> Order:
+    """The one rule for a count of votes, which OM(m) and its solvers use too: a tie is the default."""
+    if 2 * attacks == votes:
         return default
-    return ATTACK if attacks > retreats else RETREAT
+    return ATTACK if 2 * attacks > votes else RETREAT
 
 
 def choice(orders: Iterable[Order], default: Order = RETREAT) -> Order:

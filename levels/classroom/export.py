@@ -22,7 +22,7 @@ from levels.format.level import Level
 from levels.io.files import reason, replace_bytes
 from levels.io.sanitize import clean
 from levels.key_text import KeyText
-from levels.page._enemies import is_stand_in
+from levels.page._judging.enemies import is_stand_in
 from levels.phrases import count
 from levels.player_data.home import Home
 from levels.player_data.progress import GameSummary

@@ -14,7 +14,7 @@ from levels.classroom.pack import Pack, round_points
 from levels.format.page.page import page_of
 from levels.io.file_errors import file_error
 from levels.io.problems import join_words
-from levels.page._par import par_of
+from levels.page._judging.par import par_of
 from levels.page.proofs import RULE_TEXTS
 from levels.phrases import count
 

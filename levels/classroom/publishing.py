@@ -23,6 +23,7 @@ DATA: Final = {
     "levels": (
         "pages.toml",
         "tracks.toml",
+        "unnumbered.toml",
         "format/_art/*.toml",
         "campaign/**/*.toml",
         "codex/*.toml",

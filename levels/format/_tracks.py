@@ -46,3 +46,8 @@ def listings() -> Mapping[str, Listing]:
         for name, pages in tables.items()
         for id, fields in pages.items()
     }
+
+
+def unnumbered() -> tuple[str, ...]:
+    """The ids in `levels/unnumbered.toml`."""
+    return tuple(tomli.loads((Path(__file__).parents[1] / "unnumbered.toml").read_text("utf-8"))["levels"])

@@ -17,8 +17,8 @@ from engine.grammar import join_names, quantity, upper, with_article
 from levels.format.page.page import Page, Weather
 from levels.format.page.service import TICKET
 from levels.page._attack import hidden_flaws
-from levels.page._inputs import counted_inputs, inputs_note, proved_inputs
-from levels.page._par import par_of
+from levels.page._judging.par import par_of
+from levels.page._notes.inputs import counted_inputs, inputs_note, proved_inputs
 from levels.page.proofs import RULE_TEXTS
 
 MEASURES: Final = {

@@ -6,7 +6,7 @@ from engine.checker._origins import level_variables
 from engine.checker.run.counters import crash_limit, repeat_limit
 from engine.checker.setup import CRASHES, Setup
 from engine.grammar import join_names
-from levels.page._run_caveats import run_caveats
+from levels.page._notes.run_caveats import run_caveats
 from levels.page.rulings import Ruling
 
 

@@ -16,7 +16,7 @@ from levels.format.orders.reader import problem_of
 from levels.format.page.page import Page
 from levels.io.problems import Problem
 from levels.page._attack.certify import attack_problems
-from levels.page._name_clashes import name_clashes
+from levels.page._notes.name_clashes import name_clashes
 from levels.page.cheats import calm_runs, cheats
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story

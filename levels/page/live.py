@@ -17,9 +17,9 @@ from engine.cluster.moment import Caption, Moment
 from engine.grammar import quantity, upper
 from engine.owner import Owner
 from levels.format.page.page import Page
-from levels.page._attack_clock import AttackClock, EditedClock
-from levels.page._cues import cues_of
-from levels.page._last_edit import compared
+from levels.page._reruns.attack_clock import AttackClock, EditedClock
+from levels.page._reruns.cues import cues_of
+from levels.page._reruns.last_edit import compared
 from levels.page.explain._edits import difference
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story

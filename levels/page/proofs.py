@@ -19,7 +19,7 @@ from engine.checker.search.verdicts import Result, Verdict
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.page.page import Page, PageTask, ProofRule, page_of
-from levels.page._par import without_par
+from levels.page._judging.par import without_par
 
 RULE_TEXTS: Final[dict[ProofRule, str]] = {
     "required": "This homework needs proofs: a weather that is only tested earns no points, and no win.",

@@ -15,9 +15,9 @@ from levels.format.orders.stages import nights_of
 from levels.format.page._puzzle_release import puzzle_release
 from levels.format.page.page import page_of
 from levels.io.toml_text import toml_text
-from levels.page._earlier_rules import under_release
-from levels.page._enemies import slower_enemy
-from levels.page._par import without_par
+from levels.page._judging.earlier_rules import under_release
+from levels.page._judging.enemies import slower_enemy
+from levels.page._judging.par import without_par
 from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
 

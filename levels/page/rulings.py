@@ -45,10 +45,10 @@ from levels.format.verdict_store import VerdictStore
 from levels.io.errors import LevelError, LevelErrors
 from levels.io.sanitize import clean
 from levels.page._attack.hidden_flaws import hidden_flaw
-from levels.page._enemies import ON_PROGRESS, enemy_of
-from levels.page._line_ranks import with_lines, with_ranks
-from levels.page._too_expensive import require_enough_steps
-from levels.page._unsupported import further_unsupported
+from levels.page._judging.enemies import ON_PROGRESS, enemy_of
+from levels.page._judging.line_ranks import with_lines, with_ranks
+from levels.page._judging.too_expensive import require_enough_steps
+from levels.page._notes.unsupported import further_unsupported
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule, weathers_earned
 from levels.stage.job_limits import run_search

@@ -17,7 +17,7 @@ from engine.checker.world.trace import Trace, calm_move
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 from levels.page._attack.progress import is_attack
-from levels.page._earlier_rules import earlier_pages
+from levels.page._judging.earlier_rules import earlier_pages
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule

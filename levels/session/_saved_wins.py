@@ -25,8 +25,8 @@ def saved_wins(
         return None
     from engine.checker._simulator.host import EnemyUnavailableError
     from levels.format.page.page import Page, PageTask, page_of
-    from levels.page._claims import Claims, slower_win
-    from levels.page._enemies import slower_enemy
+    from levels.page._judging.claims import Claims, slower_win
+    from levels.page._judging.enemies import slower_enemy
     from levels.page.rulings import Ruling, rule
     from levels.page.saved_tries import saved_tries
 

@@ -8,8 +8,8 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.verdict_store import VerdictStore
-from levels.page._inputs import proved_label
-from levels.page._late_proofs import with_cached_proof
+from levels.page._judging.late_proofs import with_cached_proof
+from levels.page._notes.inputs import proved_label
 from levels.page.rulings import Ruling, scores_if_won
 from levels.page.saved_tries import saved_tries
 from levels.player_data._earlier_verdicts import across_updates

@@ -21,8 +21,8 @@ from levels.format.verdict_store import VerdictStore
 from levels.io.problems import Problem
 from levels.page._attack.progress import AttackReplay, Progress, attack_text, is_attack
 from levels.page._attack.rematch import with_own_attack
-from levels.page._enemies import enemy_of
-from levels.page._par import par_of, reaches_par
+from levels.page._judging.enemies import enemy_of
+from levels.page._judging.par import par_of, reaches_par
 from levels.page.briefing import bounds
 from levels.page.certify import summary
 from levels.page.rulings import Ruling, fingerprint, rule, tidied

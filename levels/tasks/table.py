@@ -163,7 +163,10 @@ class Table(Task[TableState]):
         return blanks
 
     def majority(self, voter: int, crosses: str | None = None) -> str:
-        """The majority of a column, optionally with the traitor's row replaced by `crosses`."""
+        """The majority of a column, optionally with the traitor's row replaced by `crosses`.
+
+        Unlike `engine.orders.majority`, it reports a tie as such, because the player must notice it.
+        """
         votes = self.votes_with((*self.root.about, voter), crosses)
         attacks = votes.count(ATTACK)
         return TIE if 2 * attacks == len(votes) else ATTACK if 2 * attacks > len(votes) else RETREAT

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading._owners import owners_of
+from levels.classroom.grading._ownership.owners import owners_of
+from levels.classroom.grading._platforms.downloads import parse_path
 from levels.classroom.roster import Roster, Student
 
 

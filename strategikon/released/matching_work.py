@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from levels.classroom.grading import _matches
-from levels.classroom.grading._match_report import match_html
-from levels.classroom.grading._matches import COMMON as COMMON
-from levels.classroom.grading._signatures import MIN_SIZE as MIN_SIZE
-from levels.classroom.grading._signatures import Signature
+from levels.classroom.grading._matching import matches as _matches
+from levels.classroom.grading._matching.match_report import match_html
+from levels.classroom.grading._matching.matches import COMMON as COMMON
+from levels.classroom.grading._matching.signatures import MIN_SIZE as MIN_SIZE
+from levels.classroom.grading._matching.signatures import Signature
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.results import Result

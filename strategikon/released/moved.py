@@ -376,16 +376,16 @@ MOVED = {
     "tui.replaying": "tui.apps.replay",
     "tui.screens._after_win": "tui.screens.campaign._after_win",
     "tui.screens._attack": "tui.screens.pages._attack",
-    "tui.screens._board_keys": "tui.screens.generals._board_keys",
+    "tui.screens._board_keys": "tui.screens.generals._keys.board_keys",
     "tui.screens._cluster_clock": "tui.screens.cluster._clock",
     "tui.screens._deprecated": "strategikon.released.screen_members",
-    "tui.screens._drafting": "tui.screens.generals._drafting",
-    "tui.screens._films": "tui.screens.generals._films",
-    "tui.screens._history": "tui.screens.generals._history",
-    "tui.screens._move_sender": "tui.screens.generals._move_sender",
-    "tui.screens._navigation": "tui.screens.generals._navigation",
-    "tui.screens._numbers": "tui.screens.generals._numbers",
-    "tui.screens._oracle_queries": "tui.screens.generals._oracle_queries",
+    "tui.screens._drafting": "tui.screens.generals._keys.drafting",
+    "tui.screens._films": "tui.screens.generals._display.films",
+    "tui.screens._history": "tui.screens.generals._moves.history",
+    "tui.screens._move_sender": "tui.screens.generals._moves.move_sender",
+    "tui.screens._navigation": "tui.screens.generals._keys.navigation",
+    "tui.screens._numbers": "tui.screens.generals._keys.numbers",
+    "tui.screens._oracle_queries": "tui.screens.generals._moves.oracle_queries",
     "tui.screens._orders_attack": "tui.screens.cards._attack",
     "tui.screens._orders_boxes": "tui.screens.cards._boxes",
     "tui.screens._orders_code": "tui.screens.cards._code",
@@ -398,9 +398,9 @@ MOVED = {
     "tui.screens._page_draft": "tui.screens.pages._editor.draft",
     "tui.screens._page_prompt": "tui.screens.pages._editor.prompts",
     "tui.screens._pins": "tui.screens.pages._pins",
-    "tui.screens._predicting": "tui.screens.generals._predicting",
-    "tui.screens._result": "tui.screens.generals._result",
-    "tui.screens._story_line": "tui.screens.generals._story_line",
+    "tui.screens._predicting": "tui.screens.generals._moves.predicting",
+    "tui.screens._result": "tui.screens.generals._display.result",
+    "tui.screens._story_line": "tui.screens.generals._display.story_line",
     "tui.screens._virtual_base": "strategikon.released.screen_members",
     "tui.screens.banner": "tui.screens.campaign.banner",
     "tui.screens.blank_page": "tui.screens.pages.blank_page",
@@ -542,7 +542,7 @@ SPLIT = {
     "levels.certification.certificate": "tui.view.certification",
     "levels.classroom.grading.grader": "levels.classroom.grading.attempt_result "
     "levels.classroom.grading.graded",
-    "levels.classroom.grading.platform_runs": "levels.classroom.grading._platform_script",
+    "levels.classroom.grading.platform_runs": "levels.classroom.grading._platforms.platform_script",
     "levels.format.campaign": "levels.format.load levels.format.level_folder",
     "levels.format.earlier_rules": "levels.format.parameter_values",
     "levels.format.level": "levels.format.cast levels.format.level_schema levels.format.script_lines "
@@ -1595,7 +1595,7 @@ ALIASES = {
             "tell_again": "reset_events",
         }
     },
-    "tui.screens.generals._drafting": {
+    "tui.screens.generals._keys.drafting": {
         "DraftEditor": {
             "across_block": "block_undo_move",
             "acts": "letter_applies",
@@ -1603,8 +1603,8 @@ ALIASES = {
             "turn": "adjust_value",
         }
     },
-    "tui.screens.generals._history": {"History": {"travel": "undo_or_redo"}},
-    "tui.screens.generals._result": {"Result": {"turn": "turn_page"}},
+    "tui.screens.generals._moves.history": {"History": {"travel": "undo_or_redo"}},
+    "tui.screens.generals._display.result": {"Result": {"turn": "turn_page"}},
     "tui.screens.base": {
         "GameScreen": {
             "acting": "available_commands",
@@ -1722,8 +1722,8 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "tui.screens.cards._attack": {"Attacking": ("card_keys", "labels")},
     "tui.screens.cards._editing": {"Editing": ("card_keys", "labels note_command")},
     "tui.screens.cards._keys": {"OrdersKeys": ("card_keys", "click footer")},
-    "tui.screens.generals._drafting": {"DraftEditor": ("screen_members", "typing")},
-    "tui.screens.generals._story_line": {"StoryLine": ("screen_members", "end_notice notice say")},
+    "tui.screens.generals._keys.drafting": {"DraftEditor": ("screen_members", "typing")},
+    "tui.screens.generals._display.story_line": {"StoryLine": ("screen_members", "end_notice notice say")},
     "tui.screens.generals.board_screen": {
         "BoardScreen": ("screen_members", f"{_WORKER} attempt make once_made")
     },

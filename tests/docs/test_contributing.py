@@ -1,4 +1,4 @@
-"""The tour in CONTRIBUTING.md and the recipes in the reference name code that exists."""
+"""The tours and the recipes in the reference name code that exists."""
 
 import re
 from functools import reduce
@@ -8,7 +8,8 @@ import pytest
 
 from tests.docs.pages import text
 
-PAGE = text("CONTRIBUTING.md")
+TOURS = [text("CONTRIBUTING.md"), text("docs/reference/checker-tour.md")]
+PAGE = "".join(TOURS)
 RECIPES = "".join(text(f"docs/reference/{name}.md") for name in ("extending", "releases", "testing"))
 TOUR = re.findall(r"^\| `(\S+)\.py` \| (.+?) \|", PAGE, re.MULTILINE)
 SCRIPTS = re.findall(r"^\| `(\S+\.js)` \| `(\w+)` \|", PAGE, re.MULTILINE)
@@ -18,8 +19,9 @@ NAMED = [
 ]
 
 
-def test_the_tour_has_ten_files():
-    assert len(dict(TOUR) | dict(SCRIPTS)) == 10
+@pytest.mark.parametrize("page", TOURS, ids=["generals", "checker"])
+def test_a_tour_has_ten_files(page):
+    assert len(set(re.findall(r"(?m)^\| `(\S+\.(?:py|js))` \|", page))) == 10
 
 
 @pytest.mark.parametrize(("file", "name"), NAMED)

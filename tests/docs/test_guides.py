@@ -107,7 +107,7 @@ def test_the_readme_opens_with_todays_generals_and_both_commands():
     opening = text("README.md").partition("\n## ")[0]
     assert all(each in opening for each in ("docs/generals.svg", "make play", "make test"))
     svg = asyncio.run(_draw_generals())
-    assert all(heading in svg for heading in ("Messages", "Votes", "Outcome"))
+    assert all(heading in svg for heading in ("Messages", "Votes", "Outcome", "@keyframes"))
     is_current = svg == text("docs/generals.svg")
     assert is_current, "run `make pictures`"
 

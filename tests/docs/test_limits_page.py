@@ -17,7 +17,7 @@ from engine.checker.world import _calm, goals, lies, moments, trace
 from engine.oracle.question import MAX_STATES
 from levels.format.orders import setups
 from levels.format.page import reader, service
-from levels.page import _too_expensive
+from levels.page._judging import too_expensive as _too_expensive
 from tests.docs.pages import text
 
 

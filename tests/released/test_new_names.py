@@ -1,4 +1,4 @@
-"""Every public name is a promise, so one that no release has must be listed in the API reference."""
+"""Every public name is a promise, so one that no release has must be listed in `new_names.md`."""
 
 import re
 from functools import cache
@@ -45,20 +45,19 @@ def homes(module):
 
 
 def listed():
-    """The rows of the reference's table. A row without names is for the module itself."""
-    page = (ROOT / "docs/reference/api.md").read_text("utf-8")
-    table = page.partition("\n## New names\n")[2].partition("\n#")[0]
+    """The rows of the table. A row without names is for the module itself."""
+    table = Path(__file__).with_name("new_names.md").read_text("utf-8")
     for module, names in re.findall(r"(?m)^\| `(.+?)` \|(.*)\|$", table):
         yield from ((module, name) for name in re.findall(r"`(.+?)`", names) or [""])
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")  # Listing a class reads its old members too.
-def test_the_reference_lists_exactly_the_names_that_no_release_has(monkeypatch):
+def test_the_table_lists_exactly_the_names_that_no_release_has(monkeypatch):
     monkeypatch.chdir(ROOT)
     released = [(home, *rest) for module, *rest in released_rows() for home in homes(module)]
     new, table = unreleased(rows(), released), set(listed())
-    assert not new - table, f"Make these private, or list them in api.md: {sorted(new - table)}"
-    assert not table - new, f"Remove these from the table in api.md: {sorted(table - new)}"
+    assert not new - table, f"Make these private, or list them in new_names.md: {sorted(new - table)}"
+    assert not table - new, f"Remove these from the table in new_names.md: {sorted(table - new)}"
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from levels.classroom.homework import select_homework
 from levels.classroom.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page._par import par_of
+from levels.page._judging.par import par_of
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.moves import Dispatch, Write

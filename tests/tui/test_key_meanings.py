@@ -12,7 +12,7 @@ from levels.session.level_session import LevelSession
 from tests.levels.page.ids import PAGES
 from tui.input.keymap import BY_ID, LETTERS, KeyBindings, scope_commands, shown
 from tui.input.own_keys import validate_bindings
-from tui.screens.generals._board_keys import REPLAY_COMMANDS
+from tui.screens.generals._keys.board_keys import REPLAY_COMMANDS
 from tui.screens.pages.dialogs import Victory
 from tui.view.campaign.cards import main_path
 from tui.view.game_board import board_of

@@ -9,7 +9,7 @@ import asyncio
 import errno
 import os
 import re
-from collections.abc import AsyncIterator, Iterable, Iterator, Mapping
+from collections.abc import AsyncIterator, Iterable, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
@@ -298,14 +298,33 @@ def three_against_three() -> LevelSession:
     return match
 
 
+_THREE_LIES = (("", 2.0), ("space", 1.0), ("down space", 1.0), ("down space", 1.5), ("enter", 5.0))
+"""The README's first picture: the keys to press, and how many seconds to show the resulting screen."""
+
+
 async def _draw_generals() -> str:
-    """The README's first picture: `your-own-lies`, with the three lies that split the army drafted."""
-    match = LevelSession(campaign.shipped().level("your-own-lies"))
-    for place in range(3):
-        match.set(place, "attack")
-    async with studio((106, 26)) as app:
-        await app.board(match)
-        return await app.picture()
+    """An animated SVG of `your-own-lies`, in which three lies split the army."""
+    return await _record_win(LevelSession(campaign.shipped().level("your-own-lies")), (106, 26), _THREE_LIES)
+
+
+async def _record_win(match: LevelSession, size: tuple[int, int], script: Sequence[tuple[str, float]]) -> str:
+    """An animated SVG of the play screen, while these keys win a stage."""
+    screen, frames = PlayScreen(match), []
+    screen.animator.manual = True
+    async with studio(size) as app:
+        await app.app.push_screen(screen)
+        await app.settled()
+        for keys, seconds in script:
+            for key in keys.split():
+                await app.pilot.press(key)
+                await app.settled()
+            while screen.animator.running:
+                frames.append((await app.picture(), TICK))
+                screen.animator.advance()
+            frames.append((await app.picture(), seconds))
+    if match.status not in ("between", "won"):
+        raise RuntimeError(f"these keys no longer win their stage of {match.level.id}")
+    return animated_svg(frames)
 
 
 def one_seal_too_many() -> Sandbox:
@@ -352,21 +371,7 @@ async def _record_opening() -> str:
     """An animated SVG of three stages of `pay-once`, in which the orders are broken and repaired."""
     pack = campaign.shipped()
     match = LevelSession(before_encore(pack, pack.level("pay-once")), chapter=chapter_name(pack, "pay-once"))
-    screen, frames = PlayScreen(match), []
-    screen.animator.manual = True
-    async with studio((80, 24)) as app:
-        await app.app.push_screen(screen)
-        for keys, seconds in _OPENING:
-            for key in keys.split():
-                await app.pilot.press(key)
-                await app.settled()
-            while screen.animator.running:
-                frames.append((await app.picture(), TICK))
-                screen.animator.advance()
-            frames.append((await app.picture(), seconds))
-    if match.status == "playing":
-        raise RuntimeError("the keys in _OPENING no longer win the third stage of pay-once")
-    return animated_svg(frames)
+    return await _record_win(match, (80, 24), _OPENING)
 
 
 _FORGETFUL_TREATY = """\

@@ -288,7 +288,7 @@ def _challenge_orders(
     if level.is_page and watch:
         return _watch_page(level, files[0])
     if level.is_page:
-        from levels.page._enemies import slower_enemy
+        from levels.page._judging.enemies import slower_enemy
         from tui.cli.commands import challenge_page as page
 
         if starter is not None:

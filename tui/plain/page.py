@@ -16,10 +16,10 @@ from levels.io.sanitize import clean
 from levels.page._attack.dare import why_no_dare
 from levels.page._attack.rematch import rematch, what_changed
 from levels.page._attack.words import rematch_words
-from levels.page._enemies import slower_enemy
-from levels.page._hint_titles import hint_title
-from levels.page._last_edit import last_edit
-from levels.page._late_proofs import awaits_proof, with_proof
+from levels.page._judging.enemies import slower_enemy
+from levels.page._judging.late_proofs import awaits_proof, with_proof
+from levels.page._notes.hint_titles import hint_title
+from levels.page._reruns.last_edit import last_edit
 from levels.page.briefing import sections
 from levels.page.caveats import caveats
 from levels.page.explain.narrator import Narrator as RunNarrator

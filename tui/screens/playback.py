@@ -9,7 +9,7 @@ from tui.input.keymap import BY_ID, bindings
 from tui.screens.animator import Animator
 from tui.screens.base import GameScreen
 from tui.screens.dialogs import Notice
-from tui.screens.generals._board_keys import tab_labels
+from tui.screens.generals._keys.board_keys import tab_labels
 from tui.view.boards.as_text import describe
 from tui.view.playback import Slide
 from tui.view.scenes.film import Animation

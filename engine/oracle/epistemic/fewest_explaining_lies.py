@@ -15,7 +15,7 @@ from engine.configuration import Configuration
 from engine.model import Faults
 from engine.oracle.epistemic.possible_traitors import Heard
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits
-from engine.orders import ATTACK, ORDERS, RETREAT, Order, received
+from engine.orders import ATTACK, ORDERS, RETREAT, Order, _winner, received
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
@@ -199,9 +199,7 @@ class LieExplainer:
         return results
 
     def _majority(self, watched: int, attacks: int, votes: int) -> int:
-        if 2 * attacks == votes:
-            return _ATTACKS[self.machine.defaults[watched]]
-        return int(2 * attacks > votes)
+        return _ATTACKS[_winner(attacks, votes, self.machine.defaults[watched])]
 
     def _entries(self, node: Path, k: int, holds: Order, watched: int, leaf: bool) -> _Table:
         """One receiver's contribution to the watched general's tally: its own vote, or its relay's result."""

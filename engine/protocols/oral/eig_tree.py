@@ -13,7 +13,7 @@ from functools import lru_cache
 
 from engine.ballot import Ballot
 from engine.events import Message, Send
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.orders import ATTACK, ORDERS, RETREAT, Order, _winner
 
 Path = tuple[int, ...]
 Levels = tuple[tuple[Order, ...], ...]
@@ -127,8 +127,7 @@ class Tree:
             row = []
             for own, children in zip(levels[level], self._children[process][level], strict=True):
                 attacks = (own == ATTACK) + sum(below[child] == ATTACK for child in children)
-                votes = 1 + len(children)
-                row.append(default if 2 * attacks == votes else (ATTACK if 2 * attacks > votes else RETREAT))
+                row.append(_winner(attacks, 1 + len(children), default))
             resolved.append(tuple(row))
         return tuple(reversed(resolved))
 

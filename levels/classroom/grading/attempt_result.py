@@ -9,7 +9,7 @@ from levels.classroom.grading.graded import Attempt
 from levels.classroom.grading.scores import scores_of
 from levels.format.exam_file import QUESTIONS
 from levels.format.page.page import page_of
-from levels.page._inputs import proved_label
+from levels.page._notes.inputs import proved_label
 from levels.session.level_session import LevelSession
 from levels.session.opening import Replayed
 from levels.session.stars import stars_so_far

@@ -10,7 +10,7 @@ from importlib.metadata import PackageNotFoundError, requires
 from pathlib import Path
 from typing import Final, Literal
 
-from levels.classroom.grading import _platform_script
+from levels.classroom.grading._platforms import platform_script
 from levels.classroom.grading.assigned_variants import table_of
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.platform_runs import PACK, TABLE
@@ -51,7 +51,7 @@ if [ "$code" -ne 0 ]; then
     # Python did not start, or was killed. Keep only characters that are safe in a JSON string.
     reason=$(printf '%s' "$log" | tail -c 2000 | LC_ALL=C tr -c ' -~' ' ' | tr -d '"\\')
     printf '{{"score": 0, "output_format": "text", "output": "%s Python exited with code %s. %s"}}\n' \
-        "{_platform_script.FAILED}" "$code" "$reason" > "$root/results/results.json"
+        "{platform_script.FAILED}" "$code" "$reason" > "$root/results/results.json"
 fi
 """
 
@@ -77,7 +77,7 @@ def write_autograder(
     if roster is not None:
         accounts = github_accounts(roster) if platform == "classroom50" else None
         files[TABLE] = table_of(homework, roster, key, accounts).encode()
-    script = Path(_platform_script.__file__).read_bytes()
+    script = Path(platform_script.__file__).read_bytes()
     if platform == "gradescope":
         files |= {
             "setup.sh": _SETUP.encode(),

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from engine.checker.setup import Orders
-from levels.classroom.grading._signatures import Signature as Signature
-from levels.classroom.grading._signatures import signatures_of, too_short
+from levels.classroom.grading._matching.signatures import Signature as Signature
+from levels.classroom.grading._matching.signatures import signatures_of, too_short
 from levels.classroom.grading.failed_tries import MAX_TRIES
 from levels.classroom.grading.protocol_shape import digest_of
 from levels.page.rulings import without_comments

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Literal
 
-from levels.classroom.grading._owners import Source
+from levels.classroom.grading._ownership.owners import Source
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis
 from levels.classroom.grading.edit_history import Signature
 from levels.classroom.grading.last_try import LastTry

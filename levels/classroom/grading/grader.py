@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Any, Final
 from engine._versions import RulesVersion
 from engine.checker._simulator.host import EnemyUnavailableError
 from levels.classroom._attack_marks import has_attack
-from levels.classroom.grading._attack_searches import FixSearches
-from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading._owners import Owners, owners_of, player_id
+from levels.classroom.grading._ownership.owners import Owners, owners_of, player_id
 from levels.classroom.grading._pack_formats import earlier_format, format_mismatch
-from levels.classroom.grading._recent_results import RecentResults
+from levels.classroom.grading._platforms.downloads import parse_path
+from levels.classroom.grading._replaying.attack_searches import FixSearches
+from levels.classroom.grading._replaying.recent_results import RecentResults
 from levels.classroom.grading.analysis_errors import AnalysisErrors
 from levels.classroom.grading.assigned_variants import ByTable, VariantLookup
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_attempt
@@ -39,7 +39,7 @@ from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.play_id import fits
 from levels.format.wording import identity
-from levels.page._par import reaches_par
+from levels.page._judging.par import reaches_par
 from levels.player_data.transcript import Header, Move, Transcript, TranscriptError, transcripts_in
 from levels.session.homework import has_own_deal
 from levels.session.level_cache import SharedLevelCache

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from levels.classroom._numbers import out_of
 from levels.classroom.clock import days_rounded_up, elapsed
-from levels.classroom.grading._downloads import parse_path
+from levels.classroom.grading._platforms.downloads import parse_path
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Mark
 from levels.classroom.roster import LATE_STATUS

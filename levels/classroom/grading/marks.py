@@ -10,9 +10,9 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from levels.classroom._attack_marks import parts_text
-from levels.classroom.grading._downloads import parse_path
 from levels.classroom.grading._level_mark import level_mark, start_time
-from levels.classroom.grading._owners import Source
+from levels.classroom.grading._ownership.owners import Source
+from levels.classroom.grading._platforms.downloads import parse_path
 from levels.classroom.grading.earlier_help import after_earlier_help
 from levels.classroom.grading.graded import Attempt, Graded, Verdict
 from levels.classroom.grading.homework import Homework

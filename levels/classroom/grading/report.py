@@ -14,7 +14,7 @@ from levels.classroom.grading.mistake_report import MISTAKE_STYLE
 from levels.classroom.grading.spreads import SPREAD_STYLE
 from levels.classroom.grading.summary import head_count, needs_review
 from levels.format.page.page import page_of
-from levels.page._inputs import proof_scope
+from levels.page._notes.inputs import proof_scope
 
 _STYLE: Final = """
 :root { color-scheme: light dark; --line: #8886; --good: #2e7d4f; --some: #b07a1e; --bad: #c2452f }

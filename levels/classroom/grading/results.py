@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import Final, NamedTuple
 
 from levels.classroom._numbers import out_of, points_text
-from levels.classroom.grading._copies import Suspect, is_released
+from levels.classroom.grading._ownership.copies import Suspect, is_released
 from levels.classroom.grading.cells import Cell
 from levels.classroom.grading.decisions import Decisions
 from levels.classroom.grading.graded import Attempt

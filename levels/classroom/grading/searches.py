@@ -16,14 +16,14 @@ from typing import TYPE_CHECKING, Final, TypeVar
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.search.verdicts import Verdict
 from engine.checker.setup import Orders
-from levels.classroom.grading._recent_results import RecentResults
+from levels.classroom.grading._replaying.recent_results import RecentResults
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
-from levels.page._claims import Claims, slower_win
-from levels.page._enemies import is_stand_in, slower_enemy
-from levels.page._par import reaches_par
+from levels.page._judging.claims import Claims, slower_win
+from levels.page._judging.enemies import is_stand_in, slower_enemy
+from levels.page._judging.par import reaches_par
 from levels.page.rulings import Ruling, mistake_in, read, rule, scores_if_won
 from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries
 from levels.player_data.transcript import Move

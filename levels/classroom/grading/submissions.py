@@ -17,7 +17,7 @@ from itertools import accumulate
 from pathlib import Path
 from typing import IO, Final
 
-from levels.classroom.grading._downloads import BLACKBOARD_RECEIPT, GRADESCOPE_METADATA, parse_path
+from levels.classroom.grading._platforms.downloads import BLACKBOARD_RECEIPT, GRADESCOPE_METADATA, parse_path
 from levels.classroom.identity import Identity
 from levels.io.file_errors import file_error
 from levels.io.files import Unreadable, as_utf8, read_bytes, reason
@@ -143,7 +143,7 @@ def _metadata_files(files: Mapping[str, object]) -> list[str]:
 
 
 def _read_submitters(stream: IO[bytes], name: str) -> _Submitters:
-    from levels.classroom.grading._gradescope import read_submitters
+    from levels.classroom.grading._platforms.gradescope import read_submitters
 
     found = read_submitters(stream, name)
     return {name.removesuffix(GRADESCOPE_METADATA) + folder: people for folder, people in found.items()}

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from levels.classroom._numbers import points_text
-from levels.classroom.grading._downloads import parse_path
+from levels.classroom.grading._platforms.downloads import parse_path
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.lateness import CLOCK, FLAG, NO_SUBMISSION, UNKNOWN

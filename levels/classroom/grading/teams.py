@@ -7,8 +7,8 @@ enough to give the others a mark.
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from levels.classroom.grading._downloads import parse_path, path_parts
-from levels.classroom.grading._owners import group_named, named_after
+from levels.classroom.grading._ownership.owners import group_named, named_after
+from levels.classroom.grading._platforms.downloads import parse_path, path_parts
 from levels.classroom.grading.graded import Graded
 from levels.classroom.identity import GROUP_WORDS, plain_words
 from levels.classroom.roster import Roster

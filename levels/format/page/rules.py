@@ -41,7 +41,7 @@ def _sentences(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> It
     elif enemy.asynchronous or enemy.deaths or enemy.traitors:
         yield rule_of(faults, setups, words)
         if enemy.traitors:
-            yield (FORGERY_RULE)
+            yield FORGERY_RULE
     if enemy.keeps_lying:
         yield "After the weather clears, lies may go on, but each reaches everybody."
     if service and enemy.partitions:

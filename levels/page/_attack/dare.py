@@ -19,7 +19,7 @@ from levels.format.load import loads
 from levels.format.page.page import Page, page_of
 from levels.io.errors import LevelErrors
 from levels.io.toml_text import toml_text
-from levels.page._enemies import slower_enemy
+from levels.page._judging.enemies import slower_enemy
 from levels.page.certify import level_mistake
 from levels.page.puzzle import MAX_PAR, shared_text
 from levels.page.rulings import Ruling, rule, tidied

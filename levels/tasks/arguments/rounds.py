@@ -123,7 +123,7 @@ class RoundsArgument(Argument):
         pair = self.stage.claim is not None and self.stage.claim.cases == 2
         decoy = wanted < len(self._enemy.targets) - 1 if pair else number % 3 == 2
         early = getattr(self.stage.scenario.machine, "early", False)
-        random, found = Random(f"{series} {number}{' early' * early}"), []
+        random, found = Random(f"{series} {number}{' early' if early else ''}"), []
         for attack in islice(filter(None, (self._enemy.attack(random) for _ in count())), _TRIES):
             (answer,) = attack.answer
             hasty = any(step.acting for step in attack.steps[: max(1, answer)])

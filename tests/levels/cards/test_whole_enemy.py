@@ -25,12 +25,7 @@ from tui.view.orders_file.run_text import run_text
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
-LEVELS = [
-    "the-voting-urn",
-    "march-at-dawn", "the-urn", "two-traitors", "dead-or-slow", "watchtowers", "chain-of-seals",
-    "flight-computers", "swordfish", "granary-key", "group-chat", "post-office", "pay-once", "three-scribes",
-    "the-siege",
-]  # fmt: skip
+LEVELS = [id for id in shipped().ids if shipped().level(id).has_nights]
 NIGHTS = {
     f"{id_}-{night.number}": night
     for id_ in (*LEVELS, *shipped().successors)

@@ -8,8 +8,8 @@ from engine.checker._releases import Release
 from levels.format.campaign import shipped
 from levels.io.errors import LevelErrors
 from levels.page._attack.dare_code import dare_code
-from levels.page._earlier_rules import under_release
-from levels.page._enemies import slower_enemy
+from levels.page._judging.earlier_rules import under_release
+from levels.page._judging.enemies import slower_enemy
 from levels.page.rulings import rule, tidied
 from tests.levels.page.dares import checked_target
 from tests.levels.page.doorbell import doorbell

@@ -7,7 +7,7 @@ import pytest
 
 from levels.page._attack.progress import position_after
 from levels.page._attack.rematch import rematch, what_changed
-from levels.page._last_edit import compared, last_edit
+from levels.page._reruns.last_edit import compared, last_edit
 from levels.page.explain._edits import difference, edited_lines
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story

@@ -11,8 +11,8 @@ from engine.checker._simulator import schedule
 from levels.classroom.homework import open_homework, select_homework
 from levels.format.page.page import page_of
 from levels.page import rulings
-from levels.page._enemies import slower_enemy
-from levels.page._late_proofs import with_proof
+from levels.page._judging.enemies import slower_enemy
+from levels.page._judging.late_proofs import with_proof
 from levels.page.rulings import rule, tidied
 from levels.player_data import verdict_cache
 from levels.player_data.home import Home

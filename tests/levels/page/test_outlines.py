@@ -10,7 +10,7 @@ from zlib import crc32
 import pytest
 
 from levels.format.campaign import shipped
-from levels.page._hint_titles import hint_title
+from levels.page._notes.hint_titles import hint_title
 from levels.page.certify import summary
 from levels.page.hints import hints_to_take
 from levels.page.rulings import rule, tidied

@@ -13,7 +13,7 @@ from levels.classroom.export import best_attempt
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page import rulings
-from levels.page._earlier_rules import under_release
+from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import rule, tidied
 from levels.player_data import verdict_cache
 from levels.player_data._earlier_verdicts import across_updates

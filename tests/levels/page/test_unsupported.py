@@ -1,6 +1,6 @@
 """All of a file's unsupported Python is reported at once."""
 
-from levels.page._unsupported import further_unsupported
+from levels.page._notes.unsupported import further_unsupported
 from levels.page.rulings import rule, tidied
 from tests.levels.page import treaty
 from tests.tui.screens.pages.test_blank_page import run

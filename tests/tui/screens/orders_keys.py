@@ -6,7 +6,7 @@ from levels.cards.lie_switches import switches
 from levels.tasks.orders import CLAIM, label_of
 from tui.screens.cards.lie_dialog import LieDialog
 from tui.screens.cards.menus import BlockMenu, CrashMenu, card_text
-from tui.screens.generals._change_menu import ChangeMenu
+from tui.screens.generals._keys.change_menu import ChangeMenu
 from tui.view._frame.cards.letters import entries_of, is_new_letter
 from tui.view._frame.description import Button, command_at
 from tui.view.scenes.orders.attack_words import crash_text

@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from levels.classroom.grading._pictures import Illustrated
-from levels.page._quorums import quorums
+from levels.page._notes.quorums import quorums
 from levels.page.explain._highlights import highlights
 from levels.page.explain.narrator import Narrator
 from levels.page.live import attack_film, storm_film

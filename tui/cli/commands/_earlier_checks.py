@@ -40,7 +40,7 @@ def _versions(file: str, level: Level) -> list[Level]:
     if not level.is_page or not (is_archive(folder) or (folder / PACK_FILE).is_file()):
         return [level]
     from levels.format.page.page import page_of  # Only pages need the checker.
-    from levels.page._earlier_rules import earlier_pages
+    from levels.page._judging.earlier_rules import earlier_pages
     from levels.page.proofs import with_proof_rule
 
     with suppress(LevelErrors):

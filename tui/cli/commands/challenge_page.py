@@ -16,8 +16,8 @@ from levels.format.page.page import Page, page_of
 from levels.format.verdict_store import VerdictStore
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
-from levels.page._inputs import proved_label
-from levels.page._late_proofs import awaits_proof
+from levels.page._judging.late_proofs import awaits_proof
+from levels.page._notes.inputs import proved_label
 from levels.page.briefing import sections
 from levels.page.certify import level_mistake
 from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied

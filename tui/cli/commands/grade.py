@@ -6,10 +6,10 @@ from html import escape
 from typing import Literal, TextIO
 
 from levels.classroom.course_key import read_key
-from levels.classroom.grading._enemy_errors import raise_enemy_error
-from levels.classroom.grading._match_report import match_fields, match_html, match_summary
-from levels.classroom.grading._matches import compare
-from levels.classroom.grading._namesakes import with_namesakes_apart
+from levels.classroom.grading._matching.match_report import match_fields, match_html, match_summary
+from levels.classroom.grading._matching.matches import compare
+from levels.classroom.grading._ownership.namesakes import with_namesakes_apart
+from levels.classroom.grading._replaying.enemy_errors import raise_enemy_error
 from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
 from levels.classroom.grading.autograders import Platform, write_autograder
 from levels.classroom.grading.corrections import (

@@ -18,7 +18,7 @@ from levels.tasks.orders import Action
 from tui.screens.cards._mode import OrdersMode
 from tui.screens.cards.lie_dialog import LieDialog
 from tui.screens.cards.menus import CrashMenu, Gap
-from tui.screens.generals._change_menu import Option
+from tui.screens.generals._keys.change_menu import Option
 from tui.view._frame.cards.letters import LETTERS, is_new_letter
 from tui.view.scenes.orders.attack_words import crash_keys, crash_text, letter_text
 from tui.view.scenes.orders.run import Run

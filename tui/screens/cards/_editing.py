@@ -12,7 +12,7 @@ from levels.format.orders.stages import nights_of
 from levels.tasks.orders import Action
 from tui.screens.cards._mode import OrdersMode
 from tui.screens.cards.menus import CardMenu, Gap, card_keys, card_text
-from tui.screens.generals._change_menu import Option
+from tui.screens.generals._keys.change_menu import Option
 from tui.view._frame.cards.letters import LETTERS, decisive_row
 from tui.view.panels.lines import Place
 from tui.view.scenes.orders.listing import place_of

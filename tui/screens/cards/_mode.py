@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from engine.checker.setup import Block
 from levels.session import moves
 from levels.tasks.orders import Action, StandingOrders, label_of
-from tui.screens.generals._change_menu import ChangeMenu, Option
-from tui.screens.generals._controls import PlayControls
+from tui.screens.generals._keys.change_menu import ChangeMenu, Option
+from tui.screens.generals._keys.controls import PlayControls
 from tui.view._frame.cards.letters import LETTERS, Entry, entries_of
 from tui.view.panels.lines import Place
 from tui.view.scenes.orders.listing import WRITING, line_at

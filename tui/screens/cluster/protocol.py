@@ -8,7 +8,7 @@ from engine.cached import cached_property
 from engine.checker.live.clock import ProtocolClock
 from engine.checker.live.machine import NewRequest
 from levels.format.page.page import Page
-from levels.page._attack_clock import EditedClock
+from levels.page._reruns.attack_clock import EditedClock
 from levels.page.live import Film, own_film
 from levels.session import moves
 from levels.session.session import Session

@@ -23,7 +23,7 @@ from tui.screens.base import GameScreen
 from tui.screens.cluster._clock import RealTime
 from tui.screens.cluster.find_bug import FindBug
 from tui.screens.dialogs import Notice
-from tui.screens.generals._board_keys import tab_labels
+from tui.screens.generals._keys.board_keys import tab_labels
 from tui.screens.worker import Worker
 from tui.view.board import Board, Panel
 from tui.view.cluster import details_of

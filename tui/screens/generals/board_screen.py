@@ -20,13 +20,13 @@ from tui.input.keymap import BY_ID, Scope, bindings
 from tui.screens.animator import Animator
 from tui.screens.base import GameScreen
 from tui.screens.dialogs import Notice
-from tui.screens.generals import _board_keys
-from tui.screens.generals._films import MoveAnimations
-from tui.screens.generals._history import History
-from tui.screens.generals._move_sender import MoveSender
-from tui.screens.generals._navigation import Navigation
-from tui.screens.generals._oracle_queries import OracleQueries
-from tui.screens.generals._story_line import StoryLine
+from tui.screens.generals._display.films import MoveAnimations
+from tui.screens.generals._display.story_line import StoryLine
+from tui.screens.generals._keys import board_keys as _board_keys
+from tui.screens.generals._keys.navigation import Navigation
+from tui.screens.generals._moves.history import History
+from tui.screens.generals._moves.move_sender import MoveSender
+from tui.screens.generals._moves.oracle_queries import OracleQueries
 from tui.screens.generals.sign_notes import SymbolHints, symbols_on
 from tui.screens.worker import QUICK, Wait, Worker
 from tui.view.board import Board, KeyAction, Panel

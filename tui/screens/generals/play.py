@@ -19,10 +19,10 @@ from tui.input.keymap import BY_ID, LETTERS, Scope, shown
 from tui.screens.base import END_DISTANCE
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Argue, BeginAgain, Missed
-from tui.screens.generals import _frame_keys
-from tui.screens.generals._board_keys import enter_picks, enter_sends
-from tui.screens.generals._drafting import DraftEditor
-from tui.screens.generals._predicting import INVITATION, PredictionPrompt
+from tui.screens.generals._keys import frame_keys as _frame_keys
+from tui.screens.generals._keys.board_keys import enter_picks, enter_sends
+from tui.screens.generals._keys.drafting import DraftEditor
+from tui.screens.generals._moves.predicting import INVITATION, PredictionPrompt
 from tui.screens.generals.board_screen import BoardScreen
 from tui.screens.generals.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
@@ -32,7 +32,7 @@ from tui.widgets.panel import PanelView
 
 if TYPE_CHECKING:
     from tui.screens.cards._keys import OrdersKeys
-    from tui.screens.generals._result import Result
+    from tui.screens.generals._display.result import Result
 
 EVALUATING_STATUS = "Trying this plan"
 """The status message while a plan is being evaluated."""
@@ -82,7 +82,7 @@ class PlayScreen(BoardScreen):
     def _show_result(self) -> bool:
         ended = (self.match, self.match.step.position.key) if self.shows_results and self._stage_over else None
         if ended != self._result_of:
-            from tui.screens.generals._result import Result
+            from tui.screens.generals._display.result import Result
 
             self._result_of, self.result = ended, Result(self) if ended else None
             if self.result is None:

@@ -12,7 +12,7 @@ from textual.widget import Widget
 from textual.widgets import Static
 
 from levels.format.page.page import page_of
-from levels.page._warnings import warning_text
+from levels.page._notes.warnings import warning_text
 from levels.page.briefing import sections
 from levels.page.completion import completion
 from levels.page.rulings import Ruling, tidied

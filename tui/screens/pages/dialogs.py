@@ -15,7 +15,7 @@ from engine.grammar import upper
 from engine.oracle.question import SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
-from levels.page._par import par_of
+from levels.page._judging.par import par_of
 from levels.page.briefing import Section, sections
 from levels.page.explain._edits import Edit
 from levels.page.rulings import Ruling

@@ -9,8 +9,8 @@ from textual.app import ComposeResult
 from engine.checker.world.trace import Trace
 from engine.grammar import upper
 from levels.format.level import Level
-from levels.page._run_caveats import run_caveats
-from levels.page._warnings import warning_texts
+from levels.page._notes.run_caveats import run_caveats
+from levels.page._notes.warnings import warning_texts
 from levels.page.caveats import caveats
 from levels.page.explain._edits import Edit
 from levels.page.explain.facts.steps import short

@@ -11,7 +11,7 @@ from levels.war_room._free_play import TITLE, Dials, Value
 from tui._stylesheets import STYLES
 from tui.input.keymap import bindings
 from tui.screens.base import GameScreen
-from tui.screens.generals._change_menu import FEW_VALUES, ChangeMenu, Option
+from tui.screens.generals._keys.change_menu import FEW_VALUES, ChangeMenu, Option
 from tui.view._frame.free_play import LABELS, frame_of, story
 from tui.view._frame.layout import draw_frame
 from tui.view.page._board.story import story_lines

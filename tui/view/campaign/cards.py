@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from levels.format._tracks import unnumbered
 from levels.format.exam_file import BEFORE, EXAM, exam_seed
 from levels.format.today_file import short_level, today_day
 from levels.player_data._attacks import on_path
@@ -39,68 +40,7 @@ A path that has only grown would end the chapter early for new players. It is li
 level that followed it, once that is optional.
 """
 
-UNNUMBERED = (
-    "march-at-dawn",
-    "urn",
-    "night-watch",
-    "half-the-army",
-    "autopilot",
-    "open-sesame",
-    "paymaster",
-    "group-chat",
-    "granary",
-    "scribes",
-    "first-page",
-    "council",
-    "treaty",
-    "road",
-    "archive",
-    "two-traitors",
-    "dead-or-slow",
-    "same-page",
-    "the-last-word",
-    "the-three-tents",
-    "the-urn",
-    "watchtowers",
-    "chain-of-seals",
-    "flight-computers",
-    "pay-once",
-    "granary-key",
-    "three-scribes",
-    "chronicle",
-    "sealed-orders",
-    "town-crier",
-    "nine-towns",
-    "one-gate",
-    "the-audit",
-    "ticket-office",
-    "head-count",
-    "one-more-receipt",
-    "ballot-after-ballot",
-    "five-scribes",
-    "senate",
-    "hung-vote",
-    "two-signatures",
-    "bad-sensor",
-    "expired-lease",
-    "stale-read",
-    "high-watermark",
-    "catching-up",
-    "lost-entry",
-    "forked-chain",
-    "fast-track",
-    "swordfish",
-    "post-office",
-    "one-last-letter",
-    "the-voting-urn",
-    "one-of-three",
-    "your-own-lies",
-    "sealing-wax",
-    "borrowed-seals",
-    "signed-update",
-    "the-fast-track",
-    "the-siege",
-)
+UNNUMBERED = unnumbered()
 """Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
 
 

@@ -4,9 +4,9 @@ from itertools import groupby
 from typing import Final
 
 from engine.grammar import full_stop, join_names
-from levels.page._enemies import is_stand_in, slower_warning
-from levels.page._inputs import counted_inputs, proof_limit, proof_scope
-from levels.page._unsupported import further_unsupported
+from levels.page._judging.enemies import is_stand_in, slower_warning
+from levels.page._notes.inputs import counted_inputs, proof_limit, proof_scope
+from levels.page._notes.unsupported import further_unsupported
 from levels.page.rulings import Ruling
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."

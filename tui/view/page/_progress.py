@@ -9,8 +9,8 @@ from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.search.verdicts import Result
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
-from levels.page._enemies import enemy_of, reporting_progress, slower_warning
-from levels.page._if_won import if_won
+from levels.page._judging.enemies import enemy_of, reporting_progress, slower_warning
+from levels.page._judging.if_won import if_won
 from levels.page.briefing import bounds
 from levels.page.rulings import Ruling, reporting
 from tui.view.page.results import amounts

@@ -6,8 +6,8 @@ from textwrap import wrap
 from typing import Final
 
 from engine.checker._readable import readable
-from levels.page._inputs import proved_inputs
-from levels.page._warnings import warning_texts
+from levels.page._notes.inputs import proved_inputs
+from levels.page._notes.warnings import warning_texts
 from levels.page.briefing import proof
 from levels.page.caveats import caveats
 from levels.page.explain._why.inquiry import inquiry_of

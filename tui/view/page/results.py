@@ -8,7 +8,7 @@ from engine.checker.search.verdicts import Result
 from engine.grammar import full_stop, join_names, quantity, upper
 from levels.format.page.page import Page, Weather
 from levels.io.sanitize import clean
-from levels.page._par import par_of
+from levels.page._judging.par import par_of
 from levels.page.briefing import Section, amount, bounds, zero_note
 from levels.page.certify import level_mistake
 from levels.page.explain.narrator import Narrator

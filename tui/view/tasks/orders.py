@@ -262,9 +262,9 @@ def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
             yield Line(f"    # {night.text(line)}{f': {card.term}' if card.term else ''}", "muted")
             yield from (Line(f"    {each}") for each in card.code[line.setting].source.strip().splitlines())
         if not orders[block]:
-            yield (Line("    pass"))
+            yield Line("    pass")
     if night.words.terms:
-        yield (Line(""))
+        yield Line("")
     yield from (Line(f"{word} is {term}", "gold") for word, term in night.words.terms)
 
 

@@ -200,7 +200,7 @@ def _not_reached(say: Phrases, question: Never, sites: Sequence[Site]) -> Iterat
 def _conditions_before(site: Site) -> Iterator[Site]:
     for outer, inner in zip(site.ancestry, site.ancestry[1:], strict=False):
         if outer.test is not None and inner.call is None:
-            yield (outer)
+            yield outer
         earlier = outer.children[: outer.children.index(inner)]
         yield from (
             e for e in earlier if e.test and e.exits and (e.branch, e.call) == (inner.branch, inner.call)

@@ -41,7 +41,7 @@ def _parts(phrase: Phrase) -> Iterator[Part]:
         yield phrase
     elif isinstance(phrase, str):
         if phrase:
-            yield (Part(phrase))
+            yield Part(phrase)
     else:
         for each in phrase:
             yield from _parts(each)

@@ -13,7 +13,7 @@ from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.campaign import page_topics, shipped
 from levels.format.load import load
 from levels.format.page.page import page_of
-from levels.page._enemies import slower_enemy
+from levels.page._judging.enemies import slower_enemy
 from levels.page.rulings import rule, tidied
 from tests import shared_replies
 from tests.engine.checker.simulated import weathers_of

@@ -8,7 +8,7 @@ from engine.checker._releases import CURRENT, Release
 from engine.checker._simulator import schedule
 from engine.checker._simulator.compiled import compiled_attacker
 from engine.checker._simulator.workers import Workers
-from levels.page._earlier_rules import under_release
+from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import rule, tidied
 from tests.engine.checker.simulated import weathers_of
 from tests.engine.checker.simulator import deep_bugs

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from levels.classroom.assignment import assigned_level
-from levels.classroom.grading._platform_script import classroom50, gradescope
+from levels.classroom.grading._platforms.platform_script import classroom50, gradescope
 from levels.classroom.grading.assigned_variants import read_table, table_of
 from levels.classroom.grading.autograders import write_autograder
 from levels.classroom.grading.homework import Homework, homework_of

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading._downloads import parse_path
-from levels.classroom.grading._owners import owners_of
+from levels.classroom.grading._ownership.owners import owners_of
+from levels.classroom.grading._platforms.downloads import parse_path
 from levels.classroom.roster import Roster, read_roster
 
 OWN = """\

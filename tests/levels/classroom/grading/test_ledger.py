@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from levels.classroom.grading._owners import owners_of
+from levels.classroom.grading._ownership.owners import owners_of
 from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.uploads import CanvasUpload, WorksheetUpload
 from levels.classroom.roster import read_roster

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading._match_report import match_html, match_summary
-from levels.classroom.grading._matches import compare
-from levels.classroom.grading._signatures import MIN_SIZE, signatures_of
+from levels.classroom.grading._matching.match_report import match_html, match_summary
+from levels.classroom.grading._matching.matches import compare
+from levels.classroom.grading._matching.signatures import MIN_SIZE, signatures_of
 from levels.classroom.grading.edit_history import EditHistory, Signature
 from levels.classroom.grading.graded import Attempt, Graded
 from levels.classroom.grading.grader import Grader

@@ -14,7 +14,7 @@ import pytest
 from levels.cards.text.writing import file_text
 from levels.cards.verdicts import verdicts_of
 from levels.classroom.grading import searches, workers
-from levels.classroom.grading._recent_results import MAX_TEXTS
+from levels.classroom.grading._replaying.recent_results import MAX_TEXTS
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.guard import Interrupted

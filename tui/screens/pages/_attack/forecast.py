@@ -14,7 +14,7 @@ from levels.page._attack.options import Item
 from levels.session.session import Session
 from tui.input.keymap import BY_ID
 from tui.screens.animator import Animator
-from tui.screens.generals._change_menu import ChangeMenu, Option
+from tui.screens.generals._keys.change_menu import ChangeMenu, Option
 from tui.screens.pages._attack.board import AttackBoard
 from tui.screens.pages._attack.play import AttackPlay, saved_attack
 from tui.view._frame.description import CLAIM, SELECT_ONLY, TOO_EARLY

@@ -7,7 +7,7 @@ from textual.timer import Timer
 
 from engine.checker.parse.syntax import CodeError, IndentError
 from levels.format.page.page import Page
-from levels.page._warnings import warnings_in
+from levels.page._notes.warnings import warnings_in
 from levels.page.rulings import Ruling, mistake_in, tidied
 from tui.platform import run_job
 from tui.screens.worker import Worker

@@ -4,7 +4,7 @@ from functools import partial
 
 from levels.format.level import Level
 from levels.format.page.page import page_of
-from levels.page._hint_titles import hint_title
+from levels.page._notes.hint_titles import hint_title
 from levels.page.hints import NO_HINT, hints_to_take
 from levels.session import moves
 from levels.session.position import Step

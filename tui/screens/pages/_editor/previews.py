@@ -10,7 +10,7 @@ from engine.grammar import full_stop
 from engine.oracle.question import SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import page_of
-from levels.page._attack_clock import EditedClock
+from levels.page._reruns.attack_clock import EditedClock
 from levels.page.explain.story import Story
 from levels.page.finale import death_runs, finale_mistake, finale_run
 from levels.page.live import Film, live_clock, live_setups, same_attack

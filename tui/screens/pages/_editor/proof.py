@@ -3,7 +3,7 @@
 from functools import partial
 
 from engine.checker._simulator.host import EnemyUnavailableError
-from levels.page._late_proofs import awaits_proof, with_proof
+from levels.page._judging.late_proofs import awaits_proof, with_proof
 from levels.page.rulings import Ruling
 from tui.platform import IN_BROWSER
 from tui.screens.pages._editor.host import Host

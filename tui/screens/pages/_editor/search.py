@@ -9,9 +9,9 @@ from textual.widget import Widget
 from engine.checker._simulator.host import EnemyUnavailableError
 from engine.oracle.question import SearchLimits
 from levels.format.page.page import Page
-from levels.page._enemies import slower_enemy
-from levels.page._inputs import proved_label
-from levels.page._last_edit import last_edit
+from levels.page._judging.enemies import slower_enemy
+from levels.page._notes.inputs import proved_label
+from levels.page._reruns.last_edit import last_edit
 from levels.page.explain._edits import Edit
 from levels.page.rulings import LONGER, Ruling, rule, tidied
 from levels.session import moves

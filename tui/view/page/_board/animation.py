@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from engine.checker.live.clock import moment_at
 from engine.cluster.moment import Moment
 from levels.format.page.page import Page
-from levels.page._attack_clock import AttackClock
+from levels.page._reruns.attack_clock import AttackClock
 from levels.page.explain._highlights import summary_without_code
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene

@@ -14,7 +14,7 @@ from engine.checker.setup import CLIENT
 from engine.cluster.moment import Moment
 from engine.model import Model
 from engine.owner import Owner
-from levels.page._attack_clock import AttackClock
+from levels.page._reruns.attack_clock import AttackClock
 from tui.view.cluster import panels
 from tui.view.cluster.details import Details
 from tui.view.cluster.picture import Picture

@@ -13,7 +13,7 @@ from engine.checker.run.machine import Variables
 from engine.checker.seals import Seal
 from engine.checker.setup import Setup
 from engine.checker.values import FrozenDict, size_of
-from levels.page._quorums import Quorum, quorums
+from levels.page._notes.quorums import Quorum, quorums
 from tui.view.page._board.frame import TIMERS, Frame, Values, is_deed
 from tui.view.page._board.shapes import Shape, entries_by_key, is_collection, shape_of, word_in
 from tui.view.panels.lines import tone_of

@@ -203,6 +203,6 @@ def build(draft: Draft) -> PlanView | None:
         fields["headline"] = f"{names[0]} now marches alone on only {risk:.3g}% of evenings."
     if fields["cost"] and isinstance(purse := task.terms.purse, int):
         fields["cost"] = f"{sum(draft.snapshot.spent.values())} of {amount(purse, task.terms.unit)}"
-        fields["cost"] += ": over budget" * fields["over_budget"]
+        fields["cost"] += ": over budget" if fields["over_budget"] else ""
     fields |= {"by_chance": by_chance or "loss" in enemy, "captures": enemy.get("captures", 0)}
     return Roads(camps=camps, lanes=tuple(lanes), risk=risk, **fields)

@@ -11,8 +11,8 @@ from typing import Final
 from engine.oracle.question import SearchLimits
 from levels.format.page.page import Page
 from levels.format.verdict_store import VerdictStore
-from levels.page._earlier_rules import earlier_pages
-from levels.page._enemies import slower_enemy
+from levels.page._judging.earlier_rules import earlier_pages
+from levels.page._judging.enemies import slower_enemy
 from levels.page.rulings import Ruling, mistake_in, rule, scores_if_won
 from levels.page.saved_tries import SavedTry, saved_ruling
 from levels.stage.turns import Stopped

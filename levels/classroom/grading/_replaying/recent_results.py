@@ -5,7 +5,7 @@ from functools import lru_cache
 from typing import Any, Final, TypeVar
 
 from levels.format.page.page import Page
-from levels.page._enemies import enemy_of
+from levels.page._judging.enemies import enemy_of
 
 T = TypeVar("T")
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 from engine.checker.parse.program import Program
 from engine.checker.parse.syntax import CodeError
 from engine.grammar import upper
-from levels.page._cues import cues_of
+from levels.page._reruns.cues import cues_of
 from levels.page.explain._edits import Edit, difference, edited_lines
 from levels.page.explain._versions import SideBySide, Version
 from levels.page.explain.narrator import Narrator

@@ -17,8 +17,8 @@ from tui.input.keymap import LETTERS, scope_commands
 from tui.screens.base import GameScreen
 from tui.screens.campaign._after_win import ends_path, go_on, leave_won
 from tui.screens.friend import ToFriend
-from tui.screens.generals import _frame_keys
-from tui.screens.generals._board_keys import fitting_keys, tab_labels
+from tui.screens.generals._keys import frame_keys as _frame_keys
+from tui.screens.generals._keys.board_keys import fitting_keys, tab_labels
 from tui.screens.worker import Wait
 from tui.view.campaign.cards import card_of, title_of
 from tui.view.campaign.lesson_end import is_summary_due

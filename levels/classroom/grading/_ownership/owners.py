@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from levels.classroom.grading._downloads import DownloadName, parse_path, path_parts
+from levels.classroom.grading._platforms.downloads import DownloadName, parse_path, path_parts
 from levels.classroom.identity import (
     GROUP_WORDS,
     Identifier,

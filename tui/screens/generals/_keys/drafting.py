@@ -10,8 +10,8 @@ from levels.session import moves
 from levels.session.run_moves import displaced_draft
 from levels.stage.entry import Entry
 from tui.input.keymap import LETTERS
-from tui.screens.generals._change_menu import FEW_VALUES, ChangeMenu, Option
-from tui.screens.generals._numbers import allowed, append_digit, numbers
+from tui.screens.generals._keys.change_menu import FEW_VALUES, ChangeMenu, Option
+from tui.screens.generals._keys.numbers import allowed, append_digit, numbers
 from tui.view._frame.generals.scene import FramedScene
 from tui.view.board import KeyAction
 from tui.view.board_queries import cycle_direction, next_blank, places_of

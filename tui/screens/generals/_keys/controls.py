@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from levels.session import moves
-from tui.screens.generals._drafting import DraftEditor
+from tui.screens.generals._keys.drafting import DraftEditor
 from tui.screens.worker import Worker
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from functools import cache, partial
 from typing import Final
 
 from engine.checker.parse.syntax import CodeError
-from levels.classroom.grading._signatures import Signature, signatures_of, too_short
+from levels.classroom.grading._matching.signatures import Signature, signatures_of, too_short
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.identity import same_id

@@ -5,7 +5,7 @@ from html import escape
 from typing import Any, Final
 
 from levels.classroom._attack_marks import has_attack, has_fix
-from levels.classroom.grading._matches import Comparison, Match
+from levels.classroom.grading._matching.matches import Comparison, Match
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Mark
 from levels.classroom.grading.publishing import _first_few

@@ -1,0 +1,1 @@
+"""Finds and reports work that matches a classmate's. No mark depends on it."""

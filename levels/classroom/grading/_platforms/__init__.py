@@ -1,0 +1,1 @@
+"""The files of learning platforms: their downloads, and the script of an autograder."""

@@ -1,0 +1,1 @@
+"""Turns keys into cursor moves and drafts, and says which keys apply."""

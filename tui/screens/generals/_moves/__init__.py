@@ -1,0 +1,1 @@
+"""Sends moves and queries to the worker, and steps through the history."""
