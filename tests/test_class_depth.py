@@ -11,6 +11,9 @@ EXCEPTIONS = {
     "SignedMessages": ["SignedMessages", "CollusionMachine", "SigningMachine", "Machine"],
     # It is drawn as an `Exam`, but is built from a date and judged differently.
     "Today": ["Today", "Exam", "Task", "Transitions"],
+    # Each overrides a few methods of today's checker, to read code as 0.5.0 did.
+    "EarlierChecker": ["EarlierChecker", "_EarlierExpressions", "CallChecker", "ExpressionChecker"],
+    "EarlierLevelChecker": ["EarlierLevelChecker", "_EarlierExpressions", "CallChecker", "ExpressionChecker"],
 }
 """Released chains in which no two classes can be merged. Do not add to them."""
 

@@ -2,6 +2,10 @@
 
 MOVED = {
     "strategikon.released.enemy": "engine.checker._earlier.enemy",
+    "levels.classroom.grading._downloads": "levels.classroom.grading._platforms.downloads",
+    "levels.classroom.grading._gradescope": "levels.classroom.grading._platforms.gradescope",
+    "levels.classroom.grading._owners": "levels.classroom.grading._ownership.owners",
+    "levels.classroom.grading._platform_script": "levels.classroom.grading._platforms.platform_script",
     "strategikon.released.duels": "engine.checker._earlier.duels",
     "strategikon.released.exchanges": "engine.checker._earlier.exchanges",
     "strategikon.released.storm": "engine.checker.search.asynchronous._earlier_storm",

@@ -84,6 +84,7 @@ def test_search_matches_word_prefixes_and_ranks_titles_first() -> None:
     assert found[0] == "locks"
     assert "blockchains" not in found
     assert [entry.id for entry in search("moving DAY", titles)] == [
+        "heterogeneity",
         "platform-goals",
         "kinds-of-middleware",
         "directories",

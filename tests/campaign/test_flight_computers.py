@@ -123,13 +123,17 @@ def test_a_lie_is_not_offered_where_it_would_only_replace_itself():
 def test_the_first_table_shows_whose_reading_was_crossed_out():
     trace = attacked(ALTIMETERS, ALTIMETERS.wrong["drop the outlier"], " 700 to Ada")
     shown = set(outcome_table(ALTIMETERS, trace).sentences())
-    assert {"GPS / At dawn: crossed out", "Radar / Tells Ada: 700 (a lie)", "Radar / At dawn: kept"} <= shown
+    assert {
+        "GPS / At dawn: crossed out",
+        "Radar / Tells Ada: 700 (from a traitor)",
+        "Radar / At dawn: kept",
+    } <= shown
 
 
 def test_the_table_follows_a_false_reading_from_the_gremlin_to_the_vote():
     trace = attacked(WIRE, WIRE.wrong["share the average"], "HEIGHT 450 to Ada")
     assert {
-        "Ada / Altimeters: 400 600 450 (a lie)",
+        "Ada / Altimeters: 400 600 450 (from a traitor)",
         "Ada / Sends: 483",
         "Ada / Flies by: 450",
         "Bea / Receives: 483",

@@ -90,7 +90,7 @@ def test_a_failure_says_what_happened(night, design, cause):
 def test_the_table_shows_each_file_with_its_lies_and_what_it_counted_as():
     attack = GOSSIP.verdict(GOSSIP.wrong["two slips are enough"]).attack
     assert {
-        "Decius / File on Felix: Marcus (a lie) Nero (a lie) → vote",
+        "Decius / File on Felix: Marcus (from a traitor) Nero (from a traitor) → vote",
         "Decius / In the urn: 4 ATTACK",
         "Decius / At dawn: attacks",
         "Felix / In the urn: 0 ATTACK",

@@ -156,7 +156,7 @@ def test_later_lies_stay_in_their_round_when_an_earlier_one_is_added_or_taken_ba
     trace = after(CHEAT, trace, 1, "Caesar sends ORDER attack to Secundus")
     trace = after(CHEAT, trace, 0, "Caesar sends ORDER attack to Primus")
     assert lies_in(trace) == [(1, 1), (2, 2)]
-    assert lies_in(after(CHEAT, trace, 0, "Take back this lie")) == [(2, 2)]
+    assert lies_in(after(CHEAT, trace, 0, "Take back this letter")) == [(2, 2)]
 
 
 def test_the_board_does_not_name_a_traitor_before_the_run():

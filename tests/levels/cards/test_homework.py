@@ -37,13 +37,16 @@ def assign(more=""):
     assert run(["assign", "week", *CLASS, "-o", "out"]) == 0
 
 
-@pytest.mark.parametrize(("order", "has_cases"), [('["pay"]', False), ('["pay", "the-order"]', True)])
-def test_the_handout_explains_nights_and_mentions_cases_only_for_other_levels(order, has_cases, capsys):
+@pytest.mark.parametrize(
+    ("order", "has_cases"),
+    [('["pay"]', False), ('["pay", "the-order"]', False), ('["pay", "three-all"]', True)],
+)
+def test_the_handout_explains_nights_and_mentions_cases_only_if_some_are_dealt(order, has_cases, capsys):
     assign(f"order = {order}")
     handout = Path("out/handout/students.md").read_text("utf-8")
     assert "night that you win earns its share" in handout
     assert "failed tries are free" in handout
-    assert ("Your cases" in handout) is has_cases
+    assert ("your cases" in handout) is has_cases
     assert "pay: no variants, because standing orders are the same" in capsys.readouterr().out
 
 
