@@ -100,6 +100,19 @@ assert OralMessages(4, 1).round_name(1) != "dawn"
     assert python("-Wignore", "-c", program) == ""
 
 
+def test_importing_the_game_leaves_mock_as_it_is():
+    program = """
+from unittest import mock
+owners = [mock, *(each for each in vars(mock).values() if isinstance(each, type))]
+before = [dict(vars(owner)) for owner in owners]
+import engine.protocols.oral.oral_messages, levels.session.level_session, tui.app
+for owner, members in zip(owners, before):
+    assert vars(owner).keys() == members.keys(), owner
+    assert all(vars(owner)[name] is member for name, member in members.items()), owner
+"""
+    assert python("-c", program) == ""
+
+
 def test_an_autospec_of_an_old_method_gets_the_instance():
     army = OralMessages(4, 1)
     with mock.patch.object(OralMessages, "called", autospec=True) as fake:

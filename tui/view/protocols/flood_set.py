@@ -68,12 +68,12 @@ def _rows(sight: Visibility) -> dict[Place, Row]:
         # Space toggles the crash, instead of going through every subset of the letters.
         turns = options[sight.drafted(place) == options[0].label].label if options[1:] else ""
         rows[p, 1] = replace(
-            rows[p, 1], why=f"Crash {sight.name(p)}?" if p not in down and bool(turns) else "", turns=turns
+            rows[p, 1], why=f"Crash {sight.name(p)}?" if p not in down and turns else "", turns=turns
         )
         for q in choice.subject.path:
             why = (
                 f"Crash {sight.name(p)} before he sends this letter?"
-                if p not in down and bool(options[1:])
+                if p not in down and len(options) > 1
                 else ""
             )
             if q in down:

@@ -167,7 +167,7 @@ class TableScene(Scene):
             own = ["own order: " if name == voter and pitch > 18 else "" for name in self.deciders]
             if self._shows_cards:
                 said = "I was told " if sender == voter else f"{sender} orders "
-                text = (said if pitch > 20 and bool(order) else "") + word(order or None)
+                text = (said if pitch > 20 and order else "") + word(order or None)
                 sketch.card(x, y + 2, pitch, text, "gold" if at == sketch.room.cursor else "line")
                 sketch.label(x, y + 5, sketch.glyphs.down, "network")
             vote = cell.value or order or self.default

@@ -64,7 +64,7 @@ class Listing:
         lines, spots = list[InkLine](), list[Spot]()
         fixed = [each for each in blocks if self._is_closed(each)]
         for block in (*(each for each in blocks if each not in fixed), *fixed):
-            if spaced and bool(lines):
+            if spaced and lines:
                 lines.append(())
             if block in fixed[:1] and not self.night.attack_wins:
                 lines.append(((_fixed_rule(room), "muted"),))

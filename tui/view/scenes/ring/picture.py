@@ -122,7 +122,7 @@ class Picture:
                 sheet.put(x + half + 2 if right else x - half - 1 - len(tent.rank), y - 1, tent.rank, "muted")
         else:
             # There is no line for the tent, so it stands beside the name.
-            if wide and bool(tent.rank) and len(name + tent.rank) < width - 7:
+            if wide and tent.rank and len(name + tent.rank) < width - 7:
                 name += f", {tent.rank}"
             sheet.sprite(x - cell_len(name) // 2 - 2, y, shape, tent.tone)
         here = cursor is not None and cursor[0] == process
