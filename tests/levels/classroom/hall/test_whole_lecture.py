@@ -60,6 +60,12 @@ def test_too_few_generals_and_too_few_rounds_get_their_own_pages():
     assert results["Those who chose 10 generals, 3 rounds"].endswith("Rounds: 4, not 3.")
 
 
+def test_a_vote_on_a_plan_does_not_show_why_the_wrong_choices_fail():
+    level = PACK.level("sealing-wax")
+    *_, number = (at for at, stage in enumerate(level.stages) if stage.hall)
+    assert stage_evidence(level, number) == ("Goal: Make three generals survive any traitor.",)
+
+
 def test_a_ship_that_is_not_the_cheapest_is_not_called_right():
     deeds = {page.head: page.deed for page in slides("four-computers")}
     assert deeds["Those who chose 3 computers that compare what they heard"] == "were right"

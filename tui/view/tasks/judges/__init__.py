@@ -43,12 +43,13 @@ def judge_view(owner: object) -> JudgeView:
 
 def known_facts(judge: Judge) -> list[str]:
     """The evidence in a plan's picture, for plain mode and the lecture hall, which do not draw it."""
-    facts = list(judge_view(judge).facts(judge))
-    for knob in judge.knobs():
+    facts, knobs = list(judge_view(judge).facts(judge)), judge.knobs()
+    for knob in knobs:
         if knob.text:
             facts.append(f"{upper(knob.title)}: {' '.join(knob.text.split())}")
         for choice in knob.choices:
-            if choice.text:
+            # With several knobs, the text explains a defeat, and would give the answer away.
+            if choice.text and len(knobs) == 1:
                 # "2 Never vote twice" already says which choice "line 2" is.
                 numbered = choice.text.partition(" ")[0] == choice.label.rpartition(" ")[2]
                 facts.append(choice.text if numbered else f"{upper(choice.label)}: {choice.text}")
