@@ -46,6 +46,7 @@ FAILED_RUNS = {
 }
 """An impossible night needs two defeats, and a futile attack one. Those tries still count in the next."""
 
+PROGRESS = r"Thinking …|[\d,]+ positions …"
 SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
 PHRASES = {
     r"Play “(.*)”\.": ("", "{0}"),
@@ -92,7 +93,7 @@ class Follower(PlainPlayer):
             yield "hint"
             while len(self.session.step.hints) < last:
                 yield "hint"
-            hint = self.reply.removeprefix("Thinking …\n").splitlines()[0]
+            hint = next(line for line in self.reply.splitlines() if not re.match(PROGRESS, line))
             self.log.append(hint)
             yield from self._obey(hint.removesuffix(ASK_AGAIN).strip(), hint.endswith(ASK_AGAIN))
         raise AssertionError(f"The hints loop: {self.log[-30:]}")
@@ -125,7 +126,7 @@ class Follower(PlainPlayer):
 
     def _obey_in_orders(self, hint: str) -> Lines:
         """Type the command that a hint describes. If a list follows, pick the quoted words from it."""
-        if found := re.fullmatch(r"In step (\d+): (.*?)\.(?: \(.*\))?", hint):
+        if found := re.fullmatch(r"In step (\d+)(?:, [^:]+)?: (.*?)\.(?: \(.*\))?", hint):
             command, option = f"step {found[1]}", found[2]
         elif found := re.fullmatch(r"Under “(.*?)”, (\w+) (.*)\.", hint):
             heading, verb, rest = found.groups()
