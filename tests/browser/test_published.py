@@ -27,7 +27,8 @@ def test_the_first_level_is_played_from_a_sub_path(browser: BrowserContext, serv
     tab = Tab(browser.new_page(), url)
     tab.sees("One last letter")
     tab.press("Enter", "Outcome")
-    tab.press("x", "captured")
+    tab.press("Space", "captures left 0 of 1")
+    tab.press("Enter", "Stage 1 of 4 won")
     tab.photograph("published")
     assert all(path.startswith(("/strategikon/", "/favicon")) for path in server.requests[first:])
 

@@ -148,9 +148,7 @@ def _describe(level: dict[str, object]) -> str:
     if level["won_by_copying"] == level["variants"]:
         effect = "They only relabel seats: one list of answers wins them all"
     else:
-        effect = (
-            f"They exchange seats, which changes the answers: those to the first win {level['won_by_copying']}"
-        )
+        effect = f"They exchange seats, so the first one's answers win only {level['won_by_copying']} of them"
     return f"{start}, proved to be equally hard. {effect}{cases}"
 
 
