@@ -92,11 +92,12 @@ class _Alias(StandIn):
         frees this object. Starting no earlier keeps the game's own calls direct. `mocking` has the exception.
         """
         member = getattr_static(self.cls, self.new, _ABSENT)
-        writable = member.fset if isinstance(member, property) else hasattr(member, "__set__")
-        if member is not _ABSENT and not writable:
-            if not isinstance(vars(self.cls).get(self.new), _Watching):
-                setattr(self.cls, self.new, _Watching(self.cls, self.new))
-            vars(self.cls)[self.new].old_names.add(self.old)
+        if member is _ABSENT:
+            return
+        if not isinstance(vars(self.cls).get(self.new), _Watching):
+            writable = member.fset if isinstance(member, property) else hasattr(member, "__set__")
+            setattr(self.cls, self.new, (_WatchingWritable if writable else _Watching)(self.cls, self.new))
+        vars(self.cls)[self.new].old_names.add(self.old)
 
 
 class _Watching(StandIn):
@@ -105,6 +106,9 @@ class _Watching(StandIn):
     def __init__(self, cls: Any, new: str) -> None:
         self.cls, self.new, self.member = cls, new, vars(cls).get(new, _ABSENT)
         self.old_names: set[str] = set()
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        self.cls = owner  # A dataclass with slots is a second class, made from the members of the first.
 
     def member_behind(self) -> Any:
         return _definition(self.cls, self.new)
@@ -115,6 +119,16 @@ class _Watching(StandIn):
         if member is _ABSENT:
             return getattr(super(self.cls, owner if instance is None else instance), self.new)
         return member.__get__(instance, owner) if hasattr(member, "__get__") else member
+
+
+class _WatchingWritable(_Watching):
+    """The same for a slot, or a property with a setter."""
+
+    def __set__(self, instance: Any, value: Any) -> None:
+        self.member_behind().__set__(instance, value)
+
+    def __delete__(self, instance: Any) -> None:
+        self.member_behind().__delete__(instance)
 
 
 def _watch_aliases(cls: type) -> None:

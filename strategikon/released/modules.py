@@ -52,6 +52,8 @@ class _Changes:
     """Name -> whether it was the module's own, rather than an old name."""
     replaced: dict[str, tuple[Any, Any]] = field(default_factory=dict)
     """Old name -> its original value, and the one that was assigned last."""
+    patched: dict[str, list[Any]] = field(default_factory=dict)
+    """Old name -> the value that each active `mock.patch` replaced, outermost first."""
     in_parts: dict[tuple[ModuleType, str], Any] = field(default_factory=dict)
     """(A module that was split from it, name) -> the value there before an assignment reached it."""
 
@@ -94,6 +96,8 @@ class _Module(ModuleType):
         # The import system assigns each module to its package once it has run.
         if _is_child(self, name, value):
             _adopt(value)
+        if is_mock_calling() and is_old_name(self, name):
+            _changes_of(self).patched.setdefault(name, []).append(_peek(self, name, default=None))
         caller = sys._getframe(1).f_globals.get("__name__")
         if caller == "importlib" and name == "__spec__":
             _prepare_reload(self, value)
@@ -113,10 +117,12 @@ class _Module(ModuleType):
         if own := name in vars(self):
             del vars(self)[name]
         else:
-            _require(self, name)
-            _restore(self, name)
-            if is_mock_calling():  # A patch ends by deleting a name that it did not find in `__dict__`.
+            found = _require(self, name)
+            # A patch ends by deleting a name that it did not find in `__dict__`.
+            if is_mock_calling() and (replaced := _changes_of(self).patched.get(name)):
+                _assign(self, name, found, replaced.pop())
                 return
+            _restore(self, name)
         _changes_of(self).deleted[name] = own
 
     def __dir__(self) -> list[str]:

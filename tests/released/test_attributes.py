@@ -100,6 +100,19 @@ assert OralMessages(4, 1).round_name(1) != "dawn"
     assert python("-Wignore", "-c", program) == ""
 
 
+def test_nested_patches_of_an_old_name_end_one_at_a_time():
+    with mock.patch("engine.properties.named", 1):
+        with mock.patch.object(properties, "named", 2, create=True):
+            assert properties.named == 2
+        assert properties.named == 1
+    assert callable(properties.named)
+
+
+def test_a_dataclass_with_slots_inherits_renamed_members_once_mock_is_imported():
+    program = "from unittest import mock; from levels.board import Grid; mock.Mock(spec=Grid)"
+    assert python("-Wignore", "-c", program) == ""
+
+
 def test_importing_the_game_leaves_mock_as_it_is():
     program = """
 from unittest import mock
