@@ -97,7 +97,7 @@ async def play():
         assert type(app.screen).__name__ == "PlayScreen", app.screen_stack
 asyncio.run(play())
 loaded = {{name.rpartition(".")[2] for name in sys.modules if name.startswith("strategikon.released.")}}
-assert loaded == {{"_spellings", "_warn", "members", "mocking", "modules", "moved"}}, loaded
+assert loaded == {{"_listing", "_spellings", "_warn", "members", "mocking", "modules", "moved"}}, loaded
 """
     python(code, tmp_path)
 
