@@ -25,7 +25,9 @@ from tui.view.orders_file.run_text import run_text
 from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
-LEVELS = [id for id in shipped().ids if shipped().level(id).has_nights]
+REPLACED = ["the-urn", "flight-computers"]
+"""Levels that have left the lists, and that homework may still set."""
+LEVELS = [*(id for id in shipped().ids if shipped().level(id).has_nights), *REPLACED]
 NIGHTS = {
     f"{id_}-{night.number}": night
     for id_ in (*LEVELS, *shipped().successors)
