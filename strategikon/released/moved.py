@@ -1734,6 +1734,7 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "tui.screens.campaign.level_list": {"Road": ("interface", "line_of_chapter")},
     "tui.screens.hall.present": {"PresentScreen": ("screen_members", f"{_WORKER} failed was_stopped")},
     "tui.screens.worker": {"Worker": ("screen_members", "waited")},
+    "tui.view._frame.generals.scene": {"FramedScene": ("_overview", "picture sections")},
     "tui.view.panels.body": {"Body": ("panels", "ELASTIC")},
     "tui.view.panels.field": {"Field": ("panels", "ELASTIC")},
     "tui.view.panels.roads": {"Roads": ("panels", "ELASTIC")},

@@ -46,7 +46,9 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
     plain, level, viewing = boards.board(snapshot), position.level, position.viewing
     # After a claim the picture shows an example, not the try that the player gave up.
     stale = ("messages", "votes", "facts") if snapshot.claimed else ()
-    scene = cache(plain.build_scene or (lambda: _scene(position, snapshot, plain)))
+    overview = bool(level and level.board and level.board.overview and not plain.build_scene)
+    picture = cache(plain.build_scene or (lambda: scenes.build(snapshot, plain)))
+    frame = cache(lambda: _framed(picture(), position, snapshot, only_tents=not overview))
     board = replace(
         plain,
         header=replace(plain.header, subtitle=level.subtitle if level else ""),
@@ -60,22 +62,24 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         costly=snapshot.costly,
         stake="" if viewing else snapshot.stake,
         fresh=position.tree.newest.number == 0 and not snapshot.over,
-        build_scene=scene,
-        build_frame=cache(lambda: _framed(scene(), position, snapshot, only_tents=True)),
+        build_scene=cache(lambda: _released_scene(picture(), frame())) if overview else picture,
+        build_frame=frame,
     )
     if isinstance(viewing, Recording):
         return replay_board(viewing, position, board)
     return without_choices(board, viewing.READ_ONLY) if viewing else board
 
 
-def _scene(position: Position, snapshot: Snapshot, board: Board) -> Scene | None:
-    scene, table = scenes.build(snapshot, board), position.level and position.level.board
-    return _framed(scene, position, snapshot) if table and table.overview else scene
+def _released_scene(picture: Scene | None, frame: Scene | None) -> Scene | None:
+    """`Board.scene` in a level with an overview. Programs for 0.7.0 expect a `Gate` without the frame."""
+    from tui.view.scenes.hills.gate import Gate
+
+    if frame and isinstance(picture, Gate):
+        return replace(picture, headline=frame.headline, cause=frame.cause, story=frame.story)
+    return frame
 
 
-def _framed(
-    scene: Scene | None, position: Position, snapshot: Snapshot, only_tents: bool = False
-) -> Scene | None:
+def _framed(scene: Scene | None, position: Position, snapshot: Snapshot, only_tents: bool) -> Scene | None:
     """A ring of tents always gets the frame. Other scenes get it only in a level that asks for the overview."""
     if scene is None or (only_tents and (snapshot.task or scene.HAS_OVERVIEW)):
         return scene
