@@ -240,9 +240,8 @@ def _challenge(
         raise click.UsageError("--watch needs a program: strategikon challenge NAME FILE.py --watch")
     if starter is not None and (name is None or program):
         raise click.UsageError("to write a starter file: strategikon challenge NAME --starter FILE.py")
-    page_option = (
-        "--effort" if effort is not None else "--why" if why else ("--slower-enemy" if slower_enemy else "")
-    )
+    page_options = {"--effort": effort is not None, "--why": why, "--slower-enemy": slower_enemy}
+    page_option = next((option for option, is_given in page_options.items() if is_given), "")
     if page_option and (watch or not program or name is None or not is_level(name)):
         raise click.UsageError(_PAGE_USAGE.format(page_option))
     if name is not None and is_level(name):

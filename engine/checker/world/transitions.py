@@ -208,9 +208,9 @@ class World(Moves, Goals, Transitions[State]):
 
     def _lied_to(self, state: State, lie: Move) -> frozenset[int]:
         number, enemy = self.lies(state)[lie.subject], self.enemy
-        used = ([] if enemy.repeats else [self.envelope(number).receiver]) + (
-            [] if enemy.duplicates else [~number]
-        )
+        used = [] if enemy.repeats else [self.envelope(number).receiver]
+        if not enemy.duplicates:
+            used.append(~number)
         return state.lied_to.union(used) if used else state.lied_to
 
     # The general interface.

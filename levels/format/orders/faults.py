@@ -45,7 +45,8 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     limited = ((fate, most, scope) for fate, most, scope in powers if most and fate not in unlimited)
     yield from (_some_letters(most, scope, fate, setup, words) for fate, most, scope in limited)
     if unlimited:
-        yield f"any letter may be {join_words([*unlimited, *(['overtaken'] if overtaken else [])], 'or')}"
+        fates = [*unlimited, "overtaken"] if overtaken else unlimited
+        yield f"any letter may be {join_words(fates, 'or')}"
     elif overtaken and not faults.max_delay:
         yield "letters arrive in any order"
 
@@ -54,7 +55,8 @@ def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup
     """As in "two letters from Anna may be lost"."""
     letters, items = "letter" if most == 1 else "letters", [each.split() for each in scope]
     owners = [f"{words.names.get(each[0], each[0])}'s" for each in items if each[0] in setup.cast]
-    groups = [f"{'of ' if most != 'any' else ''}{join_names(owners)} letters"] if owners else []
+    of = "" if most == "any" else "of "
+    groups = [f"{of}{join_names(owners)} letters"] if owners else []
     groups += (f"{letters} from {words.names.get(each[1], each[1])}" for each in items if each[0] == "from")
     groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.letters)
     amount = f"{_number(most)} " if isinstance(most, int) else ""
@@ -95,10 +97,10 @@ def _crashes(setup: Setup, words: Words) -> Iterator[str]:
         yield f"one {words.crash} may strike anybody"
     elif enemy.crashes > 1:
         yield f"{who} may {words.crash}, up to {enemy.crashes} times in total"
+    elif len(enemy.victims) > 1:
+        yield f"{who} may {words.crash}, but only one"
     else:
-        yield f"{who} may {words.crash}" + (
-            ", but only one" if len(enemy.victims) > 1 else (" once" if enemy.restarts else "")
-        )
+        yield f"{who} may {words.crash}" + (" once" if enemy.restarts else "")
 
 
 def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
@@ -109,10 +111,10 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
         who = _names(suspects, words, "and")
     elif len(suspects) == len(setup.cast):
         who = f"{_number(most)} {words.traitor}{'s' if most > 1 else ''}"
+    elif most > 1:
+        who = f"{_number(most)} of {_names(suspects, words, 'and')}"
     else:
-        who = (f"{_number(most)} of " if most > 1 else "") + _names(
-            suspects, words, "and" if most > 1 else "or"
-        )
+        who = _names(suspects, words, "or")
     if isinstance(faults.lies, int):
         what = f"send {_number(faults.lies)} letter{'s' if faults.lies != 1 else ''}"
     elif faults.lies == "one each":
@@ -204,8 +206,9 @@ def details_of(night: Night) -> Iterator[str]:
 
 def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     timer, anything = night.words.timer, faults.asynchronous
-    if absent := ([] if faults.lost or anything else ["lost"]) + ([] if anything else ["repeated"]):
-        yield f"No {'loyal ' if faults.traitors else ''}letter is {join_words(absent, 'or')}."
+    if not anything:
+        letter = "loyal letter" if faults.traitors else "letter"
+        yield f"No {letter} is repeated." if faults.lost else f"No {letter} is lost or repeated."
     late = ", unless one is late" if faults.late not in (0, "any") else ""
     if anything or night.setups[0].rounds:
         yield "Letters may overtake each other."

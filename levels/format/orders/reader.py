@@ -231,8 +231,11 @@ class _Reader:
                     else "remove “enemies” and “rule”"
                 )
                 refuse(("night", at, "faults"), f"to use “faults”, {message}")
-            for key in ("enemies", "rule") if table.faults else (("faults",) if table.enemies else ()):
-                values.pop(key, None)
+            if table.faults:
+                values.pop("enemies", None)
+                values.pop("rule", None)
+            elif table.enemies:
+                values.pop("faults", None)
             for key in INHERITED:
                 if (value := getattr(table, key)) is not None:
                     values[key], paths[key] = value, ("night", at, key)

@@ -71,13 +71,14 @@ class LieDialog(Dialog[Trick | None]):
         self._indent = max(7, *(len(key) + 1 for values in form.lies.values() for key in values))
         self._spots: dict[tuple[int, int], Region] = {}
         """(row, index of a value) -> where it is drawn."""
-        arrows = ((("↑↓", "row"),) if form.height > 1 else ()) + (
-            (("←→", "change"),) if form.height > 0 else ()
-        )
-        digits = (
-            (("0-9", "type"),) if any(part.is_number and len(part.values) > 9 for part in self.parts) else ()
-        )
-        self.KEYS = (_BUTTONS[0], *arrows, *digits, *_BUTTONS[1:])
+        keys = []
+        if form.height > 1:
+            keys.append(("↑↓", "row"))
+        if form.height > 0:
+            keys.append(("←→", "change"))
+        if any(part.is_number and len(part.values) > 9 for part in self.parts):
+            keys.append(("0-9", "type"))
+        self.KEYS = (_BUTTONS[0], *keys, *_BUTTONS[1:])
 
     @property
     def cursor_screen_offset(self) -> Offset:

@@ -55,11 +55,9 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
         if ran:
             links = step_links({say.record.step_of(each).number: Ran(each) for each in ran})
             verb, what = say.action(ran[-1])
-            last = (
-                f", and {'last ' if ran[1:] else ''}{verb}s {what}"
-                if ran[-1].arguments and verb != "run"
-                else ""
-            )
+            last = ""
+            if ran[-1].arguments and verb != "run":
+                last = f", and last {verb}s {what}" if ran[1:] else f", and {verb}s {what}"
             yield finding(subject, " runs in ", links, last, ".", line=line)
             subject = f"Line {line}"
         for same in blocked:
@@ -136,11 +134,9 @@ def _obstacle(say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Seq
         result = result_of(say, last) or (" comes first" if is_exit else " does not get to that helper")
         earlier = (finding(_values_in(say, each)).text for each in same[:-1])
         varies = bool(values) and (len(same) > _MAX_COMPARED or any(e != finding(values).text for e in earlier))
-        when = (
-            (" the last time" if steps.count(steps[-1]) > 1 else f" in step {steps[-1].number}")
-            if varies
-            else ""
-        )
+        when = ""
+        if varies:
+            when = " the last time" if steps.count(steps[-1]) > 1 else f" in step {steps[-1].number}"
         quote = code(test_of(say, last)[0])
         reason = [
             f"in line {last.line}, ",
