@@ -14,6 +14,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.stages import at_stage, win
 from tui.view.ending import ending
+from tui.view.game_board import board_of
 
 WAX, FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 
@@ -92,10 +93,11 @@ def test_the_second_win_shows_the_old_trick_fail():
 
 
 @pytest.mark.soak
-def test_a_win_says_what_the_search_covers_beyond_its_bound():
+def test_the_details_of_a_win_say_what_the_search_covers_beyond_its_bound():
     session = at_stage("chain-of-seals", 4)
     win(session)
-    assert "with up to 2 lies, and in random runs with more" in ending(session.step).headline
+    assert "found no way" in ending(session.step).headline
+    assert "with up to 2 lies, and in random runs with more" in " ".join(board_of(session).describe)
 
 
 @pytest.mark.soak
