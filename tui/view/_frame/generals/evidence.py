@@ -50,7 +50,7 @@ def outcome(ring: Ring) -> Pane:
     for tent in (each for each in ring.tents if each.order and each.captions and not each.rank):
         groups.setdefault((tent.captions[0][-1], tent.order), []).append(tent.name)
     lines = [
-        Line(f"{' '.join(names)}: {deed}", TONES.get(order, "plain")) for (deed, order), names in groups.items()
+        Line(f"{deed}: {' '.join(names)}", TONES.get(order, "plain")) for (deed, order), names in groups.items()
     ]
     if ring.forecast:
         lines = [Line(ring.forecast)]
