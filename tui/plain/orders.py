@@ -58,6 +58,9 @@ class OrdersCommands:
         kinds: set[str] = {each.kind for each in self._actions if isinstance(each, Edit | Trick)}
         if kinds.intersection(_TRICKS):
             kinds.add("step")
+        delays = [each for each in self._actions if isinstance(each, Trick) and each.kind == "delay"]
+        if delays and not next_delay(delays, self._now.trace):
+            kinds.remove("delay")  # They only take back other moves, which `step` offers.
         words = [usage for word, usage in _USAGE.items() if word in kinds]
         if self._task.offers_claim(self._now):
             words.append(
