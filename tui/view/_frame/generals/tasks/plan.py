@@ -44,7 +44,8 @@ def build(scene: Scene, snapshot: Snapshot, task: Plan) -> FramedScene | None:
         panes = _votes(sight, is_broken), outcome.pane(sight, "" if is_broken else "For example:")
         riders = army.riders(sight, sight.visible_messages)
         if cause and is_broken:
-            cause = _diagnosis(sight, _spelled_out(draft)) or cause
+            traitors = draft.setting.enemy.get("traitors") or len(run.now.traitors)
+            cause = _diagnosis(sight, _spelled_out(draft), traitors) or cause
     cells, rows = dials.of_plan(draft.dials)
     plan = orders.of_army(machine)
     if judge == "bribes" and len(draft.dials) == machine.processes:
@@ -121,10 +122,10 @@ def _spelled_out(draft: Draft) -> str:
     return " ".join(each.text for each in chosen if each.text)
 
 
-def _diagnosis(sight: Visibility, seal: str) -> str:
+def _diagnosis(sight: Visibility, seal: str, traitors: int) -> str:
     """Why an attack worked; "" unless the liars outvoted the truth, replayed a letter or had the last word.
 
-    `seal` says what the plan's seals vouch for.
+    `seal` says what the plan's seals vouch for. `traitors` is how many the enemy has: the attack may use fewer.
     """
     name, last = sight.name, sight.model.machine.rounds
     if (check := _closest_check(sight)) and check.is_lost:
@@ -150,7 +151,7 @@ def _diagnosis(sight: Visibility, seal: str) -> str:
     text = (
         f"{name(late.sender)} lied to {name(late.receiver)} in round {last}, and no round was left to check it."
     )
-    is_also_small = len(sight.processes) <= 3 * len(sight.run.now.traitors)
+    is_also_small = len(sight.processes) <= 3 * traitors
     return f"{text} And that is not this army's only weakness." if is_also_small else text
 
 
