@@ -46,15 +46,23 @@ async def test_a_trick_shows_the_end_of_the_run_and_a_held_letter_outwaits_every
         await you.play("night-watch")
         for _ in range(5):
             you.skip_stage()
-        await you.press("enter z")
-        assert "how this run ends" in you.shown()
+        await you.press("enter")
+        await hold(you, "Anna → Bruno NEWS")
+        assert you.says("As it stands:")
         assert "HUNTS" in you.shown()
-        for key in ("down", "up"):
-            await you.press(key)
-            assert "HUNTS" not in you.shown()
-        await you.press("down z")
-        assert you.match.run.now.phase == "won"
-        assert "Step " not in you.shown()
+        above = you.shown().partition("›Anna → Bruno")[0]
+        assert all(f"{name}'s hourglass runs out." in above for name in ("Anna", "Bruno", "Carla"))
+        await hold(you, "Carla → Anna NEWS")
+        await you.press("enter")
+        assert you.match.run.now.phase == "won", you.shown()
+
+
+async def hold(you, letter):
+    for _ in range(20):
+        if you.says(f"›{letter}"):
+            return await you.press("z")
+        await you.press("up")
+    raise AssertionError(you.shown())
 
 
 def chart(night, trace):
