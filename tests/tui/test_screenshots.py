@@ -100,8 +100,8 @@ async def test_the_animated_opening_shows_orders_being_broken_and_repaired() -> 
     first, later = (
         "".join(t for g in groups if g.get("opacity") == seen for t in g.itertext()) for seen in "10"
     )
-    assert "Send PAY for the waiting rider" in first
-    for text in ("2 coins", "Tear up the draft page", "Your orders hold!"):
+    assert "Write its number in the ledger" in first
+    for text in ("2 coins", "Tear up the draft page", "Your orders hold"):
         assert text in later
         assert text not in first
 
