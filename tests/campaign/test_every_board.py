@@ -135,7 +135,7 @@ def texts(board: Board) -> None:
         assert len(item.why) <= 2 * WIDE, item.why
     assert len(board.status) <= 2 * WIDE
     # Only the forge and the cases leave their instructions to the story.
-    told = board.scene.story if isinstance(getattr(board.scene, "source", board.scene), CaseScene) else ""
+    told = board.scene.story if isinstance(board.scene, CaseScene) else ""
     told = board.story if board.header.level == "rule-forge" else told
     assert board.status or told or not board.moves & {"set"}
     assert all(sentence.strip() for sentence in board.describe)

@@ -2,19 +2,25 @@
 
 import pytest
 
+from levels.certification.reference_play import follow
 from strategikon import LevelSession, board_of, shipped
 from tests.campaign.test_your_own_lies import at_stage
 from tui.view.scenes.hills.gate import Gate
+from tui.view.scenes.knobs import KnobScene
 from tui.view.scenes.ring.scene import Ring
+from tui.view.tasks.arguments import CaseScene
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
 
-def test_the_two_armies_keep_their_gate():
-    board = board_of(LevelSession(shipped().level("one-last-letter")))
-    assert isinstance(board.scene, Gate)
-    assert [row.place for row in board.scene.rows] == [0]
-    assert board.framed.scene.HAS_OVERVIEW
+def test_the_two_armies_keep_their_scenes():
+    boards = []
+    session = LevelSession(
+        shipped().level("one-last-letter"), record=lambda _: boards.append(board_of(session))
+    )
+    follow(session)
+    assert {type(each.scene) for each in boards} == {Gate, KnobScene, CaseScene}
+    assert all(each.framed.scene.HAS_OVERVIEW for each in boards)
 
 
 def test_an_overview_keeps_its_picture_and_its_sections():

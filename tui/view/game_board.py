@@ -62,7 +62,7 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         costly=snapshot.costly,
         stake="" if viewing else snapshot.stake,
         fresh=position.tree.newest.number == 0 and not snapshot.over,
-        build_scene=cache(lambda: _released_scene(picture(), frame())) if overview else picture,
+        build_scene=cache(lambda: _released_scene(picture(), frame(), snapshot)) if overview else picture,
         build_frame=frame,
     )
     if isinstance(viewing, Recording):
@@ -70,13 +70,14 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
     return without_choices(board, viewing.READ_ONLY) if viewing else board
 
 
-def _released_scene(picture: Scene | None, frame: Scene | None) -> Scene | None:
-    """`Board.scene` in a level with an overview. Programs for 0.7.0 expect a `Gate` without the frame."""
-    from tui.view.scenes.hills.gate import Gate
+def _released_scene(picture: Scene | None, frame: Scene | None, snapshot: Snapshot) -> Scene | None:
+    """`Board.scene` in a level with an overview: the frame only where 0.7.0 had one, which programs rely on."""
+    from tui.view._frame.generals.hills import shows_hills
 
-    if frame and isinstance(picture, Gate):
-        return replace(picture, headline=frame.headline, cause=frame.cause, story=frame.story)
-    return frame
+    had_frame = (snapshot.task or snapshot.part.role == "traitor") and not shows_hills(frame)
+    if had_frame or picture is None or frame is None:
+        return frame
+    return replace(picture, headline=frame.headline, cause=frame.cause, story=frame.story)
 
 
 def _framed(scene: Scene | None, position: Position, snapshot: Snapshot, only_tents: bool) -> Scene | None:

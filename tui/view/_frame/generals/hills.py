@@ -14,6 +14,7 @@ from tui.view._frame.generals import dials, orders
 from tui.view._frame.generals.scene import Film, FramedScene
 from tui.view.panels.drawing import Line
 from tui.view.panels.prose import Prose
+from tui.view.panels.scene import Scene
 from tui.view.scenes.hills import letters as gate_letters
 from tui.view.scenes.hills import valley
 from tui.view.scenes.hills._planned import PlannedLetters
@@ -34,6 +35,11 @@ _STATES: Final = {
 }
 _Ride = tuple[int, float, float]
 """The index of a letter, and how far it has travelled before and after."""
+
+
+def shows_hills(scene: Scene | None) -> bool:
+    worlds = scene.content.scene if isinstance(scene, FramedScene) else None
+    return isinstance(worlds, tuple) and any(isinstance(each.cast, Hills) for each in worlds)
 
 
 def of_gate(gate: Gate, model: Model) -> FramedScene:
