@@ -93,7 +93,7 @@ def test_a_night_is_reopened_with_the_orders_that_won_it():
 def test_one_night_of_a_won_level_is_shortened_without_risking_the_win(tmp_path):
     home = Home(tmp_path)
     session = win_with_a_long_first_night(open_match(LEVEL, home=home))
-    assert session.stars[1].why == "night 1 took 5 lines; the best known has 4"
+    assert session.stars[1].why == "stage 1 took 5 lines; the best known has 4"
     session.play(moves.Retry())
     assert (session.stage, session.status) == (0, "playing")
     found = replay(read_transcript(saved(home)), LEVEL)
