@@ -81,8 +81,8 @@ def pytest_collection_finish() -> None:
 def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
     """Free a module's garbage and freeze the rest, so that later collections do not scan it again."""
     yield
-    # These tests fill large caches and leave few cycles, so a collection would find little.
-    if not request.module.__name__.startswith(("tests.engine.", "tests.campaign.")):
+    # These tests fill large caches, and leave enough garbage to be worth a collection only in a soak run.
+    if os.environ.get("SOAK") or not request.module.__name__.startswith(("tests.engine.", "tests.campaign.")):
         gc.collect(1)  # A large board's screen unfreezes everything into generation 2.
     gc.freeze()
 
