@@ -34,6 +34,7 @@ RELEASES = (
     "7be87469",
     "825033cb",
     "3db329c9",
+    "fff95b30",
     "now",
 )
 CAMPAIGN = ("three-tents", "the-fourth-general", "seven-tents", "retreat-to-be-safe", "seal-and-wax")

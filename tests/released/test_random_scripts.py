@@ -20,6 +20,7 @@ from tui.cli.entry import run
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
 RELEASES = (
+    "fff95b30",
     "3db329c9",
     "825033cb",
     "7be87469",
