@@ -1,34 +1,47 @@
 """The members of the scene that `board_of` gave in 0.7.0, in a level with an overview."""
 
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import Iterator
+from typing import Any, NamedTuple
 
-from tui.view._frame.description import Letter, Pane
-from tui.view._frame.queue import draw_queue
-from tui.view.panels.body import Body, RenderContext
-from tui.view.panels.drawing import Drawing
-from tui.view.panels.lines import plain
+from tui.view._columns.description import World
+from tui.view.panels.drawing import Line
+from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
 
 
-class FramedScene:
+class _Section(NamedTuple):
+    title: str
+    parts: tuple[Prose, ...]
+    width: int = 0
+
+
+class ColumnScene:
     @property
     def picture(self: Any) -> Scene | None:
-        picture: Scene | None = self.source
+        picture: Scene | None = self.source() if self.source else None
         return picture
 
     @property
-    def sections(self: Any) -> tuple[Pane, Pane, Pane]:
+    def sections(self: Any) -> tuple[_Section, ...]:
         """Messages, Votes and Outcome."""
-        return Pane("Messages", (_Queue(self.content.letters),)), self.content.votes, self.content.outcome
+        world: World = self.content.worlds[-1]
+        texts = {"Messages": list(_letters(world)), "Votes": [], "Outcome": []}
+        for table in world.tables:
+            for cells, label in table.rows:
+                said = (
+                    f"{world.cast[column].name}: {cell.text}" for column, cell in cells.items() if cell.text
+                )
+                texts["Votes" if table.title.startswith("Votes") else "Outcome"].append(
+                    "  ".join((label, *said)).strip()
+                )
+        return tuple(_Section(title, (Prose(tuple(map(Line, own))),)) for title, own in texts.items())
 
 
-@dataclass(frozen=True)
-class _Queue(Body):
-    letters: tuple[Letter, ...]
-
-    def draw(self, room: RenderContext) -> Drawing:
-        return draw_queue(self.letters, 0, room)
-
-    def text(self) -> list[str]:
-        return [plain(line) for line in self.draw(RenderContext(80, 2 * len(self.letters))).lines]
+def _letters(world: World) -> Iterator[str]:
+    for row in world.messages:
+        if row.sender is None:
+            yield row.kind
+        else:
+            yield from (
+                f"{world.cast[row.sender].name} → {world.cast[e.column].name} {e.text}" for e in row.letters
+            )

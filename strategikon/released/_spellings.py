@@ -472,7 +472,7 @@ OLD_SPELLINGS = {
     "tui.screens.generals._keys.drafting": "Drafting typed_next",
     "tui.screens.generals._display.films": "Film Films",
     "tui.screens.generals._keys.navigation": "bead_from",
-    "tui.screens.generals._keys.numbers": "typed_next",
+    "tui.view._columns.numbers": "typed_next",
     "tui.screens.generals._moves.oracle_queries": "ASKING",
     "tui.screens.cards._keys": "OrdersEditor",
     "tui.screens.generals._moves.predicting": "Predicting",

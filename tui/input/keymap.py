@@ -115,7 +115,8 @@ def _letter(id: str, key: str, title: str, help: str, idle: str) -> Command:
 def _jump(digit: int) -> Command:
     return Command(
         f"panel-{digit}", (str(digit),), "jump", f"Type {digit}",
-        "Types a number, or selects the tent with that number.", "Navigation", ("play", "cluster"),
+        "Chooses the option with that digit, types a number, or selects that tent.", "Navigation",
+        ("play", "cluster", "orders"),
         family="1-9",
     )  # fmt: skip
 
@@ -205,7 +206,7 @@ COMMANDS: tuple[Command, ...] = (
             "Sends, decides or submits, as the footer says.",
             "Orders", ("play", "orders"), "dispatch", rank=1),
     Command("cycle", ("space",), "change", "Change the selected value",
-            "Changes the selected thing. If it has more than three values, opens a menu of them.",
+            "Changes the selected thing. If it has more than three options, they lie at the bottom.",
             "Orders", ("play", "orders"), "set", rank=30,
             idle=KeyText("There is nothing to change here. {Next-panel} moves on.")),
     _letter("letter-attack", "a", "Set ATTACK", "Sets the selection to ATTACK.",
@@ -234,8 +235,8 @@ COMMANDS: tuple[Command, ...] = (
     _letter("letter-o", "o", "Let the timeout fire", "Fires the timeout of the selected process.",
             KeyText("Nobody can time out here.")),
     Command("claim", ("i",), "impossible", "Claim: this cannot be done",
-            "Claims that nobody could reach this goal. You will have to show why; "
-            "a false claim costs a star.",
+            "Claims that nobody could reach this goal. You will have to show why. "
+            "If a false claim would cost a star, you are asked first.",
             "Orders", ("play",), "claim", rank=50, button="impossible",
             idle=KeyText("There is nothing to claim here.")),
     Command("forge", ("G", "f"), "try to forge", "Forge a seal",
@@ -434,24 +435,23 @@ COMMANDS: tuple[Command, ...] = (
              "Goes to the end of the next branch of the history.", "Time"),
     # Standing orders.
     _orders("add-line", "plus", "insert", "Insert a line",
-            "Inserts a line below the selected one. A card has the same shortcut (1-9, then letters) "
-            "throughout a level, even in menus that do not show it.", silent="a"),
-    _orders("add-above", "A", "insert above", "Insert a line above", "Inserts a line above the selected one."),
+            "Inserts the first spare card below this line. A digit inserts its card, even twice.", silent="a"),
+    _orders("add-above", "A", "insert above", "Insert a line above", "Inserts the first spare card above it."),
     _orders("delete-line", "minus", "delete", "Delete the line or the lie",
             "Deletes the selected line, or a lie of yours."),
     _orders("line-up", "less_than_sign shift+up", "move up", "Move the line up",
-            "Moves the selected line up, or from the top into an earlier block.", silent="w"),
+            "Moves the selected line, letter or crash up. A top line goes into an earlier block.", silent="w"),
     _orders("line-down", "greater_than_sign shift+down", "move down", "Move the line down",
-            "Moves the selected line down, or from the bottom into a later block.", silent="s"),
+            "Moves the selected line, letter or crash down. A last line goes into a later block.", silent="s"),
     _orders("replace-line", "equals_sign", "replace", "Replace the line",
-            "Puts another line in the place of the selected one."),
+            "Swaps the selected line for the next spare card."),
     # Where there is nothing to capture, this still deletes, as it did before "delete-line" existed.
     _orders("remove", "x", "lose", "Lose the letter",
-            "Loses the selected letter, so that it never arrives.", silent="delete"),
+            "Loses the selected letter, or takes out the selected line, lie or crash.", silent="delete"),
     _orders("delay", "z", "hold", "Hold the letter back",
             "Lets something else happen before the letter arrives. A held letter is held longer."),
     _orders("interrupt", "k", "crash", "Crash the process",
-            "Crashes the receiver of the selected letter. In its menu, a digit means after that line."),
+            "Crashes the receiver of the selected letter."),
     _orders("hand-over", "l", "skip the attack", "Let the enemy attack",
             "Skips your attack, at no cost. The enemy shows the simplest one.", rare=True),
     _orders("no-orders", "i", "impossible", "Claim: this cannot be done",

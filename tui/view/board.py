@@ -140,7 +140,7 @@ class Board:
 
     @property
     def framed(self) -> "Board":
-        """The board as the play screen shows it: a ring of tents is replaced by the frame."""
+        """The board as the play screen shows it: in columns, if the stage has them."""
         return _with_frame(self) if self.build_frame else self
 
 

@@ -47,7 +47,7 @@ class Ending:
 
 
 def ending(step: Step) -> Ending:
-    position, board = step.position, board_of(step)
+    position, board = step.position, board_of(step).framed
     scene, level = board.scene, position.level
     headline = scene.headline if scene else ""
     if level is None:

@@ -1,13 +1,16 @@
 """Builds the board that the player sees in a game. Some panels run a search, so build it in the worker."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from functools import cache, singledispatch
 
+from engine.model import Model
 from levels.session.position import Position, Step
 from levels.session.recording import Recording
 from levels.session.session import Session
 from levels.session.undo import can_undo
 from levels.stage.snapshot import Snapshot
+from levels.stage.task import Task
 from tui.view import boards, scenes
 from tui.view.board import Board, Panel
 from tui.view.boards.assemble import LazyBoard
@@ -48,7 +51,7 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
     stale = ("messages", "votes", "facts") if snapshot.claimed else ()
     overview = bool(level and level.board and level.board.overview and not plain.build_scene)
     picture = cache(plain.build_scene or (lambda: scenes.build(snapshot, plain)))
-    frame = cache(lambda: _framed(picture(), position, snapshot, only_tents=not overview))
+    frame = cache(lambda: _in_columns(picture, position, snapshot, overview))
     board = replace(
         plain,
         header=replace(plain.header, subtitle=level.subtitle if level else ""),
@@ -62,7 +65,7 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         costly=snapshot.costly,
         stake="" if viewing else snapshot.stake,
         fresh=position.tree.newest.number == 0 and not snapshot.over,
-        build_scene=cache(lambda: _released_scene(picture(), frame(), snapshot)) if overview else picture,
+        build_scene=cache(lambda: _released_scene(picture, frame(), snapshot)) if overview else picture,
         build_frame=frame,
     )
     if isinstance(viewing, Recording):
@@ -70,23 +73,28 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
     return without_choices(board, viewing.READ_ONLY) if viewing else board
 
 
-def _released_scene(picture: Scene | None, frame: Scene | None, snapshot: Snapshot) -> Scene | None:
-    """`Board.scene` in a level with an overview: the frame only where 0.7.0 had one, which programs rely on."""
-    from tui.view._frame.generals.hills import shows_hills
+def _released_scene(
+    picture: Callable[[], Scene | None], board: Scene | None, snapshot: Snapshot
+) -> Scene | None:
+    """`Board.scene` in a level with an overview: the board only where 0.7.0 had one, which programs rely on."""
+    model = snapshot.model
+    machine = getattr(getattr(model, "stage", None), "scenario", model)
+    had_board = (snapshot.task or snapshot.part.role == "traitor") and getattr(machine, "processes", 0) != 2
+    if had_board or board is None or (old := picture()) is None:
+        return board
+    return replace(old, headline=board.headline, cause=board.cause, story=board.story)
 
-    had_frame = (snapshot.task or snapshot.part.role == "traitor") and not shows_hills(frame)
-    if had_frame or picture is None or frame is None:
-        return frame
-    return replace(picture, headline=frame.headline, cause=frame.cause, story=frame.story)
 
+def _in_columns(
+    picture: Callable[[], Scene | None], position: Position, snapshot: Snapshot, overview: bool
+) -> Scene | None:
+    """The board in columns, or else the stage's own picture."""
+    if (snapshot.task and not overview) or not isinstance(snapshot.model, Model | Task):
+        return picture()
+    from tui.view._columns.generals.build import build
 
-def _framed(scene: Scene | None, position: Position, snapshot: Snapshot, only_tents: bool) -> Scene | None:
-    """A ring of tents always gets the frame. Other scenes get it only in a level that asks for the overview."""
-    if scene is None or (only_tents and (snapshot.task or scene.HAS_OVERVIEW)):
-        return scene
-    from tui.view._frame.generals.build import framed
-
-    return framed(scene, position, snapshot, only_tents)
+    board = build(position, snapshot, overview)
+    return replace(board, source=picture) if board else picture()
 
 
 def _story(position: Position) -> str:

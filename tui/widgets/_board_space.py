@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from textual.geometry import Size
 
+from tui.view._columns.story import STORY_HEIGHT, story_with_rule
 from tui.view.panels.body import Body, RenderContext
 from tui.view.panels.grid import Grid
 from tui.view.panels.rows import Rows
@@ -141,9 +142,9 @@ class BoardSpace:
     def _reserve(self, width: int, message: int) -> tuple[int, int]:
         """The lines for the story and the hand. They keep their room, so that the scene stays in place."""
         view = self._view
-        opening = max(2, view.story.height_for(width, view._board.story))
-        # A frame has better use for the empty line above the rule.
-        gap = 0 if view.stage.scene and view.stage.scene.HAS_OVERVIEW else 1
+        opening, gap = max(2, view.story.height_for(width, view._board.story)), 1
+        if view.stage.scene and view.stage.scene.HAS_OVERVIEW:
+            opening, gap = max(STORY_HEIGHT, view.story.height_for(width, story_with_rule(view._board))), 0
         story, total = self._reserved.get(width, (opening, opening + gap))
         most = DETAIL_HEIGHT + 1 if view.stage.scene else self.hand_height
         selection = min(self.hand_height, most)

@@ -8,6 +8,7 @@ from rich.segment import Segment
 from textual.strip import Strip
 
 from tui.look.theme import ink_for
+from tui.view.board import Panel
 from tui.view.panels.body import Body, RenderContext, drawn
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.glyphs import Glyphs, spell
@@ -49,7 +50,7 @@ class SceneView(PanelView):
             self._redraw()
 
     def swap(self, swapped: bool) -> None:
-        """Give a frame's Orders the room of its scene, or take it back."""
+        """Make room for Orders beside a wide cast, or take it back."""
         self.swapped = swapped
         self._redraw()
 
@@ -73,6 +74,13 @@ class SceneView(PanelView):
             for y, line in enumerate(drawing.lines)
         )
         return Drawing(list(lines), drawing.spots)
+
+    def _set_panel(self, panel: Panel) -> None:
+        """In columns, a position means the same letter after any move, whichever choice it is by then."""
+        cursor = self._cursor
+        super()._set_panel(panel)
+        if self.scene and self.scene.HAS_OVERVIEW and cursor in self._choices:
+            self._cursor = cursor
 
     def _first(self) -> Place:
         return (self.scene and self.scene.start()) or super()._first()
@@ -105,9 +113,11 @@ class SceneView(PanelView):
         return moved
 
     def move_far(self, way: int) -> None:
-        """In a frame, the cursor stays in its panel."""
-        if self.scene and self.scene.HAS_OVERVIEW and self.cursor:
-            self.select((min if way < 0 else max)(at for at in self.choices if at[1] == self.cursor[1]))
+        """In columns, the cursor goes as far up or down as the arrows would."""
+        if self.scene and self.scene.HAS_OVERVIEW and (at := self.cursor):
+            while further := self.scene.step(at, 0, way):
+                at = further
+            self.select(at)
         else:
             super().move_far(way)
 
@@ -115,7 +125,7 @@ class SceneView(PanelView):
         return self.row is not None and self.row.state == "open"
 
     def _wheel(self, by: int) -> None:
-        """A frame always fits, so the wheel moves through its rows."""
+        """A board in columns always fits, so the wheel moves through its rows."""
         if not self.scroll_lines(by) and self.scene and self.scene.HAS_OVERVIEW:
             self.move(0, by)
 

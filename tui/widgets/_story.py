@@ -2,8 +2,9 @@
 
 from collections.abc import Callable
 
-from tui.view.panels.glyphs import UNICODE, spell
+from tui.view.panels.glyphs import spell
 from tui.view.panels.lines import InkLine, Tone, wrap
+from tui.widgets._glyphs import glyphs_of
 from tui.widgets.status import StatusLine, draw
 
 
@@ -24,9 +25,9 @@ class StoryView(StatusLine):
 
     def height_for(self, width: int, text: str | None = None) -> int:
         """The number of lines that a text, or else the current message, takes up."""
-        text = spell(self._text if text is None else text, getattr(self.app, "glyphs", UNICODE))
+        text = spell(self._text if text is None else text, glyphs_of(self))
         return len(wrap(text, width)) if text else 0
 
     def _drawn(self, width: int) -> list[InkLine]:
-        glyphs, height = getattr(self.app, "glyphs", UNICODE), self.content_size.height
+        glyphs, height = glyphs_of(self), self.content_size.height
         return draw(self._text, self._tone, max(1, width), glyphs, max(1, height))

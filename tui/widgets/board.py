@@ -18,6 +18,7 @@ from tui.view.panels.prompts import Terms
 from tui.view.panels.signs import Meaning
 from tui.widgets._board_parts import BLANK, PLAYING, parts_of, rules_of, untitled
 from tui.widgets._board_space import BoardSpace
+from tui.widgets._glyphs import glyphs_of
 from tui.widgets._scene_view import SceneView
 from tui.widgets._story import StoryView
 from tui.widgets.drawer import Drawer
@@ -79,7 +80,7 @@ class BoardView(Widget):
 
     @property
     def glyphs(self) -> Glyphs:
-        return getattr(self.app, "glyphs", UNICODE)
+        return glyphs_of(self)
 
     # Content.
 
@@ -204,7 +205,9 @@ class BoardView(Widget):
         # A free try needs no warning.
         cost = ". ".join(filter(None, (self._board.terms if self._board.costly else "", self._board.stake)))
         self._fill_part("#terms", untitled("terms", Terms(self._divider or cost, claim=False)))
-        rules = self._fill_part("#rules", untitled("rules", rules_of(self._board)))
+        # A board in columns has its rule in the story.
+        rule = BLANK if scene and scene.HAS_OVERVIEW else rules_of(self._board)
+        rules = self._fill_part("#rules", untitled("rules", rule))
         self._space.measure(hand, rules, pages, drawer.pages[self._focused].body if self.in_drawer else None)
         self._request_space()
         if self._focused == "#hand" and "#hand" not in self._tab_stops:

@@ -6,9 +6,10 @@ from textual.strip import Strip
 
 from engine.grammar import upper
 from tui.view.board import Header
-from tui.view.panels.glyphs import UNICODE, Glyphs, spell
+from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.goal import Goal
 from tui.view.panels.lines import InkLine, crop, tint, width_of
+from tui.widgets._glyphs import glyphs_of
 from tui.widgets.selectable import Selectable
 
 GAP = 3
@@ -30,7 +31,8 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
     if par and header.short_spent and width_of(bare + spent + brief) > width:
         spent = part(gap + header.short_spent, "plain")
     # A target and the amount spent matter more than the goal's label, and the role, which the picture shows.
-    needed = width_of(spent + brief) if par else 0
+    dots = 0 if header.clock else len(header.short_stage and gap + header.short_stage)
+    needed = dots + (width_of(spent + brief) if par else 0)
     left = _goal(goal, width - needed, glyphs) if goal else part(header.title, "plain bold")
     if width_of(you + left + spent + target) > width:
         target = brief
@@ -42,7 +44,8 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
     stage = part(header.short_stage and gap + header.short_stage, "muted")
     kept: dict[int, InkLine] = {}
     # By importance, each with its position in the line. A longer clock replaces a shorter one.
-    for at, spans in ((3, spent), (4, target), (2, stage), (2, short_clock or clock), (1, title), (2, clock)):
+    parts = (3, spent), (4, target), (2, stage), (2, short_clock or clock), (1, title), (2, clock)
+    for at, spans in ((5, stage), *parts[:2], parts[4]) if dots else parts:
         if width_of(left) + sum(map(width_of, (kept | {at: spans}).values())) <= width:
             kept[at] = spans
     right = [span for at in sorted(kept) for span in kept[at]]
@@ -87,4 +90,4 @@ class HeaderLine(Selectable):
         return draw(self._header, self.content_size.width, glyphs, self._goal) if self._header else ()
 
     def render_line(self, y: int) -> Strip:
-        return self.strip_of(self.drawn(getattr(self.app, "glyphs", UNICODE)), self.content_size.width, y)
+        return self.strip_of(self.drawn(glyphs_of(self)), self.content_size.width, y)

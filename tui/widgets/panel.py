@@ -12,13 +12,14 @@ from textual.geometry import Offset, Region
 from textual.message import Message
 from textual.strip import Strip
 
-from tui.view._frame.description import SELECT_ONLY
+from tui.view._columns.description import SELECT_ONLY
 from tui.view.board import Panel
 from tui.view.board_queries import choices_of
 from tui.view.panels.body import Body, RenderContext, Row, drawn
 from tui.view.panels.drawing import Drawing, Spot
-from tui.view.panels.glyphs import UNICODE, Glyphs, spell
+from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import InkLine, Place, fit
+from tui.widgets._glyphs import glyphs_of
 from tui.widgets.drawer import short
 from tui.widgets.selectable import Selectable
 
@@ -305,7 +306,7 @@ class PanelView(Selectable):
 
     @property
     def glyphs(self) -> Glyphs:
-        return getattr(self.app, "glyphs", UNICODE)
+        return glyphs_of(self)
 
     @property
     def _room(self) -> tuple[int, int]:

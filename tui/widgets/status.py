@@ -8,8 +8,10 @@ from textual.strip import Strip
 
 from levels.key_text import fill_keys
 from tui.look.theme import ink_for
-from tui.view.panels.glyphs import UNICODE, Glyphs, spell
+from tui.view._columns.names import renamed
+from tui.view.panels.glyphs import Glyphs, spell
 from tui.view.panels.lines import InkLine, Tone, fit, tint, wrap
+from tui.widgets._glyphs import glyphs_of
 from tui.widgets.selectable import Selectable
 
 
@@ -47,8 +49,8 @@ class StatusLine(Selectable):
 
     @property
     def text(self) -> str:
-        """The current message, with key names filled in."""
-        return fill_keys(self._text, getattr(self.app, "glyphs", UNICODE).keys)
+        """The current message, with the names of keys and generals filled in."""
+        return renamed(fill_keys(self._text, glyphs_of(self).keys), getattr(self.screen, "_labels", ()))
 
     @property
     def status(self) -> str:
@@ -80,7 +82,7 @@ class StatusLine(Selectable):
         self.refresh(layout=len(self._drawn(self.content_size.width)) != before)
 
     def _drawn(self, width: int) -> list[InkLine]:
-        return draw(self._text, self._tone, max(1, width), getattr(self.app, "glyphs", UNICODE), lines=2)
+        return draw(self._text, self._tone, max(1, width), glyphs_of(self), lines=2)
 
     @property
     def lines(self) -> int:

@@ -11,7 +11,7 @@ from tests.tui.screens.hands import routes
 from tests.tui.screens.orders_keys import make_move
 from tests.tui.screens.player import Player
 from tui.screens.generals._keys.change_menu import ChangeMenu
-from tui.screens.generals._keys.numbers import numbers
+from tui.view._columns.numbers import numbers
 from tui.view._frame.generals.scene import FramedScene
 from tui.view.game_board import board_of
 from tui.view.panels.body import Row

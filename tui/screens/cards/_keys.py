@@ -1,23 +1,26 @@
 """The keys of standing orders. Editing and attacking each have a module of their own."""
 
+from dataclasses import replace
 from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
+from engine.cached import cache_by_identity
 from engine.checker.world.trace import Trace
 from engine.grammar import upper
+from levels.cards.explain.diagnosis import explain
 from levels.cards.text.writing import save, saved_text
 from levels.io.errors import LevelErrors
+from levels.key_text import KeyText
 from levels.session import moves
 from levels.session.dares import dare, may_dare
 from levels.session.fooled import FriendMessage
-from levels.session.move_rules import Refused
+from levels.session.move_rules import NOTHING_TO_UNDO, Refused
 from levels.tasks.orders import CLAIM
 from tui.input.keymap import BY_ID
-from tui.screens.cards._attack import TRICKS, Attacking
-from tui.screens.cards._boxes import Switching
+from tui.screens.cards._attack import COMMANDS, TRICKS, Attacking
 from tui.screens.cards._code import CodeNotice
 from tui.screens.cards._editing import EDITS, Editing
 from tui.screens.cards._mode import OrdersMode
@@ -25,9 +28,11 @@ from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
 from tui.screens.worker import Wait
-from tui.view._frame.description import command_at
+from tui.view._columns.footer import NOT_SHOWN, TOO_EARLY
+from tui.view.board import Board
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
+from tui.view.scenes.orders.scene import OrdersScene
 
 if TYPE_CHECKING:
     from tui.screens.generals.play import PlayScreen
@@ -39,15 +44,34 @@ _OWN: Final = frozenset((*EDITS, *TRICKS, "cycle", "last-run", "hand-over", "no-
 class OrdersKeys(OrdersMode):
     def __init__(self, screen: "PlayScreen") -> None:
         super().__init__(screen)
-        self._editing, self._attack, self._switching = Editing(screen), Attacking(screen), Switching(screen)
+        self._editing, self._attack = Editing(screen), Attacking(screen)
 
     @property
-    def _mode(self) -> Editing | Attacking | Switching:
-        if self._scene.boxes:
-            return self._switching
+    def _mode(self) -> Editing | Attacking:
         return self._attack if self._attacking else self._editing
 
     # What the screen shows.
+
+    @property
+    def is_repelled(self) -> bool:
+        """Whether the board shows an attack that has just been run in vain."""
+        return self._attack.tried is self._screen.match.step.position.node
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether a run of the player's has failed in this stage."""
+        position, tried = self._screen.match.step.position, self._attack.tried
+        if tried is not None and tried.run.model is position.run.model and self._attacking:
+            return True
+        return any(each.run.now.news in ("refuted", "held", "untouched") for each in position.node.back())
+
+    def shown(self, board: Board) -> Board:
+        return _as_tried(board) if self.is_repelled else board
+
+    def begin_attack(self) -> None:
+        """A night that opens with an attack has nothing to do before it."""
+        if self._scene.now.phase == "invited" and not self._screen.match.refusal("dispatch"):
+            self._make(None)
 
     @property
     def turn(self) -> object:
@@ -68,7 +92,6 @@ class OrdersKeys(OrdersMode):
             "no-orders": scene.now.phase in ("writing", "attacking"),
             "hand-over": scene.now.phase in ("invited", "attacking") and not scene.night.attack_wins,
             "last-run": self.switches_panes,
-            "cycle": scene.now.phase == "invited" or bool(command_at(self._view.stage.cursor)),
         }
         return self._mode.commands() | {id for id, does in applies.items() if does}
 
@@ -79,26 +102,13 @@ class OrdersKeys(OrdersMode):
     @property
     def switches_panes(self) -> bool:
         """Whether tab moves the cursor between the orders and the letters of the last run."""
-        return self.is_editing and bool(self._entries) and self._screen.takes_moves
+        return self.is_editing and self._scene._decisive_row is not None and self._screen.takes_moves
 
     def switch_pane(self) -> None:
         self._editing.switch_pane()
 
-    @property
-    def tab_label(self) -> str:
-        return "letters" if self._line else "Orders"
-
-    @property
-    def _has_chart(self) -> bool:
-        return self._scene.run is not None and not self._scene.boxes
-
-    def more_keys(self) -> dict[str, str]:
-        """The keys that a wide footer has room for."""
-        return {
-            "who-held-what": "board" if self._in_chart else "chart",
-            "code": "code",
-            "dare": BY_ID["dare"].words,
-        }
+    def footer_labels(self) -> dict[str, str]:
+        return {"no-orders": "impossible", "hand-over": "show me how"}
 
     def button_labels(self) -> dict[str, str]:
         """The touch buttons that keep their place; "" for those that do nothing here."""
@@ -109,21 +119,18 @@ class OrdersKeys(OrdersMode):
         """The unavailable commands, given those of an ordinary board."""
         useful = self._commands() | ({"act"} if self._screen.takes_moves else set())
         useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
-        useful |= {"who-held-what"} if self._has_chart else set()
-        passing = {"dare", "who-held-what", *(["go-live"] if self._task.why_not_live() else [])}
-        return (usual | _OWN | passing) - useful
+        passing = {"dare", "claim", "who-held-what", *(["go-live"] if self._task.why_not_live() else [])}
+        return (usual | _OWN | passing | ({"undo"} if self._is_at_start else set())) - useful
 
     # Commands.
 
     def run(self, id: str) -> bool:
         """Run a command. Returns False if the screen should handle it instead."""
         screen = self._screen
-        if id == "leave" and self._in_chart and not self._view.opened:
-            self._switch_chart()
-        elif id == "code":
+        if id == "code":
             self._show_code()
         elif id == "who-held-what":
-            self._switch_chart()
+            screen.say("The board is the chart: Messages has every letter, in order.", "gold")
         elif id == "save-orders" and (why := self._task.why_no_file()):
             screen.say(why, "gold")
         elif id == "save-orders":
@@ -135,7 +142,7 @@ class OrdersKeys(OrdersMode):
         elif id == "dare":
             position = screen.match.step.position
             self._controls.worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
-        elif id in self._starts and screen.takes_moves and not screen.covered:
+        elif id == "act" and screen.takes_moves and not screen.covered:
             self._mode.act()
         elif id not in _OWN:
             return False
@@ -151,18 +158,24 @@ class OrdersKeys(OrdersMode):
             self._mode.run(id)
         return True
 
-    @property
-    def _starts(self) -> tuple[str, ...]:
-        """The commands that run the orders. Before an attack there is nothing to change, so space does too."""
-        return ("act", "cycle") if self._scene.now.phase == "invited" else ("act",)
+    def press_digit(self, key: str) -> None:
+        if refusal := self._refusal("cycle"):
+            self._screen.say(refusal, "gold")
+        else:
+            self._mode.press_digit(key)
+
+    def choose(self, index: int) -> None:
+        """Take the option with this index in the tray."""
+        if not self._refusal("cycle"):
+            self._mode.choose(index)
 
     def asks_before_leaving(self) -> bool:
         """Ask the player to confirm, if esc would leave the level. Returns whether it has asked.
 
-        Esc also closes menus and pages, so no number of presses may leave a level that is not over.
+        Esc also closes dialogs and pages, so no number of presses may leave a level that is not over.
         """
         screen = self._screen
-        if self._view.opened or self._in_chart or self._controls.worker.wait.text or screen.match.over:
+        if self._view.opened or self._controls.worker.wait.text or screen.match.over:
             return False
         text = "Your game is saved after every move."
         question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
@@ -170,41 +183,29 @@ class OrdersKeys(OrdersMode):
         return True
 
     def _claim(self) -> None:
-        """Ask the player to confirm their claim that the task is impossible.
-
-        The question is the same whether or not the claim is right.
-        """
-
-        def answered(yes: bool | None) -> None:
-            if yes and self._task.may_claim(self._scene.now):
-                self._make(CLAIM)
-            elif yes:
-                self._screen.say(self._task.why_no_claim(self._scene.now), "gold")
-
-        claim = (
-            "no attack can work" if self._attacking or self._scene.night.attack_wins else "no orders can hold"
-        )
-        text = f"You claim that {claim}. A false claim costs nothing here."
-        question = Confirm("Your claim: this cannot be done", text, yes="make the claim", no="play on")
-        self._screen.app.push_screen(question, answered)
+        """Claim that the task is impossible. A false claim is no move, so it costs nothing."""
+        if self._task.may_claim(self._scene.now):
+            self._make(CLAIM)
+        elif self._scene.night.impossible and not self._scene.night.claim and self.has_failed:
+            self._screen.say(self._task.why_no_claim(self._scene.now), "gold")
+        else:
+            self._screen.say(NOT_SHOWN if self.has_failed else TOO_EARLY, "gold")
 
     def _hand_over(self) -> None:
-        """Give up the attack. One that the player is only invited to has to begin first."""
-        done = self._controls.drafting.as_one_edit(partial(self._follow, None))
+        """Give up the attack. A trick that is only drafted goes with it."""
+        self._make(None)
 
-        def give_up() -> None:
-            if self._attacking:
-                self._send(None, done)
-            else:
-                done()
-
-        if self._attacking:
-            give_up()
-        else:
-            self._send(None, give_up)
+    @property
+    def _is_at_start(self) -> bool:
+        """Whether the only move so far is the one that begins the attack."""
+        parent = self._screen.match.step.position.node.parent
+        return parent is not None and parent.run.now.phase == "invited"
 
     def undo_past_runs(self) -> bool:
         """Undo the last edit and select it, if runs have followed. Returns whether there was one."""
+        if self._is_at_start:
+            self._screen.say(NOTHING_TO_UNDO, "gold")
+            return True
         if move := self._before_last_edit():
             self._controls.send(move, partial(self._editing.select_change, self._scene.now.orders))
         return move is not None
@@ -240,7 +241,7 @@ class OrdersKeys(OrdersMode):
         if scene.now.phase == "invited":
             return "Press {act} to begin."
         if self._attacking:
-            return "" if id in (*TRICKS, "cycle", "delete-line") else self._attack_first
+            return "" if id in COMMANDS else self._attack_first
         if id == "last-run":
             return "" if scene.run else "You have not run these orders yet."
         return "" if id in (*EDITS, "cycle") else f"Only {scene.night.words.enemy} can do that."
@@ -249,18 +250,6 @@ class OrdersKeys(OrdersMode):
     def _attack_first(self) -> str:
         skip = "" if self._scene.night.attack_wins else " Press {hand-over} to skip it."
         return f"You can change the orders after this attack.{skip}"
-
-    def _switch_chart(self) -> None:
-        """Switch between the frame and the sequence chart, at the same step."""
-        scene, step = self._scene, self._step
-        if scene.run is None or not self._has_chart:
-            self._screen.say("There is no chart here.", "gold")
-            return
-        self._view.close()
-        if not self._in_chart:
-            self._select(scene.run.places[-1 if step is None else step])
-        elif place := (scene.start() if step is None else self._row_of(step)):
-            self._select(place)
 
     def _show_code(self) -> None:
         [code] = [panel.body for panel in self._screen.board.panels if panel.id == "code"]
@@ -304,5 +293,18 @@ class OrdersKeys(OrdersMode):
             self._make(None)  # Other orders have run since, so the enemy has to break these again.
             return
         self._view.close()
-        self._select(scene.run.places[0])
+        self._select(scene._row_of(0) or scene.first_line)
         self._screen.say("This is the attack, from its first step. The arrows step through it.", "gold")
+
+
+@cache_by_identity(1)
+def _as_tried(board: Board) -> Board:
+    """The board of an attack, with the end of its run, and why that is not enough."""
+    scene = board.scene
+    assert isinstance(scene, OrdersScene)
+    assert scene.now.trace is not None
+    verdict = explain(scene.night, scene.now.trace).cause or "The orders hold against that."
+    if not (scene.now.trace.tricks or scene.boxes):
+        verdict = KeyText("Nothing goes wrong by itself. Select a letter, and change it with {cycle}.")
+    tried = replace(scene, _was_tried=True, story=verdict)
+    return replace(board, build_scene=lambda: tried)

@@ -1,7 +1,7 @@
 """The base screen for viewing a board. Moves are sent to the worker; there are no game rules here."""
 
 import gc
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -10,7 +10,7 @@ from textual import on
 from textual.app import ComposeResult
 from textual.geometry import Offset
 
-from levels.key_text import template
+from levels.key_text import KeyText, template
 from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.session import Session
@@ -29,6 +29,9 @@ from tui.screens.generals._moves.move_sender import MoveSender
 from tui.screens.generals._moves.oracle_queries import OracleQueries
 from tui.screens.generals.sign_notes import SymbolHints, symbols_on
 from tui.screens.worker import QUICK, Wait, Worker
+from tui.view._columns.names import Renaming, renamed
+from tui.view._columns.scene import InColumns
+from tui.view._columns.story import with_dots
 from tui.view.board import Board, KeyAction, Panel
 from tui.view.board_queries import batch_of, step_from
 from tui.view.campaign.codex_entry import entry_named
@@ -60,6 +63,8 @@ class BoardScreen(GameScreen):
     HORIZONTAL_BREAKPOINTS = VERTICAL_BREAKPOINTS = []
     _READ_ONLY = False
     """Whether the player can only step through the game."""
+    _labels: Renaming = ()
+    """The labels for which this screen shows names."""
 
     def __init__(self, match: Session) -> None:
         super().__init__()
@@ -122,8 +127,14 @@ class BoardScreen(GameScreen):
             return
         board, view = self.board, self.view
         goal = next((p.body for p in board.panels if p.id == "goal" and isinstance(p.body, Goal)), None)
+        header = board.header
+        self._labels = board.scene._labels if isinstance(board.scene, InColumns) else ()
+        if isinstance(board.scene, InColumns) and not self._READ_ONLY:
+            header = with_dots(header, self.match.step.position.visible_snapshot, view.glyphs)
+            # A green goal would give the outcome away before the run.
+            goal = goal if goal is None or self._stage_over else replace(goal, holds=None, promises=())
         # In a replay the title matters more: it says whose game this is.
-        self.query_one(HeaderLine).show(board.header, None if self._READ_ONLY else goal)
+        self.query_one(HeaderLine).show(header, None if self._READ_ONLY else goal)
         if view.glyphs is not self._glyphs:
             self._glyphs = view.glyphs
             view.redraw()
@@ -238,7 +249,11 @@ class BoardScreen(GameScreen):
 
     def unoffered_commands(self) -> set[str]:
         """Offering the claim before any try would give the answer away."""
-        return set() if self.match.step.position.has_failed else {"claim"}
+        return set() if self._has_failed else {"claim"}
+
+    @property
+    def _has_failed(self) -> bool:
+        return self.match.step.position.has_failed
 
     def inactive_commands(self) -> set[str]:
         return _board_keys.inactive_commands(self)
@@ -374,12 +389,18 @@ class BoardScreen(GameScreen):
 
     def do_story(self) -> None:
         if level := self.match.level:
-            self.app.push_screen(Notice(level.title, story_text(self.board, level)).add_class("-code"))
+            self.app.push_screen(
+                Notice(level.title, self._named(story_text(self.board, level))).add_class("-code")
+            )
         else:
             self.say(BY_ID["story"].idle, "gold")
 
     def do_describe(self) -> None:
-        self.app.push_screen(Notice("The board in words", self.board.describe))
+        self.app.push_screen(Notice("The board in words", self._named(self.board.describe)))
+
+    def _named(self, texts: Iterable[str]) -> list[str]:
+        """Texts for a dialog, with the names that the board has."""
+        return [KeyText(renamed(template(e), self._labels)) if self._labels else e for e in texts]
 
     def do_leave(self) -> None:
         """Close the open panel, or else cancel the running job, or else leave."""

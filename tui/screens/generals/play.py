@@ -9,6 +9,7 @@ from textual import events, on
 from engine.cached import cached_property
 from levels.advice.claims import CLAIM_TERMS
 from levels.session import moves
+from levels.session._answers import answers_of
 from levels.session.position import Position, Step
 from levels.session.session import Session
 from levels.stage.playable import PlayableStage
@@ -19,14 +20,19 @@ from tui.input.keymap import BY_ID, LETTERS, Scope, shown
 from tui.screens.base import END_DISTANCE
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Argue, BeginAgain, Missed
-from tui.screens.generals._keys import frame_keys as _frame_keys
+from tui.screens.generals._keys import column_keys as _column_keys
+from tui.screens.generals._keys.answers import AnswerEditor
 from tui.screens.generals._keys.board_keys import enter_picks, enter_sends
 from tui.screens.generals._keys.drafting import DraftEditor
 from tui.screens.generals._moves.predicting import INVITATION, PredictionPrompt
 from tui.screens.generals.board_screen import BoardScreen
 from tui.screens.generals.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
-from tui.view._frame.description import COMMANDS, TOO_EARLY, command_at
+from tui.view._columns.description import DIGITS
+from tui.view._columns.footer import TOO_EARLY
+from tui.view._columns.scene import ColumnScene, InColumns
+from tui.view._columns.sidebar import TOOLS
+from tui.view.board import Board, KeyAction
 from tui.view.ending import NOT_YET
 from tui.widgets.panel import PanelView
 
@@ -59,13 +65,18 @@ class PlayScreen(BoardScreen):
             self._use_scope("orders")
 
     @property
+    def board(self) -> Board:
+        return self._orders.shown(super().board) if self._orders else super().board
+
+    @property
     def input_context(self) -> object:
         """A result counts as a new screen, and so does a question that counts. A held key stops there."""
         level = self.match.level
         if level is None:
             return self.result, 0
         question = self._predicting if level.free is not True else None
-        return self.result or question, len(self.match.run.picks) if level.once else 0
+        result = None if self.result and self.result._is_retry else self.result
+        return result or question, len(self.match.run.picks) if level.once else 0
 
     @property
     def final_keys(self) -> Collection[str]:
@@ -98,7 +109,8 @@ class PlayScreen(BoardScreen):
     def _verdict(self) -> str:
         """The label of the divider after a try."""
         position = self.match.step.position
-        title = self.result.ending.title if self.result else NOT_YET if position.rejected else ""
+        is_rejected = position.rejected or bool(self._orders and self._orders.is_repelled)
+        title = self.result.ending.title if self.result else NOT_YET if is_rejected else ""
         return f"{title}: you have tried this before" if title and position.repeated else title
 
     def _update_prediction(self) -> None:
@@ -122,33 +134,32 @@ class PlayScreen(BoardScreen):
         return "debrief" if self.result else self.SCOPE
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        if shown := self.result or self._predicting:
+        is_retry = self.result is not None and self.result._is_retry and self._in_columns
+        if (shown := self.result or self._predicting) and not is_retry:
             return shown.footer()
-        if not self._in_frame or self._films.playing:
+        if not self._in_columns or self._films.playing:
             return super().footer_keys()
-        orders = self._orders
-        tab = orders.tab_label if orders and orders.switches_panes else _frame_keys.tab_label(self)
-        return _frame_keys.footer(self, tab, orders.more_keys() if orders else {})
+        return _column_keys.footer(self, self._orders.footer_labels() if self._orders else {})
 
     @property
-    def _in_frame(self) -> bool:
-        """Whether the keys go to a board that has the frame, and not to a page of its drawer."""
+    def _in_columns(self) -> bool:
+        """Whether the keys go to a board in columns, and not to a page of its drawer."""
         scene = self.view.stage.scene
         return scene is not None and scene.HAS_OVERVIEW and not self.view.in_drawer
 
     @property
     def _harmful_keys(self) -> list[str]:
-        """The keys that would delete a line unseen, if they did more than skip an animation."""
-        ids = ("remove", "delete-line") if self._orders else ()
+        """The keys that would change a line unseen, if they did more than skip an animation."""
+        ids = ("remove", "delete-line", "cycle") if self._orders else ()
         return [key for id in ids for key in self.game.keyring.keys(BY_ID[id])]
 
     def do_next_panel(self) -> None:
-        if not self._in_frame:
+        if not self._in_columns:
             super().do_next_panel()
         elif self._orders and self._orders.switches_panes:
             self._orders.switch_pane()
         else:
-            _frame_keys.next_pane(self)
+            _column_keys.next_pane(self)
 
     def button_labels(self) -> dict[str, str]:
         """The labels of the touch buttons that depend on the moment; "" if the command does not apply."""
@@ -181,6 +192,8 @@ class PlayScreen(BoardScreen):
     def _follow(self) -> None:
         if self.shows_results and self.match.status == "arguing":
             self._ask()
+        elif self.shows_results and self._orders:
+            self._orders.begin_attack()
 
     def _ask(self, complaint: str = "") -> None:
         dialog = Argue(self.match.question, complaint, self.match.claims_that, free=bool(self.board.terms))
@@ -257,6 +270,8 @@ class PlayScreen(BoardScreen):
         """The player keeps editing a failed plan, so it does not count as a new round."""
         if self._orders:
             return self._orders.turn
+        if isinstance(scene := self.board.scene, ColumnScene) and scene.keys:
+            return self.match.stage, None if answers_of(self.match.step.position).is_whole else self.board.turn
         if self.board.scene and self._is_revised:
             return self.match.stage, self.match.status
         return super()._batch()
@@ -272,9 +287,37 @@ class PlayScreen(BoardScreen):
     def _drafting(self) -> DraftEditor:
         return DraftEditor(self)
 
+    @cached_property
+    def _answers(self) -> AnswerEditor:
+        return AnswerEditor(self)
+
+    def letters(self) -> tuple[KeyAction, ...]:
+        return scene.letters if (scene := self._answers.scene) else super().letters()
+
+    @property
+    def _has_failed(self) -> bool:
+        return self._orders.has_failed if self._orders else super()._has_failed
+
+    def unsupported_commands(self) -> set[str]:
+        """In columns, every level offers the claim, so that it gives nothing away. Digits choose options."""
+        never = super().unsupported_commands()
+        return (
+            never - {"claim", *(f"panel-{each}" for each in DIGITS)}
+            if self._in_columns and self.match.level
+            else never
+        )
+
+    def unoffered_commands(self) -> set[str]:
+        return set() if self._has_failed else {"claim", "no-orders"}
+
     def inactive_commands(self) -> set[str]:
         """The ids of the unavailable commands, including those that do not apply at the cursor."""
         usual = self._inactive_commands()
+        if scene := self._answers.scene:
+            letters = {id for id, key in LETTERS.items() if any(each.key == key for each in scene.letters)}
+            usual -= {"act", "cycle", *letters}
+        if self._in_columns and self.match.level and self.match.status in ("playing", "lost"):
+            usual -= set() if self.match.step.position.claimant else {"claim"}
         return self._orders.inactive(usual) if self._orders else usual
 
     def _inactive_commands(self) -> set[str]:
@@ -297,8 +340,8 @@ class PlayScreen(BoardScreen):
         return edits and self._drafting.pending is not None and not self._worker.queued
 
     def _run_command(self, id: str) -> None:
-        if id in ("act", "cycle") and self.takes_moves and self._in_frame:
-            id = command_at(self.view.stage.cursor) or id
+        if self._answers.run(id):
+            return
         if id == "leave" and self._orders and not self._predicting and self._orders.asks_before_leaving():
             return
         if any(each and each.run(id) for each in (self.result or self._predicting, self._orders)):
@@ -311,8 +354,25 @@ class PlayScreen(BoardScreen):
     def _digit(self, digit: int) -> None:
         if self._drafting.takes_digits:
             self._drafting.type(str(digit))
+        elif self._orders:
+            self._orders.press_digit(str(digit))
+        elif self._in_columns:
+            self._choose(DIGITS.index(str(digit)))
         else:
             super()._digit(digit)
+
+    def _choose(self, index: int) -> None:
+        """Take the option with this index in the tray. Three options or fewer have no tray, and no digits."""
+        scene, row = self.view.stage.scene, self._drafting.row
+        labels = list(scene.options_at(self.view.stage.cursor)) if isinstance(scene, ColumnScene) else []
+        if self._orders:
+            self._orders.choose(index)
+        elif index >= len(labels):
+            self.say("No option has that number here.", "gold")
+        elif self._answers.scene:
+            self._answers.set(labels[index])
+        elif row.place is not None:
+            self._drafting.set(row.place, labels[index])
 
     @on(events.Key)
     def _on_unbound_key(self, event: events.Key) -> None:
@@ -354,6 +414,12 @@ class PlayScreen(BoardScreen):
             self._send(moves.TryOut(), self._after_try_out)
         elif self._has_open_part:
             self._drafting.offer_values()
+        elif isinstance(scene := self.board.scene, ColumnScene):
+            drafts = (moves.Draft(*each) for each in scene.defaults.items() if each[0] not in self.match.drafts)
+            first, *more = *drafts, moves.Dispatch()
+            self._send(
+                first, self._drafting.as_one_edit() if more else lambda: None, kind="dispatch", more=more
+            )
         elif row.place is None or not enter_picks(self):
             self._send(moves.Dispatch())
         elif enter_sends(self, row):
@@ -397,9 +463,13 @@ class PlayScreen(BoardScreen):
             self._send(moves.Finish())
 
     def do_claim(self) -> None:
-        is_button = self._in_frame and command_at(self.view.stage.cursor) == "claim"
-        if is_button and not self.match.step.position.has_failed:
+        level, is_open = self.match.level, self._in_columns and self.match.status in ("playing", "lost")
+        is_open = is_open and level is not None and not self.match.step.position.claimant
+        is_graded = level is not None and level.homework and not self.match.refusal("claim")
+        if is_open and not self._has_failed:
             self.say(TOO_EARLY, "gold")
+        elif is_open and not (is_graded or self.match.question):
+            _column_keys.claim_for_free(self)
         elif self.match.question or self.match.refusal("claim"):
             self._send(moves.Claim())
         else:
@@ -416,9 +486,8 @@ class PlayScreen(BoardScreen):
         self._send(moves.Forge(place))
 
     def do_restart(self) -> None:
-        is_asked_for = self._in_frame and command_at(self.view.stage.cursor) == "restart"
         has_begun = self.match.step.position.node.parent is not None and not self.match.over
-        if self.match.refusal("restart") or is_asked_for or not has_begun:
+        if self.match.refusal("restart") or not has_begun:
             self._restart()
         else:
             self.app.push_screen(BeginAgain(self._restart))
@@ -431,10 +500,18 @@ class PlayScreen(BoardScreen):
     def _clicked(self, panel: str, node: int) -> None:
         if self._predicting and self.view.panel_view(panel) is self.view.hand:
             self._predicting.click(node)
-        elif self._in_frame and self.view.panel_view(panel) is self.view.stage:
-            self.action_command(COMMANDS[node])
+        elif self._in_columns and self.view.panel_view(panel) is self.view.stage:
+            self._worker.after_current_job(partial(self._clicked_tray, node))
         else:
             super()._clicked(panel, node)
+
+    def _clicked_tray(self, node: int) -> None:
+        scene = self.view.stage.scene
+        tray = scene._describe(self.view.stage.cursor).tray if isinstance(scene, InColumns) else None
+        if tray and tray.tools[node - TOOLS :] and node >= TOOLS:
+            self.action_command(tray.tools[node - TOOLS][0])
+        elif tray and node < len(tray.options):
+            self._choose(node)
 
     def on_click(self) -> None:
         self._drafting.stop_typing()
@@ -446,7 +523,7 @@ class PlayScreen(BoardScreen):
             self._worker.after_current_job(lambda: self._drafting.set(place, label))
         else:
             self._worker.after_current_job(
-                partial(self._run_command, "cycle") if self._in_frame else self.do_cycle
+                partial(self._run_command, "cycle") if self._in_columns else self.do_cycle
             )
 
 

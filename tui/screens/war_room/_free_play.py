@@ -1,19 +1,19 @@
 """The screen on which free play is set up, with the controls of every other board."""
 
 from collections.abc import Sequence
-from functools import partial
 from random import Random
 
 from textual import events
 from textual.app import ComposeResult
+from textual.binding import Binding
 
 from levels.war_room._free_play import TITLE, Dials, Value
 from tui._stylesheets import STYLES
-from tui.input.keymap import bindings
+from tui.input.keymap import BY_ID, bindings
 from tui.screens.base import GameScreen
-from tui.screens.generals._keys.change_menu import FEW_VALUES, ChangeMenu, Option
-from tui.view._frame.free_play import LABELS, frame_of, story
-from tui.view._frame.layout import draw_frame
+from tui.view._columns.footer import footer_for
+from tui.view._columns.free_play import LABELS, board_of, story
+from tui.view._columns.layout import draw_board
 from tui.view.page._board.story import story_lines
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
@@ -22,20 +22,23 @@ from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.drawn import Drawn
 from tui.widgets.status import StatusLine
 
+_ACTIONS = {"cycle": "change", "left": "turn(-1)", "right": "turn(1)", "undo": "undo"}
+"""The commands of other boards that work here, under the player's own keys."""
+
 
 class FreePlayScreen(GameScreen):
     SCOPE = "situations"
     BINDINGS = [
         *bindings("situations"),
-        ("space", "change", "change"),
-        ("left", "turn(-1)", "less"),
-        ("right", "turn(1)", "more"),
+        *(Binding(",".join(BY_ID[id].keys), action, id=id) for id, action in _ACTIONS.items()),
+        *((each, f"digit({each})") for each in "0123456789"),
     ]
     CSS_PATH = str(STYLES / "page.tcss")
 
     def __init__(self, dials: Dials | None) -> None:
         super().__init__()
         self.dials, self.cursor, self._drawing = dials or Dials(), 0, Drawing([])
+        self._earlier = list[Dials]()
 
     def compose(self) -> ComposeResult:
         yield Drawn(lambda *_: [((TITLE, "gold bold"), ("  Set the dials, and play.", "plain"))], "page-header")
@@ -49,7 +52,7 @@ class FreePlayScreen(GameScreen):
     def _picture(self, width: int, height: int) -> Sequence[InkLine]:
         text = story_lines([[(story(self.dials), "plain")]], width, self.game.glyphs)
         room = RenderContext(width, height - len(text), self.game.glyphs, (self.cursor, 0))
-        self._drawing = draw_frame(frame_of(self.dials), room)
+        self._drawing = draw_board(board_of(self.dials, self.cursor), room)
         return [*self._drawing.lines, *text]
 
     def redraw(self) -> None:
@@ -57,9 +60,10 @@ class FreePlayScreen(GameScreen):
         self.show_keys()
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        key = self.game.keyring.key
-        more = (key("full-form"), "war room"), (key("leave"), "leave"), (key("help"), "help")
-        return [(key("open-situation"), "play"), ("↑↓", "move"), ("space", "change"), *more]
+        working = {"up", "cycle", "full-form", "leave", *(["undo"] if self._earlier else [])}
+        return footer_for(
+            self.game.keyring, working, {"full-form": "war room", "leave": "leave"}, "open-situation"
+        )
 
     def inactive_commands(self) -> set[str]:
         return {"go-on"}
@@ -76,7 +80,7 @@ class FreePlayScreen(GameScreen):
         self._select(self.cursor + 1)
 
     def _select(self, at: int) -> None:
-        self.cursor = at % len(LABELS)
+        self.cursor = max(0, min(at, len(LABELS) - 1))
         self.redraw()
 
     @property
@@ -87,8 +91,24 @@ class FreePlayScreen(GameScreen):
         return name, values, values.index(getattr(self.dials, name))
 
     def _set(self, name: str, value: Value) -> None:
+        self._earlier.append(self.dials)
         self.dials = self.dials.turned(name, value)
         self.redraw()
+
+    def action_undo(self) -> None:
+        self.dials = self._earlier.pop() if self._earlier else self.dials
+        self.redraw()
+
+    def action_digit(self, digit: int) -> None:
+        """A number is typed, and 0 stands for 10. Any other value has the digit of its place."""
+        name, values, _ = self._selected
+        wanted = digit or 10
+        if isinstance(values[0], str) and wanted <= len(values):
+            self._set(name, values[wanted - 1])
+        elif wanted in values:
+            self._set(name, wanted)
+        else:
+            self.announce("No option has that number here.")
 
     def action_turn(self, step: int) -> None:
         name, values, at = self._selected
@@ -96,22 +116,24 @@ class FreePlayScreen(GameScreen):
 
     def action_change(self) -> None:
         name, values, at = self._selected
-        if len(values) <= FEW_VALUES:
-            self._set(name, values[(at + 1) % len(values)])
-        else:
-            options = [Option(str(each), partial(self._set, name, each)) for each in values]
-            self.app.push_screen(ChangeMenu(LABELS[name], options, self.game.keyring.key, at))
+        self._set(name, values[(at + 1) % len(values)])
 
     def on_key_line_clicked(self, event: KeyLine.Clicked) -> None:
-        if event.key == "space":
+        if event.key == self.game.keyring.key("cycle"):
             self.action_change()
+        elif event.key == self.game.keyring.key("undo"):
+            self.action_undo()
 
     def on_click(self, event: events.Click) -> None:
         x, y = event.screen_offset - self.query_one("#page-run").content_region.offset
-        for spot in self._drawing.spots_on(y):
-            if spot.node is None and 0 <= x - spot.x < spot.width:
-                self._select(spot.at[0])
-                self.action_change()
+        spot = next((each for each in self._drawing.spots_on(y) if 0 <= x - each.x < each.width), None)
+        if spot and spot.node is not None:
+            name, values, _ = self._selected
+            self._set(name, values[spot.node])
+        elif spot and spot.at[0] == self.cursor:
+            self.action_change()
+        elif spot:
+            self._select(spot.at[0])
 
     def do_open_situation(self) -> None:
         self.game._free_play = self.dials

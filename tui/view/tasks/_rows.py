@@ -1,17 +1,15 @@
 """The view of the task "rows": the rows arrive as messages, and build a lieutenant's table."""
 
 from dataclasses import replace
-from functools import partial
 from typing import Final
 
-from levels.key_text import KeyText
-from levels.phrases import initial, shown
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks._rows import ROW, Phase, RowExchange
-from tui.view._frame.cells import Cell, Cells
-from tui.view._frame.description import Frame, Letter, Pane, World, waiting
-from tui.view._frame.generals import army, dials, messages, orders, outcome, votes
-from tui.view._frame.generals.scene import FramedScene
+from tui.view._columns.description import Cell, Columns, Message, OrderBlock, Table, TableRow
+from tui.view._columns.generals import army, controls, letters, votes
+from tui.view._columns.names import name_of, renaming_for
+from tui.view._columns.scene import ColumnScene
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
@@ -20,22 +18,21 @@ from tui.view.boards.rows import option_row
 from tui.view.boards.visibility import Visibility, dealt_run_visibility, full_visibility
 from tui.view.panels.body import Row
 from tui.view.panels.drawing import Line
-from tui.view.panels.lines import Place
-from tui.view.panels.prose import Prose
 from tui.view.panels.rows import Rows
 from tui.view.panels.scene import Scene
+from tui.view.tasks._row_tables import own_table, side_by_side
 
 _HELP: Final = "Each row has the notes that one lieutenant says he got. A is ATTACK, and R is RETREAT."
-_TICKS_PER_ROW: Final = 10
+_ANSWER: Final = (0, 0)
 
 
 def board(snapshot: Snapshot, task: RowExchange) -> Board:
     sight, phase = _sight(snapshot, task), snapshot.run.now.phase
     question = snapshot.batch[0].subject.text if snapshot.batch else ""
     answers = Rows((), tuple(_answers(snapshot)), above=(Line(question),))
-    table = _side_by_side(sight, task) if phase == "done" else _table(sight, task, phase)
+    title, table = side_by_side(sight, task) if phase == "done" else own_table(sight, task, phase)
     panels = [
-        Panel("votes", table.title, table.parts[0], "main", _HELP),
+        Panel("votes", title, table, "main", _HELP),
         Panel("decision", "Your move", answers, "low", "Choose an answer.", first=True),
         as_tab(goal.panel(snapshot, None)),
     ]
@@ -44,38 +41,49 @@ def board(snapshot: Snapshot, task: RowExchange) -> Board:
 
 
 def build_scene(snapshot: Snapshot, task: RowExchange) -> Scene:
-    sight, phase = _sight(snapshot, task), snapshot.run.now.phase
-    if phase == "done":
-        return _ending(sight, task)
-    answers, machine = _answers(snapshot), sight.model.machine
-    plan, outcome_text = orders.of_army(machine, rounds=2 if phase == "send" else 0), "Not decided yet."
-    if phase == "accuse":
-        rows = {(0, n): dials.switch(row) for n, row in enumerate(answers)}
-        if accused := snapshot.drafts.get(0):
-            outcome_text = f"You accuse {accused}."
-    else:
-        rows = {(0, 0): dials.one_dial(answers)}
-        asked = "In round 3, everybody sends" if phase == "send" else "At dawn you will"
-        plan = plan.with_dials(dials.question(asked, rows[0, 0], (0, 0)))
-    letters = _arrivals(sight, task, len(task.others))
+    sight, now = _sight(snapshot, task), snapshot.run.now
+    scene = _ending(sight, task) if now.phase == "done" else _question(snapshot, sight, task, now.phase)
+    story, labels = _story(task, now.phase), renaming_for(sight.model.machine.names)
+    return replace(scene, covers=("decision",), story=story, cause=task.answer(now), _labels=labels)
+
+
+def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: Phase) -> ColumnScene:
+    """The answer starts on a wrong one, so that enter alone finds nothing out."""
+    general, choice = task.general, snapshot.batch[0]
+    right = ROW, task.decision, *map(task.name, task.exposed)
+    default = snapshot.run.now.wrong or next((each for each in choice.labels if each not in right), "")
+    answer = controls.shown_answer(snapshot, choice, default)
+    rows, orders, own = {_ANSWER: controls.cycling("Your answer", answer)}, tuple[OrderBlock, ...](), {}
+    received = [each for each in sight.messages_to[general] if each.round == 1]
+    messages = [Message(None, "← everybody has sent the others his row of notes →")]
+    lines = votes.report_rows(sight, general)
     if phase == "send":
-        letters = messages.queue(sight, [each for each in sight.messages_to[task.general] if each.round < 3])
-        outcome_text = f"Your row alone says {shown(task.hasty.result)}, {votes.tally(task.hasty)}."
-    world = World(army.at_night(machine.names, sight.seats))
-    frame = Frame((world,), plan, letters, _table(sight, task, phase), waiting("Outcome", outcome_text))
-    innocent = [(0, at) for at, p in enumerate(task.others) if phase == "accuse" and p not in task.exposed]
-    is_just_sent = phase != "send" and ROW in snapshot.run.choices[-1].labels
-    ticks = range(_TICKS_PER_ROW * len(task.others) if is_just_sent else 0)
-    return FramedScene(
-        frame,
-        rows,
-        first=max(innocent, default=None),
-        film=lambda _: [partial(_arriving, frame, sight, task, tick) for tick in ticks],
-        story=_story(task, phase),
-        cause=task.answer(snapshot.run.now),
-        covers=("decision",),
-        unfinished="" if snapshot.drafts else KeyText("Choose first, with {cycle}."),
+        messages = [
+            *letters.rows_of(sight, received, True),
+            Message(None, "← each tells the others his order, in a note →"),
+        ]
+        lines = [lines[general - 1]._replace(label="your row")]
+        orders = (OrderBlock("", (controls.dial_line("In round 3, everybody sends", answer.label, _ANSWER),)),)
+    elif phase == "accuse":
+        rows = {(0, p): controls.switch(task.name(p), 0, task.name(p)) for p in task.others}
+        marks = {
+            p: Cell("liar", "gold bold", (0, p))
+            if task.name(p) == answer.label
+            else Cell(" ? ", "muted", (0, p))
+            for p in task.others
+        }
+        lines.append(TableRow(marks, "you say"))
+    else:
+        lines.append(votes.majority_row(sight, general, "majority", hides_ties=True))
+        own = {general: Cell(shown(answer.label), answer.label, _ANSWER)}
+    title = (
+        "Votes: under each man, what he has told you"
+        if phase == "send"
+        else "Votes: under each man, what the others say that he told them"
     )
+    world = army.world_of(sight, messages, (Table(title, tuple(lines)), army.outcome(sight, False, own)), False)
+    first = next((at for at, row in rows.items() if row.turns == answer.label), None)
+    return ColumnScene(Columns((world,), orders, side="below"), rows, first, defaults={0: answer.label})
 
 
 def _sight(snapshot: Snapshot, task: RowExchange) -> Visibility:
@@ -105,76 +113,19 @@ def _story(task: RowExchange, phase: Phase) -> str:
     return ""
 
 
-def _arrivals(sight: Visibility, task: RowExchange, arrived: int) -> tuple[Letter, ...]:
-    """A letter beside each row of the table."""
-    letters = [messages.heading("Round 3")]
-    for sender in sight.processes[1:]:
-        if sender == task.general:
-            letters.append(Letter("you → all", "your row", "read"))
-        else:
-            is_silent = all(each.sender != sender or each.round < 3 for each in sight.messages_to[task.general])
-            state = "read" if sender in task.others[:arrived] else "waits"
-            route = messages.route(sight, sender, task.general)
-            letters.append(Letter(route, "nothing", "") if is_silent else Letter(route, "his row", state))
-    return tuple(letters)
-
-
-def _table(sight: Visibility, task: RowExchange, phase: Phase, arrived: int = 0) -> Pane:
-    """The player's table. Before the exchange is over, it has their own row and those that have `arrived`."""
-
-    def column_at(column: int) -> Place | None:
-        return (0, task.others.index(column)) if phase == "accuse" and column in task.others else None
-
-    known = [task.general, *task.others[:arrived]] if phase == "send" else None
-    rows = votes.table(sight, task.general, known, column_at)
-    if phase == "decide":
-        rows += [
-            votes.column_tallies(sight, task.general),
-            votes.bottom_row(sight, task.general, hides_ties=True),
-        ]
-    wide = tuple(tuple(cell._replace(min_width=4 - 2 * cell.button) for cell in row) for row in rows)
-    legend = Prose((Line("( ) = your order; grey = your note", "muted"),))
-    cells = Cells(wide, gap=0)
-    return Pane("Votes: your table", (cells, legend), cells.width)
-
-
-def _side_by_side(sight: Visibility, task: RowExchange) -> Pane:
-    ours, theirs = ([*votes.table(sight, p), votes.bottom_row(sight, p)] for p in (task.general, task.opposite))
-    rows = tuple((*left, Cell(" │ ", "line"), *right[1:]) for left, right in zip(ours, theirs, strict=True))
-    title = (
-        "Votes: your table".ljust(Cells(tuple(ours), gap=0).width + 2) + f"{sight.name(task.opposite)}'s table"
+def _ending(sight: Visibility, task: RowExchange) -> ColumnScene:
+    """The traitors' letters, and the votes of two lieutenants who got opposite notes."""
+    other = name_of(sight.name(task.opposite))
+    counts = (
+        votes.majority_row(sight, task.general, "you count"),
+        votes.majority_row(sight, task.opposite, f"{other} too"),
     )
-    cells = Cells(rows, gap=0)
-    return Pane(title, (cells,), cells.width)
-
-
-def _ending(sight: Visibility, task: RowExchange) -> FramedScene:
-    pair, name = (task.general, task.opposite), sight.name
-    notes = (
-        Letter(messages.route(sight, liar, p), initial(task.note(liar, p)), tone="lie")
-        for liar in task.exposed
-        for p in pair
+    is_same = task.ballot(task.general).votes == task.ballot(task.opposite).votes
+    counts = counts if is_same else (counts[0], counts[1]._replace(label=other))
+    messages = letters.rows_of(sight, (each for each in sight.visible_messages if each.round < 3), True)
+    table = Table("Votes: under each man, the majority of the reports about him", counts)
+    world = army.world_of(sight, messages, (table, army.outcome(sight, True)), True)
+    headline = (
+        f"Your table and {sight.name(task.opposite)}'s end in {'the same' if is_same else 'different'} votes."
     )
-    is_same = len({task.ballot(p).votes for p in pair}) == 1
-    headline = f"Your table and {name(task.opposite)}'s end in {'the same' if is_same else 'different'} votes."
-    frame = Frame(
-        (World(army.of_run(sight), is_day=True),),
-        orders.of_army(sight.model.machine),
-        (messages.heading("Round 2"), *notes),
-        _side_by_side(sight, task),
-        outcome.pane(sight),
-    )
-    return FramedScene(
-        frame, film=lambda _: army.film(frame, (), True), headline=headline, covers=("decision",)
-    )
-
-
-def _arriving(end: Frame, sight: Visibility, task: RowExchange, tick: int) -> Frame:
-    """After the player has sent their row, the others arrive one by one."""
-    arrived, part = divmod(tick, _TICKS_PER_ROW)
-    sender = task.others[arrived]
-    row = "".join(cell.text.strip() or "-" for cell in votes.table(sight, task.general)[sender][1:])
-    rider = Letter("", row, ends=(sender, task.general), progress=(part + 1) / _TICKS_PER_ROW)
-    world = World(army.at_night(sight.model.machine.names, sight.seats), (rider,))
-    table = _table(sight, task, "send", arrived)
-    return replace(end, scene=(world,), letters=_arrivals(sight, task, arrived), votes=table)
+    return ColumnScene(Columns((world,)), is_run=True, headline=headline)

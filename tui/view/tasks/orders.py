@@ -12,7 +12,6 @@ from engine.checker.parse.syntax import CodeError
 from engine.checker.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.grammar import join_names, upper
 from levels.cards._drafts import starts_drafted
-from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
 from levels.cards.journeys import Journey
 from levels.cards.tricks import Trick, enemy_texts, powers_used
@@ -22,7 +21,7 @@ from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.tasks.orders import OrdersState, StandingOrders
-from tui.view._frame.description import CLAIM, Button
+from tui.view._columns.names import renaming_for
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
@@ -65,11 +64,11 @@ def block_letter(night: Night, block: Block) -> str:
 def board(snapshot: Snapshot, task: StandingOrders) -> Board:
     night, now = task.night, snapshot.run.now
     run = _run(night, now)
-    attacks = now.phase == "attacking" or night.attack_wins
+    attacks = now.phase in ("invited", "attacking") or night.attack_wins
     role = night.words.enemy if attacks else "the strategist"
     traitor = attacks and any(setup.enemy.traitors for setup in night.setups)
     snapshot = replace(snapshot, part=replace(snapshot.part, words=role, traitor=traitor))
-    if now.phase == "attacking" and not night.attack_wins:
+    if attacks and not night.attack_wins:
         snapshot = replace(snapshot, sentence="Break these orders")
     orders = Prose(tuple(code_lines(night.typed) if night.typed else _order_lines(night, now.orders)))
     steps = Prose(tuple(line for each in _runs(night, now) for line in step_lines(each))) if run else None
@@ -133,7 +132,7 @@ def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
         covers=("orders", "run", "code"),
         twin=twin,
         third=third,
-        buttons=_buttons(task, now) if "set" in snapshot.moves else (),
+        _labels=renaming_for(night.setups[0].cast),
     )
 
 
@@ -158,25 +157,14 @@ def _headline(snapshot: Snapshot, task: StandingOrders) -> str:
     return f"{lead}Your orders hold: {night.words.enemy} found no way to break them."
 
 
-def _buttons(task: StandingOrders, now: OrdersState) -> tuple[Button, ...]:
-    if now.phase not in ("writing", "attacking") or (
-        now.phase == "attacking" and now.trace and now.trace.failure
-    ):
-        return ()
-    claim = Button.for_command("no-orders", CLAIM.text)
-    if now.phase == "attacking" and not task.night.attack_wins:
-        return claim, Button.for_command("hand-over", "Show me how")
-    return (claim,)
-
-
 def _cause(run: Run) -> str:
-    """Why a run fails. Outcome has the consequence."""
+    """How a run fails, and why."""
     assert run.explanation is not None
     # A traitor's silence is a move too, although it uses no power.
     has_traitors = any(each.enemy.traitors for each in run.night.setups)
     is_idle = powers_used(run.trace) == Enemy() and not has_traitors
     note = f"{upper(run.night.words.enemy)} did not have to do anything." if is_idle else ""
-    return f"{run.explanation.cause or 'The orders fail in this run.'} {note}".strip()
+    return f"{run.explanation.text} {note}".strip()
 
 
 def _with_ending(text: str, task: StandingOrders, now: OrdersState) -> str:
@@ -205,16 +193,10 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
     kept = (block for block in night.open if block not in night.given)
     removed = any(line.card not in night.hand for block in kept for line in task.inherited[block])
     story = f"{night.story} {night.removed}" if removed else night.story
-    if now.phase == "invited":
-        return KeyText(f"{story} Press {{act}} to begin.")
-    if now.phase == "attacking":
-        if run and run.explanation:
-            return KeyText("That will do it. Press {act} to run it.")
-        if starts_drafted(night):
-            return story
-        if run and powers_used(run.trace) != Enemy():
-            return explain(night, run.trace).cause or f"That has not worked yet. {night.attack}"
-        return night.attack or story
+    if now.phase in ("invited", "attacking"):
+        # The invitation of a night that is won by attacking only repeats its goal.
+        is_told = starts_drafted(night) or night.attack in (None, story)
+        return story if is_told else f"{story} {night.attack}"
     if run and run.explanation and now.phase == "writing":
         last = f"Earlier run: {run.explanation.cause or run.explanation.consequence}"
         works = f"Your attack works! {_cause(run)} Now it is your turn to write the orders."

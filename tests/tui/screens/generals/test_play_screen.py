@@ -14,7 +14,7 @@ from levels.session.level_session import LevelSession
 from tests.earlier_levels import earlier_level
 from tests.tui.screens.player import PlayScreen, player
 from tui.screens.generals._keys.board_keys import tab_labels
-from tui.screens.generals._keys.numbers import allowed, numbers
+from tui.view._columns.numbers import allowed, numbers
 from tui.view.game_board import board_of
 from tui.view.panels.body import Row
 from tui.view.panels.drawing import Drawing, Line, Spot

@@ -40,18 +40,13 @@ class MoveAnimations:
                 screen.view.show_detail_text(first, first.natural_height(room))
         screen.show_keys()
 
-    def replay(self, then: Callable[[], None]) -> None:
+    def replay(self) -> None:
         """Play the run on the board again, without a move."""
         screen, scene = self._screen, self._screen.board.scene
-
-        def done() -> None:
-            screen.redraw()
-            then()
-
-        if screen.animator.enabled and scene and self._start(Animation(scene, scene), done):
+        if screen.animator.enabled and scene and self._start(Animation(scene, scene), screen.redraw):
             screen.show_keys()
         else:
-            then()
+            screen.redraw()
 
     def _start(self, film: Animation, then: Callable[[], None]) -> bool:
         """Returns False if nothing moves."""

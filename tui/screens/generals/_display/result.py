@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from engine.grammar import quantity
 from levels.session import moves, par
+from levels.session._answers import answers_of
 from levels.session.debrief import Debrief
 from levels.session.encore import encore_nights
 from levels.session.fooled import FriendMessage, friend_message, friend_message_kind
@@ -17,9 +18,10 @@ from tui.input.keymap import LETTERS, scope_commands
 from tui.screens.base import GameScreen
 from tui.screens.campaign._after_win import ends_path, go_on, leave_won
 from tui.screens.friend import ToFriend
-from tui.screens.generals._keys import frame_keys as _frame_keys
+from tui.screens.generals._keys import column_keys as _column_keys
 from tui.screens.generals._keys.board_keys import fitting_keys, tab_labels
 from tui.screens.worker import Wait
+from tui.view._columns.scene import ColumnScene
 from tui.view.campaign.cards import card_of, title_of
 from tui.view.campaign.lesson_end import is_summary_due
 from tui.view.campaign.tracks import level_after_win
@@ -137,6 +139,17 @@ class Result:
         return self._status == "lost" and not self._once and not self.page
 
     @property
+    def _is_retry(self) -> bool:
+        """Whether the failed run stays on a board whose letters can be changed, so that it keeps its keys."""
+        scene = self._screen.board.scene
+        is_whole = (
+            isinstance(scene, ColumnScene)
+            and bool(scene.keys)
+            and answers_of(self._match.step.position).is_whole
+        )
+        return self._in_story and is_whole
+
+    @property
     def _in_details(self) -> bool:
         return bool(self.page) and (self._status == "lost" or self.pages[self.page].full)
 
@@ -189,8 +202,8 @@ class Result:
             "story": "story" if self._match.level is not None else "",
             "read-on": "" if self._in_story else reading,
             "describe": "details" if self._in_story else "",
-            "next-panel": _frame_keys.tab_label(self._screen)
-            if self._screen._in_frame
+            "next-panel": _column_keys.tab_label(self._screen)
+            if self._screen._in_columns
             else tab_labels(view)[1],
             "to-a-friend": _SHARE.get(self._sends, "fool a friend") if self._sends else "",
             "back-to-fatal": "undo" if undoes else "",
@@ -215,6 +228,8 @@ class Result:
 
     def command_for(self, key: str) -> str | None:
         """The result's command for a key; None leaves the key to the board."""
+        if self._is_retry:
+            return None
         id = next((each.id for each in scope_commands("debrief") if key in self._game.keyring.keys(each)), None)
         return None if id in ("back-to-fatal", "twin", "encore") and not self.words()[id] else id
 
@@ -224,9 +239,11 @@ class Result:
         match id:
             case "next-level" | "act":
                 self._continue()
+            case _ if id in _EDITS and self._is_retry:
+                return False
             case "read-on" | "cycle" if self._in_story and self._just_animated:
                 pass
-            case "read-on" | "cycle" if self._in_story and self._screen._in_frame:
+            case "read-on" | "cycle" if self._in_story and self._screen._in_columns:
                 self.try_again(partial(self._screen.action_command, "cycle"))
             case _ if id in _EDITS and self._in_story and not view.in_drawer:
                 if id not in ("up", "down") or not view.stage.scroll_lines(-1 if id == "up" else 1):
@@ -309,7 +326,7 @@ class Result:
         """Go back to the losing move, and call `then`.
 
         That move could give away the right tent, so a stage with a choice of tents goes back to its last turn.
-        Outside the frame, it goes back to that choice.
+        Without columns, it goes back to that choice.
         """
         screen, first = self._screen, self._match.step.position.tree.root.run.pending
 
@@ -330,7 +347,7 @@ class Result:
         def go_back() -> None:
             if self.debrief is None or self.debrief.fatal is None:
                 screen._send(moves.Restart(), arrive)
-            elif screen._in_frame:  # Whatever the player had chosen is still there, to be changed.
+            elif screen._in_columns:  # Whatever the player had chosen is still there, to be changed.
                 position = self._match.step.position
                 run = position.tree.entry(self.debrief.fatal).run
                 drafted = (each.number for each in position.node.back() if each.run is run)
@@ -339,7 +356,9 @@ class Result:
                 screen._history.goto(with_drafts(self._match.step.position, self.debrief.fatal), then=arrive)
 
         last_turn = self._match.step.position.node.parent
-        if first is not None and first.subject.kind == "seat" and screen._in_frame and last_turn:
+        if self._is_retry:
+            screen._answers.reopen(arrive)
+        elif first is not None and first.subject.kind == "seat" and screen._in_columns and last_turn:
             screen._history.goto(last_turn.number, then=arrive)
         elif first is not None and first.subject.kind == "seat":
             screen._send(moves.Restart(), arrive)

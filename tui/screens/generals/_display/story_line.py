@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from levels.stage.task import Rejection
 from tui.screens.base import GameScreen
+from tui.view._columns.story import story_with_rule, tells_of_run
 from tui.view.panels.lines import Tone
 
 if TYPE_CHECKING:
@@ -34,7 +35,16 @@ class StoryLine:
             return board.story if board.fresh and board.story else board.status, "plain"
         if rejected and board.scene.cause:
             return board.scene.cause, "gold"
+        if board.scene.HAS_OVERVIEW:
+            return (
+                (board.scene.story, "gold") if tells_of_run(board.scene) else (story_with_rule(board), "plain")
+            )
         return board.scene.story or board.story or board.status, "plain"
+
+    @property
+    def is_telling(self) -> bool:
+        """Whether the story is on the screen, with its rule."""
+        return self._text == story_with_rule(self._screen.board) and self.shows(self._screen.board.story)
 
     def describe_selection(self) -> None:
         """Describe the selected row if it is not described below the scene, or else show the story."""

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from levels.session import practice
 from tui.input.keymap import BY_ID, LETTERS, fit
 from tui.screens.generals._keys.drafting import slides
-from tui.screens.generals._keys.numbers import numbers
+from tui.view._columns.numbers import numbers
 from tui.view.board import KeyAction
 from tui.view.panels.body import Row
 from tui.widgets.board import BoardView

@@ -1,6 +1,6 @@
 """What the play screen offers to the keys of a level of cards, beyond its public members."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from levels.session import moves
@@ -25,14 +25,14 @@ class PlayControls:
     def drafting(self) -> DraftEditor:
         return self._screen._drafting
 
-    def replay(self, then: Callable[[], None]) -> None:
-        """Play the run on the board again, and call `then`."""
-        self._screen._films.replay(then)
+    def replay(self) -> None:
+        """Play the run on the board again."""
+        self._screen._films.replay()
 
     def send(self, move: moves.Move, then: Callable[[], None]) -> None:
         """Make a move in the worker, and call `then`."""
         self._screen._send(move, then)
 
-    def dispatch(self, draft: moves.Draft, then: Callable[[], None]) -> None:
-        """Make a draft and dispatch it in the same job, and call `then`."""
-        self._screen._send(draft, then, kind="dispatch", follow_up=lambda _: moves.Dispatch())
+    def send_all(self, made: Sequence[moves.Move], then: Callable[[], None]) -> None:
+        """Make several moves in one job, and call `then`."""
+        self._screen._send(made[0], then, kind="dispatch", more=made[1:])

@@ -1,6 +1,6 @@
 """Edits drafts in response to letter keys, space, left, right and digits."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -10,9 +10,8 @@ from levels.session import moves
 from levels.session.run_moves import displaced_draft
 from levels.stage.entry import Entry
 from tui.input.keymap import LETTERS
-from tui.screens.generals._keys.change_menu import FEW_VALUES, ChangeMenu, Option
-from tui.screens.generals._keys.numbers import allowed, append_digit, numbers
-from tui.view._frame.generals.scene import FramedScene
+from tui.screens.menu import Menu
+from tui.view._columns.numbers import allowed, append_digit, numbers
 from tui.view.board import KeyAction
 from tui.view.board_queries import cycle_direction, next_blank, places_of
 from tui.view.boards.letter_keys import letter_for
@@ -21,8 +20,6 @@ from tui.view.panels.body import Row
 if TYPE_CHECKING:
     from tui.screens.generals.board_screen import BoardScreen
     from tui.widgets.board import BoardView
-
-LOOK_IN_BAG = "look in your bag…"
 
 
 def slides(board: "BoardView") -> bool:
@@ -239,8 +236,6 @@ class DraftEditor:
             self.fill(self.places_offering(label, block), label)
         elif row.place is None or not self.can_cycle:
             self._refuse(self._why or "There is nothing to change here.")
-        elif len(row.options) > FEW_VALUES and not row.sets and isinstance(self._view.stage.scene, FramedScene):
-            self.offer_values()
         elif row.undoes:
             self._screen.do_undo()
         elif row.keys and not (row.options or row.sets or row.turns):
@@ -254,25 +249,14 @@ class DraftEditor:
 
     def offer_values(self) -> None:
         """Open a menu of the selected row's values."""
-        screen, row, scene = self._screen, self.row, self._view.stage.scene
-        framed = scene if isinstance(scene, FramedScene) else None
-        texts, bag = (framed.value_texts, framed.bag) if framed else ({}, {})
+        row = self.row
 
-        def choose(place: int, label: str) -> None:
-            def explain() -> None:
-                if why := screen.match.step.position.snapshot.refused.get(label):
-                    screen.say(f"Nobody would take that: {why}. Your letter stays as it was.", "gold")
+        def choose(at: int | None) -> None:
+            if at is not None and row.place is not None:
+                self.set(row.place, row.options[at])
 
-            self.set(place, label, explain)
-
-        def offer(title: str, texts: Mapping[str, str], *more: Option) -> None:
-            options = [Option(text, partial(choose, row.place or 0, each)) for each, text in texts.items()]
-            at = list(texts).index(row.value) if row.value in texts else 0
-            screen.app.push_screen(ChangeMenu(title, [*options, *more], screen.game.keyring.key, at))
-
-        listed = {each: texts.get(each, shown(each)) for each in row.options if each not in list(bag)[1:]}
-        search = [Option(LOOK_IN_BAG, partial(offer, "Your bag", bag))] if bag else []
-        offer(upper(row.cells[0]) if row.cells else "Choose", listed, *search)
+        title = upper(row.cells[0]) if row.cells else "Choose"
+        self._screen.app.push_screen(Menu(title, [shown(each) for each in row.options], "choose"), choose)
 
     def _take_alternative(self, place: int) -> None:
         """Pick the selected alternative, or the next if it is already picked or was just rejected."""

@@ -2,10 +2,12 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from levels.key_text import template
 from levels.session import moves
+from levels.session._answers import answers_of, next_change
 from levels.session.level_game import FORECAST_HINT, NO_MOVE_HINT
 from levels.session.position import Step
 from levels.session.stars import FREE_HINT, HALF_WARNING, HINT_WARNING, MOVE_WARNING, ORACLE_WARNING
@@ -13,6 +15,7 @@ from levels.stage.snapshot import MoveKind
 from tui.screens._paid_help import PaidHelp
 from tui.screens.dialogs import Hint, Notice
 from tui.screens.worker import THINKING, Wait, Worker
+from tui.view._columns.scene import ColumnScene
 from tui.view.game_board import board_of
 from tui.widgets.board import BoardView
 
@@ -110,14 +113,30 @@ class OracleQueries:
             ask()
 
     def _show_hint(self, step: Step) -> None:
+        """A turn's last hint may say to wait for a later turn. A board with all turns names that move."""
+        position, scene = step.position, self._screen.board.scene
+        is_last = len(step.hints) >= position.hint_total and step.hints[-1] != NO_MOVE_HINT
+        if is_last and isinstance(scene, ColumnScene) and scene.keys and answers_of(position).is_whole:
+            self._worker.start(
+                partial(next_change, position), partial(self._open_hint, step), Wait("Finding a hint")
+            )
+        else:
+            self._open_hint(step)
+
+    def _open_hint(self, step: Step, text: str = "") -> None:
         screen, position = self._screen, step.position
         screen.redraw()
         total = position.hint_total
-        title, lines = f"Hint {len(step.hints)} of {total}", [step.hints[-1]]
+        title, lines = f"Hint {len(step.hints)} of {total}", screen._named([text or step.hints[-1]])
         if step.record is None:
             lines.append(FREE_HINT)
         elif position.hints_taken == FORECAST_HINT and position.visible_snapshot.forecast:
-            lines.append("From now on, the board also shows how your choices would end.")
+            shown = (
+                "the votes before you run"
+                if screen.board.scene and screen.board.scene.HAS_OVERVIEW
+                else "how your choices would end"
+            )
+            lines.append(f"From now on, the board also shows {shown}.")
         if len(step.hints) >= total or step.hints[-1] == NO_MOVE_HINT:
             screen.app.push_screen(Notice(title, lines))
         else:

@@ -24,7 +24,7 @@ from tui.screens.pages._attack.inspection import Inspection
 from tui.screens.pages._pins import choose_pins, pins_of
 from tui.screens.pages.run import RunScreen
 from tui.screens.window import ClosesOnce
-from tui.view._frame.forecast import ForecastView
+from tui.view._columns.forecast import ForecastView
 from tui.view.page._board.attack import AttackView, board_for, frame_of, handler_line
 from tui.view.page._board.columns import legend
 from tui.view.page._board.debugger import Debugger

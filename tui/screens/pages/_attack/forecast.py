@@ -1,9 +1,10 @@
-"""The attack of a page with a forecast: choose a number for each receiver, see what it would do, and send."""
+"""The attack of a page with a forecast: choose a number for each receiver, and run it."""
 
 from functools import partial
 from typing import Final
 
 from textual import events
+from textual.binding import Binding
 
 from engine.checker._by_hand.decisions import Decision
 from engine.checker._by_hand.position import Position
@@ -14,15 +15,19 @@ from levels.page._attack.options import Item
 from levels.session.session import Session
 from tui.input.keymap import BY_ID
 from tui.screens.animator import Animator
-from tui.screens.generals._keys.change_menu import ChangeMenu, Option
 from tui.screens.pages._attack.board import AttackBoard
 from tui.screens.pages._attack.play import AttackPlay, saved_attack
-from tui.view._frame.description import CLAIM, SELECT_ONLY, TOO_EARLY
-from tui.view._frame.forecast import ForecastView
-from tui.view._frame.layout import WIDE
+from tui.view._columns.description import SELECT_ONLY
+from tui.view._columns.footer import NOT_SHOWN, TOO_EARLY, footer_for
+from tui.view._columns.forecast import ForecastView
+from tui.view._columns.layout import has_spare_room
 from tui.view.board import Header
+from tui.view.ending import Ending
+from tui.view.panels.body import RenderContext
 from tui.view.panels.goal import Goal
 from tui.view.panels.lines import InkLine, Span
+from tui.view.result_pages import pages
+from tui.widgets.clickable_footer import KeyLine
 from tui.widgets.footer import ANY_KEY
 from tui.widgets.header import draw as draw_header
 
@@ -35,19 +40,21 @@ _IDLE: Final = {
     "attack-all",
 }
 
+_ACTIONS: Final = {"cycle": "edit('cycle')", "claim": "claim", "next-panel": "command('attack-view')"}
+"""The commands of other boards that work here, under the player's own keys."""
+
 
 class ForecastScreen(AttackBoard):
-    """The board on which a traitor picks a number for each receiver, and sees the outcome before sending.
+    """The board on which a traitor picks a number for each receiver. The votes change with it.
 
     Each edit is saved as the lies of an attack whose first round has not ended.
     """
 
     BINDINGS = [
         ("f8", "command('hint')"),
-        ("tab", "command('attack-view')"),
-        *((key, f"edit('{key}')") for key in (*"0123456789", "space", "backspace", "delete")),
+        *(Binding(",".join(BY_ID[id].keys), action, id=id) for id, action in _ACTIONS.items()),
+        *((key, f"edit('{key}')") for key in (*"0123456789", "backspace", "delete")),
     ]
-    DEFAULT_CSS = "ForecastScreen StatusLine { min-height: 1; }"
     match: Session
 
     def __init__(self, match: Session) -> None:
@@ -63,13 +70,15 @@ class ForecastScreen(AttackBoard):
         """Whether a digit continues the selected number."""
         self.animator, self._swapped = Animator(self), False
         self._tick: int | None = None
-        self._is_on_claim = self._has_run = False
+        self._ending: Ending | None = None
+        self._has_run = self._is_sending = False
 
     def show(self, now: Position) -> None:
-        is_sent = now.is_over and not self.now.is_over
+        is_sent, self._is_sending = now.is_over and self._is_sending, False
         self._has_run |= is_sent
         self.now, self._end = now, played_out(now, self._kind)
         self._verdict = self._play.victory() if now.is_broken else ()
+        self._ending = self._play.ending() if now.is_broken else None
         if is_sent and self.animator.enabled:
             self.animator.play(self.view().ticks, self._show_tick, partial(self._show_tick, None), smooth=True)
         else:
@@ -86,14 +95,17 @@ class ForecastScreen(AttackBoard):
 
     def view(self) -> ForecastView:
         now, table = self.now, self._forecast
-        story: Span = (f"Not yet. {table.survived}", "gold") if now.is_over else (table.intro, "plain")
-        rule = [(f"Rule: {table.rule}", "network")]
-        paragraphs = [self._verdict] if now.is_broken else [[story], rule]
-        if self._tick is not None:
-            paragraphs = [[(table.intro, "plain")], rule]
-        selected = None if now.is_over else self.selected.at
+        is_verdict = now.is_over and self._tick is None
+        story: Span = (
+            (f"Not yet. {table.survived}", "gold") if is_verdict else (f"{table.intro} {table.rule}", "plain")
+        )
+        result = None
+        if self._ending and is_verdict:
+            room = RenderContext(self.size.width - 2, self.size.height // 2, self.game.glyphs)
+            result = pages(self._ending, None, room, room.height)[0].draw(room)
+        selected = None if now.is_broken else self.selected.at
         return ForecastView(
-            table, self.program, self._end, paragraphs, selected, self._swapped, self._tick, self._is_on_claim
+            table, self.program, self._end, [[story]], selected, now.is_over, self._swapped, self._tick, result
         )
 
     def _header(self, width: int, _: int) -> list[InkLine]:
@@ -103,11 +115,7 @@ class ForecastScreen(AttackBoard):
         return [draw_header(header, width, self.game.glyphs, Goal(self._table.goal, None, ""))]
 
     def status(self) -> str:
-        if self.now.is_over:
-            return self._play.score() if self.now.is_broken and self._tick is None else ""
-        if self._end.is_broken:
-            return f"That will do it. Press {self.game.keyring.key('attack-act')} to run it."
-        return "You can also type a number."
+        return ""
 
     def signs(self) -> list[tuple[str, str]]:
         return [("[silence]", "you send nothing; type a number, or erase one with backspace")]
@@ -123,16 +131,19 @@ class ForecastScreen(AttackBoard):
         if self._tick is not None:
             return [(ANY_KEY, "skip")]
         if self.now.is_broken:
-            label = "go on" if self._play.is_on_path else "fix the code" if self._table.fix else "finish"
-            act = key("attack-act"), label
-            ids = "ask-why", "attack-run", "undo", "attack-code", "story", "leave", "help"
-            return [act, *((key(id), BY_ID[id].words) for id in ids)]
-        if self.now.is_over:
-            rest = ((key(id), BY_ID[id].words) for id in ("ask-why", "hint", "story", "help"))
-            return [(key("attack-act"), "try again"), *rest]
-        tab = [("tab", "scene" if self._swapped else "Orders")] if self.size.width < WIDE else []
-        rest = ((key(id), BY_ID[id].words) for id in ("undo", "hint", "story", "help"))
-        return [(key("attack-act"), "run"), ("↑↓", "move"), ("space", "change"), *tab, *rest]
+            label = "read on" if self._play.is_on_path else "fix the code" if self._table.fix else "finish"
+            rest = ((key(id), BY_ID[id].words) for id in ("ask-why", "undo", "leave", "help"))
+            return [(key("attack-act"), label), *rest]
+        working = {"up", "cycle", "hint"}
+        working |= {id for id, works in (("claim", self._has_run), ("undo", self.now.previous)) if works}
+        working |= set() if has_spare_room(self.view().board, self.size.width) else {"next-panel"}
+        return footer_for(self.game.keyring, working, {"next-panel": "Orders"}, "attack-act")
+
+    def on_key_line_clicked(self, event: KeyLine.Clicked) -> None:
+        for id, action in _ACTIONS.items():
+            if event.key == self.game.keyring.key(id):
+                event.prevent_default()
+                self.call_next(self.run_action, action)
 
     def action_command(self, id: str) -> None:
         self._is_typing = False
@@ -143,14 +154,14 @@ class ForecastScreen(AttackBoard):
             self._play.command(id, partial(super().action_command, id))
 
     def _select(self, at: int) -> None:
-        self._is_typing = self._is_on_claim = False
+        self._is_typing = False
         super()._select(at)
 
     def do_left(self) -> None:
-        self.do_up()
+        self._select(self.cursor - 1)
 
     def do_right(self) -> None:
-        self.do_down()
+        self._select(self.cursor + 1)
 
     def do_variables(self) -> None:
         self.announce(
@@ -161,41 +172,24 @@ class ForecastScreen(AttackBoard):
         self._swapped = not self._swapped
         self.redraw()
 
-    def do_up(self) -> None:
-        self._move(-1)
-
-    def do_down(self) -> None:
-        self._move(1)
-
-    def _move(self, step: int) -> None:
-        """The claim's button follows the last letter, until the run is over."""
-        claim = len(self.items)
-        places = claim if self.now.is_over else claim + 1
-        at = ((claim if self._is_on_claim else self.cursor) + step) % places
-        if at == claim:
-            self._is_on_claim = True
-            self.redraw()
-        else:
-            self._select(at)
-
-    def _claim(self) -> None:
-        self.announce("This goal can be reached: there is nothing to claim." if self._has_run else TOO_EARLY)
+    def action_claim(self) -> None:
+        self.announce(NOT_SHOWN if self._has_run else TOO_EARLY)
 
     def on_click(self, event: events.Click) -> None:
-        """One click changes a letter."""
+        """A click selects a letter, or one of its options. On the selected letter, it acts as space does."""
         if self.inspection.asking.reading or self.inspection.is_rewound:
             return
         event.prevent_default()
         x, y = self._point(event)
         spot = next((each for each in self._drawing.spots_on(y) if 0 <= x - each.x < each.width), None)
         if spot and spot.node is not None:
-            self.do_attack_view()
-        elif spot and spot.at == CLAIM.at:
-            self._claim()
+            self._play.worker.after_current_job(partial(self._say, (None, *self._forecast.offers)[spot.node]))
         elif spot:
-            self._select(self._index_of(Item("process", spot.at[0])))
-            if spot.sets != SELECT_ONLY:
-                self.action_edit("space")
+            at = self._index_of(Item("process", spot.at[0]))
+            is_selected = at == self.cursor
+            self._select(at)
+            if is_selected and spot.sets != SELECT_ONLY:
+                self.action_edit("cycle")
 
     def action_edit(self, key: str) -> None:
         self._play.worker.after_current_job(partial(self._edit, key))
@@ -204,27 +198,16 @@ class ForecastScreen(AttackBoard):
         if self.now.is_broken:
             self.announce(f"You have broken it. To try other lies, undo ({self.game.keyring.key('undo')}).")
             return
-        if self._is_on_claim:
-            self._claim()
-            return
-        old = lies_in(self.now, self._kind).get(self.selected.at) or 0
-        if key == "space":
-            self._offer_numbers()
+        told, numbers = lies_in(self.now, self._kind).get(self.selected.at), (None, *self._forecast.offers)
+        old = told or 0
+        if key == "cycle":
+            self._say(numbers[(numbers.index(told) + 1) % len(numbers) if told in numbers else 0])
         elif key.isdigit():
             self._say(10 * old + int(key) if self._is_typing else int(key))
             self._is_typing = True
         else:
             self._say((old // 10 or None) if key == "backspace" else None)
             self._is_typing = True
-
-    def _offer_numbers(self) -> None:
-        numbers = None, *self._forecast.offers
-        options = [
-            Option("silence" if each is None else str(each), partial(self._say, each)) for each in numbers
-        ]
-        told = lies_in(self.now, self._kind).get(self.selected.at)
-        title, at = f"To {self.now.names[self.selected.at]}", numbers.index(told) if told in numbers else 0
-        self.app.push_screen(ChangeMenu(title, options, self.game.keyring.key, at))
 
     def _say(self, number: int | None) -> None:
         """Tell the selected receiver a number, or nothing."""
@@ -243,6 +226,7 @@ class ForecastScreen(AttackBoard):
         """
         self._is_typing = False
         if decision and decision.verb == "round":
+            self._is_sending = True
             start = self._play.furthest = played_out(start, self._kind)
             decision = None
         self._play.go(start, decision)
@@ -250,10 +234,6 @@ class ForecastScreen(AttackBoard):
     def do_attack_act(self) -> None:
         if self.now.is_broken:
             self._play.finish()
-        elif self.now.is_over:
-            self.do_undo()
-        elif self._is_on_claim:
-            self._claim()
         else:
             self._go(self.now, Decision("round"))
 

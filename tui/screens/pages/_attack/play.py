@@ -23,6 +23,7 @@ from levels.session.move_rules import Refused
 from levels.session.play import play
 from levels.session.position import Step
 from levels.session.session import Session
+from levels.session.stars import Star
 from tui.input.keymap import BY_ID
 from tui.screens._paid_help import PaidHelp
 from tui.screens.base import GameScreen
@@ -35,6 +36,7 @@ from tui.screens.pages._attack.path_win import PathWin
 from tui.screens.worker import QUICK, Wait, Worker
 from tui.view.campaign._navigation import switch_track
 from tui.view.campaign._path_attack import is_path_attack, record_attack
+from tui.view.ending import Ending
 from tui.view.panels.lines import Span
 
 
@@ -82,6 +84,20 @@ class AttackPlay:
         if self.is_on_path:
             banner = f"V I C T O R Y  {self._path_stars()}"
         return (banner, "loyal bold solid"), (f" {consequence}", "loyal bold"), (lesson, "plain")
+
+    def ending(self) -> Ending:
+        """The same as the result of a level on the board in columns."""
+        screen = self._screen
+        earned = record_attack(screen.game.home, self._match) if self.is_on_path else None
+        stars = tuple(Star("", at < earned, "") for at in range(3)) if earned is not None else ()
+        texts = " ".join((self.table.broken or "").split()), self.score()
+        return Ending(
+            "Victory" if stars else "You broke it",
+            True,
+            upper(screen.inspection.narrator.consequence),
+            texts,
+            stars,
+        )
 
     def _path_stars(self) -> str:
         glyphs, stars = self._screen.game.glyphs, record_attack(self._screen.game.home, self._match)

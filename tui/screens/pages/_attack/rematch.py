@@ -11,7 +11,7 @@ from levels.page.explain._edits import Difference
 from tui.input.keymap import scope_commands
 from tui.screens.animator import Animator
 from tui.screens.pages._attack.board import AttackBoard
-from tui.view._frame.forecast import ForecastView
+from tui.view._columns.forecast import ForecastView
 from tui.view.page._board.attack import AttackView
 from tui.view.panels.lines import Span
 

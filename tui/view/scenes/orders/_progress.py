@@ -1,7 +1,13 @@
 """Finds how far the lines of a block have run at one moment of a run."""
 
+from levels.format.orders.night import Night
 from tui.view.scenes.orders.listing import Progress
 from tui.view.scenes.orders.run import Run
+
+
+def timer_note(night: Night) -> str:
+    """The note of a figure whose timer is running."""
+    return f"{night.words.timer} running"
 
 
 def progress_at(run: Run, index: int) -> Progress | None:

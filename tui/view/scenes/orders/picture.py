@@ -16,6 +16,7 @@ from levels.format._art import PERSON
 from levels.format.orders.night import Night
 from levels.phrases import count
 from tui.view.panels.lines import wrap
+from tui.view.scenes.orders._progress import timer_note
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.schedule.cast import colour
 from tui.view.scenes.sketch import Sketch
@@ -213,7 +214,7 @@ def _picture(
     # With a clock, `later` has no letters, but the timers that are not due yet.
     timers, later = (state.later, ()) if world.setup.clock else ((), state.later)
     running = {cast[process] for process in (*state.timers, *(world.envelope(each).sender for each in timers))}
-    note = (f"{night.words.timer} running",)
+    note = (timer_note(night),)
     people = tuple(
         each._replace(notes=each.notes + (note if each.process in running else ())) for each in people
     )

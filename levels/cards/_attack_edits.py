@@ -1,0 +1,83 @@
+"""Edits an attack as a whole, and finds the moves that lead to the result.
+
+A trick can only change one step, and none takes back the last lie of a run. So the board asks for the run that
+it wants, and `route` finds tricks that make it, from the present run or from an earlier one.
+"""
+
+from collections.abc import Iterator
+from typing import Final
+
+from engine.checker.search.calm_runs import board_run
+from engine.checker.world.state import Move
+from engine.checker.world.trace import Trace
+from levels.cards.later_tricks import sequel
+from levels.cards.tricks import Trick, trick_towards
+
+_MOST_TRICKS: Final = 100
+
+
+def with_tricks(trace: Trace, *made: Trick) -> Trace:
+    """The run after these tricks. After a single one, held letters stay held, and later tricks are kept."""
+    for each in (*made, *(sequel(trace, made[0]).moves if len(made) == 1 else ())):
+        trace = trace if trace.failure and each is not made[0] else each.applied_to(trace)
+    return trace
+
+
+def with_lie(trace: Trace, lie: Trick) -> Trace:
+    """The run with one more lie, before the step `lie.at`."""
+    return _continued(board_run(trace.world, [*trace.moves[: lie.at], lie.move]), lie.at + 1, trace, lie.at)
+
+
+def with_lie_replaced(trace: Trace, at: int, lie: Move | None) -> Trace:
+    """The run in which the lie of a step is another one, or is left out."""
+    start = [*trace.moves[:at], *filter(None, [lie])]
+    return _continued(board_run(trace.world, start), len(start), trace, at + 1)
+
+
+def with_lie_moved(trace: Trace, at: int, way: int) -> tuple[Trace, int] | None:
+    """The run in which a lie comes at the next earlier (-1) or later (1) moment, and its step there."""
+    without, wanted = with_lie_replaced(trace, at, None), _identity(trace, at, trace.moves[at])
+    places = [each for each in _places(without, 0, wanted) if (each.at - at) * way > 0]
+    place = min(places, key=lambda each: abs(each.at - at), default=None)
+    return (with_lie(without, place), place.at) if place else None
+
+
+def _identity(trace: Trace, at: int, move: Move) -> tuple[object, ...]:
+    """What a move does to which letter or process, whatever its step."""
+    world, state = trace.world, trace.states[at]
+    letters = world.letters_for(state, move)
+    return move.kind, letters[move.subject] if letters else move.subject, world.actor(state, move), move.crash
+
+
+def _places(trace: Trace, start: int, wanted: tuple[object, ...]) -> Iterator[Trick]:
+    """Each step from `start` on that allows a move. Nothing follows a failure."""
+    for at in range(start, len(trace.moves) + (trace.ending in ("quiet", "loop") and not trace.failure)):
+        moves = (each for each in trace.world.moves(trace.states[at]) if each.kind == wanted[0])
+        yield from [Trick(at, each) for each in moves if _identity(trace, at, each) == wanted][:1]
+
+
+def _continued(trace: Trace, start: int, old: Trace, old_start: int) -> Trace:
+    """Repeat the enemy's moves of an old run, each where the same letter or none is next, if it still can."""
+    for at in range(old_start, len(old.moves)):
+        state, move = old.states[at], old.moves[at]
+        if not (old.world.tricks(state, move) or (move.kind == "deliver" and move.subject)):
+            continue
+        places = list(_places(trace, start, _identity(old, at, move)))
+        alike = (each for each in places if trace.states[each.at].road[:1] == state.road[:1])
+        if place := next(alike, places[0] if places else None):
+            trace, start = board_run(old.world, [*trace.moves[: place.at], place.move]), place.at + 1
+    return trace
+
+
+def route(trace: Trace, wanted: Trace) -> tuple[list[Trick], Trace]:
+    """The tricks that make a run like the `wanted` one, and the run that they give.
+
+    They fall short if the orders fail on the way, or if a lie at the end of the run would have to go.
+    """
+    made = list[Trick]()
+    while not trace.failure and len(made) < _MOST_TRICKS and (trick := trick_towards(wanted, trace)):
+        if trick.move not in trace.world.moves(trace.states[trick.at]):
+            break
+        made.append(trick)
+        trace = trick.applied_to(trace)
+    return made, trace

@@ -1,0 +1,89 @@
+"""The footer, the tab key and the claim of a board in columns. They are the same in every level."""
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Final
+
+from engine.oracle.question import SearchLimits
+from levels.session import moves
+from levels.session.play import play
+from tui.screens.worker import Wait
+from tui.view._columns.footer import NOT_SHOWN, footer_for
+from tui.view._columns.layout import has_spare_room
+from tui.view._columns.scene import InColumns
+from tui.widgets.drawer import name_of
+
+if TYPE_CHECKING:
+    from tui.screens.generals.play import PlayScreen
+
+_FOR_REFERENCE: Final = ("goal", "story", "facts", "dawn")
+"""Pages that only repeat the board or the story. Tab passes them by, and shift+tab opens them."""
+
+
+def footer(screen: "PlayScreen", more: Mapping[str, str]) -> list[tuple[str, str]]:
+    """The keys that work now. `more` has the labels of a level's own commands."""
+    idle = screen.inactive_commands() | screen.unsupported_commands() | screen.unoffered_commands()
+    working = {id for id in ("cycle", "undo", "hint", "claim", *more) if id not in idle}
+    working |= {"undo"} if screen.result and "back-to-fatal" not in idle else set()
+    working |= {"up"} if len(screen.view.stage.choices) > 1 else set()
+    working |= {"story"} if "story" not in idle and not screen._story_line.is_telling else set()
+    labels = dict(more) | ({"next-panel": "Orders"} if _can_swap(screen) else {})
+    labels |= {"consult": "oracle"} if screen.match.level is None else {}
+    return footer_for(screen.game.keyring, working | labels.keys() - more.keys(), labels)
+
+
+def next_page(screen: "PlayScreen") -> str:
+    """The id of the first page that has more to say than the board; "" if there is none."""
+    drawer = screen.view.drawer
+    pages = [id for id in drawer.pages if id not in _FOR_REFERENCE]
+    return drawer.unread if drawer.unread in pages else next(iter(pages), "")
+
+
+def _can_swap(screen: "PlayScreen") -> bool:
+    """Whether there are Orders that the cast has left no room for."""
+    stage = screen.view.stage
+    board = stage.scene._describe(None) if isinstance(stage.scene, InColumns) else None
+    is_spare = board is not None and board.side == "spare" and len(board.worlds) == 1
+    return board is not None and is_spare and not has_spare_room(board, screen.app.size.width)
+
+
+def tab_label(screen: "PlayScreen") -> str:
+    if _can_swap(screen) and not screen.view.stage.swapped:
+        return "Orders"
+    if page := next_page(screen):
+        return name if len(name := name_of(screen.view.drawer.pages[page])) <= 8 else "more"
+    return ""
+
+
+def next_pane(screen: "PlayScreen") -> None:
+    """Give Orders the room. Then give it back, and go on to the drawer's pages."""
+    stage = screen.view.stage
+    if _can_swap(screen) and not stage.swapped:
+        stage.swap(True)
+    elif page := next_page(screen):
+        stage.swap(False)
+        screen.view.open_page(page)
+    elif stage.swapped:
+        stage.swap(False)
+    else:
+        screen.say("Everything is on the screen already.", "muted")
+        return
+    screen.cursor_moved()
+
+
+def claim_for_free(screen: "PlayScreen") -> None:
+    """Claim that the goal is impossible, if that is true. A false claim is not made, so it costs nothing."""
+    position = screen.match.step.position
+
+    def is_true(limits: SearchLimits) -> bool:
+        return (
+            not position.refusal("claim")
+            and play(position, moves.Claim(), limits).position.claimant is not None
+        )
+
+    def answer(holds: bool) -> None:
+        if holds:
+            screen._confirmed(True)
+        else:
+            screen.say(NOT_SHOWN, "gold")
+
+    screen._worker.start(is_true, answer, Wait("Checking your claim"), screen.failed)

@@ -1,0 +1,1 @@
+"""Describes a level of cards as a board in columns."""

@@ -1,0 +1,136 @@
+"""Puts together the board of a level of cards, for a position of the cursor."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import NamedTuple
+
+from engine.checker.setup import Block
+from levels.format.orders.night import Night
+from levels.tasks.orders import OrdersState
+from tui.view._columns.cards.attack import changes_at
+from tui.view._columns.cards.entries import BLANKS, LETTERS, Entry, entries_of
+from tui.view._columns.cards.messages import Telling
+from tui.view._columns.cards.orders import orders_of, spare_cards
+from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
+from tui.view._columns.description import Columns, Option, Tray, World
+from tui.view.panels.body import RenderContext
+from tui.view.panels.drawing import Drawing
+from tui.view.panels.lines import Place
+from tui.view.scenes.orders._progress import progress_at
+from tui.view.scenes.orders.listing import WRITING, Listing, Progress, line_at
+from tui.view.scenes.orders.run import Run
+from tui.view.scenes.orders.typed import draw_code, draw_handler
+
+
+class CardsBoard(NamedTuple):
+    """A position of cards. `runs` has the run on the board, and after a win perhaps others to put beside it.
+
+    `is_run` is False while an attack waits for enter. `source` draws the player's own code in place of cards.
+    """
+
+    night: Night
+    now: OrdersState
+    runs: tuple[Run, ...]
+    is_run: bool = True
+    source: Callable[[RenderContext], Drawing] | None = None
+
+    @property
+    def is_attack(self) -> bool:
+        return self.now.phase == "attacking"
+
+    @property
+    def has_boxes(self) -> bool:
+        found = tally_of(self.runs[0]) if self.runs and self.is_attack else None
+        return found is not None and bool(found.table.boxes)
+
+    @property
+    def entries(self) -> tuple[Entry, ...]:
+        return entries_of(self.runs[0], self.is_attack) if self.runs and not self.has_boxes else ()
+
+    @property
+    def is_stale(self) -> bool:
+        return (
+            self.now.phase == "writing"
+            and bool(self.runs)
+            and self.runs[0].trace.world.orders != self.now.orders
+        )
+
+    @property
+    def blamed(self) -> tuple[Block, int | None] | None:
+        """The block and line to blame, if any; None once the orders have changed, or during an attack."""
+        found = self.runs[0].explanation if self.runs and not (self.is_stale or self.is_attack) else None
+        return (found.block, found.line) if found and found.block else None
+
+    def entry_at(self, cursor: Place | None) -> Entry | None:
+        return (
+            self.entries[cursor[0]] if cursor and cursor[1] == LETTERS and self.entries[cursor[0] :] else None
+        )
+
+    def describe(self, cursor: Place | None) -> Columns:
+        night, phase = self.night, self.now.phase
+        orders = self.runs[0].trace.world.orders if self.runs and phase == "won" else self.now.orders
+        listing = Listing(night, orders, phase == "writing", self._progress(cursor), self.blamed)
+        is_needed = phase == "writing" or (self.is_attack and not self.has_boxes)
+        attack = self.runs[0] if self.is_attack else None
+        return Columns(
+            self._worlds(cursor),
+            () if night.typed or self.source else orders_of(listing, is_needed, attack),
+            self._tray(cursor),
+            "right" if is_needed or self.source else "spare",
+            code=self.source or (lambda room: self._code(cursor, room)) if night.typed or self.source else None,
+        )
+
+    def _worlds(self, cursor: Place | None) -> tuple[World, ...]:
+        night, now = self.night, self.now
+        is_mine = self.is_attack or night.attack_wins or now.news == "broken"
+        if not self.runs:
+            return (opening_world(night, now.orders, is_mine or now.phase == "invited"),)
+        lesson = night.lesson_for(now.orders) or night.lesson if now.phase == "won" else ""
+        is_mine &= len(self.runs) == 1
+        tellings = (Telling(e, columns_in(e), is_mine, self.is_attack, self.is_run, lesson) for e in self.runs)
+        worlds = list(map(run_world, tellings))
+        if len(worlds) > 1:
+            captions = (each.explanation.consequence if each.explanation else "" for each in self.runs)
+            pairs = zip(worlds, captions, strict=True)
+            return tuple(replace(each, caption=text, tables=each.tables[-1:]) for each, text in pairs)
+        is_reading = cursor is not None and cursor[1] != WRITING and not (self.is_attack and self.is_run)
+        note = "before your edit" if self.is_stale else ""
+        return (replace(worlds[0], note=note, is_scrolling=is_reading),)
+
+    def _progress(self, cursor: Place | None) -> Progress | None:
+        """The block that the selected entry runs, or else that of a crash. Its lines are marked after a run."""
+        if not self.runs or self.is_stale:
+            return None
+        run, entry = self.runs[0], self.entry_at(cursor)
+        if entry is None or (entry.journey and not entry.arrives):
+            found = progress_at(run, len(run.frames))
+            return found if found and found.crashed and cursor and cursor[1] == WRITING else None
+        found = progress_at(run, run.places[entry.step][0])
+        return found and found._replace(lit=self.is_run and run.reactions[entry.step] is not None)
+
+    def _code(self, cursor: Place | None, room: RenderContext) -> Drawing:
+        """A typed protocol: the handler of the selected entry, or else all its code."""
+        assert self.night.typed is not None
+        entry, handler = self.entry_at(cursor), Drawing([])
+        if entry and entry.step < len(self.runs[0].reactions):
+            handler = draw_handler(self.runs[0], self.runs[0].places[entry.step][0], room)
+        return handler if 0 < len(handler.lines) <= room.height else draw_code(self.night.typed, room)
+
+    def _tray(self, cursor: Place | None) -> Tray | None:
+        if cursor is None or self.source:
+            return None
+        if self.is_attack and (changes := changes_at(self.runs[0], cursor)):
+            options = tuple(Option(each.key, each.text) for each in changes if each.key)
+            title = f"To {self.runs[0].name(cursor[0])}" if cursor[1] == BLANKS else "Options"
+            return Tray(title, options, tuple((each.command, each.text) for each in changes if not each.key))
+        if self.now.phase != "writing" or cursor[1] != WRITING:
+            return None
+        block, at = line_at(self.night, cursor)
+        if block not in self.night.open:
+            return Tray("These orders are fixed", ())
+        lines, cards = len(self.now.orders[block]), spare_cards(self.night, self.now.orders, block)
+        tools = {("line-up", "up"): at > 0, ("line-down", "down"): at + 1 < lines, ("remove", "remove"): lines}
+        options = tuple(Option(each.key or " ", self.night.text(each.line)) for each in cards)
+        return Tray(
+            "Spare cards" if options else "This line", options, tuple(e for e, works in tools.items() if works)
+        )

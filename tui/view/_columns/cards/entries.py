@@ -1,0 +1,92 @@
+"""Lists what happens in a run of cards, in order: its letters, its timeouts and its crashes."""
+
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Final, Literal, NamedTuple
+
+from engine.checker.setup import DAWN, START, Block
+from levels.cards.journeys import Journey
+from levels.cards.tricks import Trick, tricks
+from levels.format.orders.night import Night
+from tui.view.scenes.orders.focus import copied_letters
+from tui.view.scenes.orders.run import Run
+
+LETTERS: Final = 4
+"""The column of a cursor that is in Messages. Its row is the index of an `Entry`."""
+BLANKS: Final = 5
+"""The column of a cursor on the place for a new letter. Its row is the receiver."""
+
+
+class Entry(NamedTuple):
+    """Something that happens in a step to a `process`. A letter that is held has a second entry on arrival."""
+
+    step: int
+    kind: Literal["letter", "event", "crash", "time"]
+    process: int
+    journey: Journey | None = None
+
+    @property
+    def arrives(self) -> bool:
+        """Whether this step is the letter's turn: it is read, lost or held in it."""
+        return self.journey is not None and self.step in (self.journey.ended, self.journey.held)
+
+
+@lru_cache(maxsize=8)
+def tricks_in(run: Run) -> tuple[Trick, ...]:
+    return tuple(tricks(run.trace))
+
+
+@lru_cache(maxsize=16)
+def idle_blocks(night: Night) -> frozenset[Block]:
+    """The fixed blocks that send nothing, and change nothing that a card or a goal reads."""
+    codes = {id: card.code for id, card in night.cards.items()}
+    goals = [each.fails for each in (*night.setups[0].goals, *night.shows)]
+
+    def is_idle(card: str) -> bool:
+        own = {getattr(node, "id", None) for code in codes[card] for node in code.nodes}
+        others = (*goals, *(code for id in codes.keys() - {card} for code in codes[id]))
+        read = {getattr(node, name, None) for code in others for node in code.nodes for name in ("id", "attr")}
+        return not (own & read) - {None}
+
+    fixed = {block: night.solution[block] for block in night.headings if block not in night.open}
+    return frozenset(e for e, lines in fixed.items() if lines and all(is_idle(each.card) for each in lines))
+
+
+@lru_cache(maxsize=8)
+def entries_of(run: Run, is_attack: bool = False) -> tuple[Entry, ...]:
+    """The letters that still wait at the end come last. An attack also lists every step that is open to it."""
+    open_steps = {each.at for each in tricks_in(run) if each.kind != "lie"} if is_attack else set()
+    found = [
+        each
+        for step in range(len(run.trace.moves))
+        for each in _of_step(run, step, is_attack, step in open_steps)
+    ]
+    last = len(run.trace.moves)
+    waiting = (each for each in run.journeys if each.is_pending and (each.held is None or each.is_copy))
+    return *found, *(Entry(last, "letter", each.envelope.receiver, each) for each in waiting)
+
+
+def _of_step(run: Run, step: int, is_attack: bool, is_open: bool) -> Iterator[Entry]:
+    trace, reaction, journey = run.trace, run.reactions[step], run.journey_ending(step)
+    move = trace.moves[step]
+    if journey and move.kind != "copy":
+        yield Entry(step, "letter", journey.envelope.receiver, journey)
+    elif move.kind == "kill":
+        yield Entry(step, "crash", move.subject)
+    elif move.kind == "bell":
+        is_last = all(each.kind != "bell" for each in trace.moves[step + 1 : step + 2])
+        if trace.world.setup.clock and (is_last or is_open):
+            yield Entry(step, "time", 0)
+    elif reaction and (
+        is_open or not (reaction.event in (START, DAWN) or run.block(step) in idle_blocks(run.night))
+    ):
+        yield Entry(step, "event", reaction.process)
+    sent = run.sent_in(step)
+    # A spy gets a copy of every letter, which would double the queue. Only those that he uses are listed.
+    delivered = {each.envelope.letter for each in sent if each.envelope.receiver not in trace.world.traitors}
+    delivered -= {each.envelope.letter for each in sent if not is_attack and each.number in copied_letters(run)}
+    for each in (each for each in sent if each.dropped):
+        if not (each.envelope.receiver in trace.world.traitors and each.envelope.letter in delivered):
+            yield Entry(step, "letter", each.envelope.receiver, each)
+    if move.crash is not None and reaction:
+        yield Entry(step, "crash", reaction.process)

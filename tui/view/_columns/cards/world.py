@@ -1,0 +1,195 @@
+"""The cast of a run of cards, and the tables under it."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from functools import lru_cache
+
+from engine.checker.parse.syntax import CodeError
+from engine.checker.setup import START, Orders
+from engine.checker.world.transitions import World as Model
+from levels.cards._tally import Tally, tally
+from levels.cards.outcome_table import Cell as Summary
+from levels.cards.portraits import Portrait
+from levels.format.orders.night import Night
+from tui.view._columns.cards.messages import Telling, add_row, messages_of, with_boxes, with_round_captions
+from tui.view._columns.cards.wording import loyal_run, wording_of
+from tui.view._columns.description import (
+    LOYAL,
+    UNKNOWN,
+    Cell,
+    Figure,
+    Letter,
+    Message,
+    Table,
+    TableRow,
+    World,
+    outcome_table,
+)
+from tui.view._columns.names import renamed, renaming_for
+from tui.view.panels.lines import tone_of
+from tui.view.scenes.orders._progress import timer_note
+from tui.view.scenes.orders.picture import Picture, first_picture, picture_in
+from tui.view.scenes.orders.run import Run
+
+_picture_in = lru_cache(maxsize=64)(picture_in)
+
+
+@lru_cache(maxsize=16)
+def tally_of(run: Run) -> Tally | None:
+    """The night's table; None if it has none, or `check` would report a mistake in it."""
+    with suppress(CodeError):
+        return tally(run.night, run.trace)
+    return None
+
+
+def _seating(picture: Picture) -> list[int]:
+    """The index in `picture.people` of each column. Scenery stands between two people, and beside more."""
+    order = list(range(len(picture.people)))
+    return [0, *order[2:], 1] if picture.world.machine.processes == 2 else order
+
+
+def _columns_of(picture: Picture) -> tuple[int, ...]:
+    """Each process's column. The cast is in the author's order, but processes are numbered alphabetically."""
+    seated = [picture.people[at].process for at in _seating(picture)]
+    return tuple(map(seated.index, picture.world.machine.names))
+
+
+def _cast(picture: Picture, is_mine: bool, notes: Sequence[tuple[str, ...]] = ()) -> tuple[Figure, ...]:
+    cast, labels = [], renaming_for(picture.world.machine.names)
+    for at in _seating(picture):
+        person, sprite = picture.people[at], picture.sprites[at]
+        tone = LOYAL if person.process not in picture.world.enemy.traitors else "gold" if is_mine else "lie"
+        tone = {"general-attacks": "attack", "general-fallen": "attack", "general-retreats": "retreat"}.get(
+            sprite, tone
+        )
+        is_down = person.process in (*picture.crashed, *picture.asleep)
+        own = notes[at] if notes else ()
+        cast.append(Figure(renamed(person.name, labels), sprite, tone, own, is_down, person.process is None))
+    return tuple(cast)
+
+
+def _notes(night: Night, picture: Picture, person: Portrait) -> tuple[str, ...]:
+    """What a figure holds. Its colour marks a traitor, and Messages shows when its timer runs out."""
+    if person.process in picture.world.enemy.traitors:
+        return ()
+    return tuple(each for each in person.notes if each != timer_note(night))
+
+
+def opening_world(night: Night, orders: Orders, is_mine: bool) -> World:
+    """The board before the first run: the letters that these orders send at the start wait in the queue."""
+    picture, rows = first_picture(night), list[Message]()
+    columns, model = _columns_of(picture), Model(picture.world.setup, orders)
+    with suppress(CodeError):
+        run = Run(night, loyal_run(model))
+        starts = {at for at, each in enumerate(run.reactions) if each and each.event == START}
+        for envelope in (each.envelope for each in run.journeys if each.sent in starts):
+            if {envelope.sender, envelope.receiver}.isdisjoint(model.traitors) and len({*envelope[:2]}) > 1:
+                text, remark = wording_of(night, run.trace.world).words(envelope)
+                letter = Letter(columns[envelope.receiver], text, "waits")
+                add_row(rows, Message(columns[envelope.sender], envelope.letter.kind, (letter,), remark), False)
+    notes = [() if _is_tabled(night, each) else _notes(night, picture, each) for each in picture.people]
+    outcome = _unknown_outcome(night, picture)
+    votes = [Table("Votes", (*outcome.rows, TableRow({})))] if "Votes" in night.sections else []
+    return World(_cast(picture, is_mine, notes), tuple(rows), (*votes, outcome))
+
+
+def _is_tabled(night: Night, person: Portrait) -> bool:
+    """Whether the night's table says all about somebody. What a commander orders is in his letters."""
+    return "Outcome" in night.sections and person.process is not None
+
+
+def _unknown_outcome(night: Night, picture: Picture) -> Table:
+    """A question mark for everybody who may have an outcome."""
+    setup, people = picture.world.setup, [picture.people[at] for at in _seating(picture)]
+    roles = (
+        {each.role for each in night.open} if "Outcome" in night.sections else {e.role for e in night.figures}
+    )
+    cells = {
+        column: UNKNOWN
+        for column, each in enumerate(people)
+        if (each.notes if each.process is None else setup.cast[each.process] in roles or night.typed)
+        and each.process not in picture.world.enemy.traitors
+    }
+    return outcome_table(cells)
+
+
+def columns_in(run: Run) -> tuple[int, ...]:
+    return _columns_of(_picture_in(run, 0))
+
+
+@lru_cache(maxsize=8)
+def run_world(telling: Telling) -> World:
+    """A run with its end, if it has been run. Notes that have changed are its outcome, and the rest stay."""
+    run, found = telling.run, tally_of(telling.run)
+    first, last = _picture_in(run, 0), _picture_in(run, len(run.frames))
+    has_boxes = telling.is_open and found is not None and bool(found.table.boxes)
+    rows = with_boxes(telling, found) if found and has_boxes else messages_of(telling)
+    rows = tuple(with_round_captions(rows)) if run.trace.world.setup.rounds else rows
+    shown = last if telling.is_run and len(first.people) == len(last.people) else first
+    kept, changed = list[tuple[str, ...]](), list[str]()
+    for before, now in zip(first.people, shown.people, strict=True):
+        notes = () if _is_tabled(run.night, now) else _notes(run.night, shown, now)
+        kept.append(tuple(e for e in notes if e in before.notes and not (telling.is_run and not now.process)))
+        changed.append(", ".join(each for each in notes if each not in kept[-1]))
+
+    def cast_before(row: Message) -> tuple[Figure, ...]:
+        step = 0 if run.trace.world.setup.rounds else min(row.arrives, len(run.reactions))
+        picture = _picture_in(run, run.places[step - 1][0]) if step else first
+        return _cast(picture if len(picture.people) == len(first.people) else first, telling.is_mine)
+
+    cast = _cast(shown, telling.is_mine, kept)
+    return World(cast, rows, tuple(_tables(telling, shown, changed)), cast_before=cast_before)
+
+
+def _tables(telling: Telling, picture: Picture, changed: Sequence[str]) -> Iterator[Table]:
+    found, seating, night = tally_of(telling.run), _seating(picture), telling.run.night
+    names = [picture.people[at].name for at in seating]
+    if found and (votes := list(_rows(found, "Votes", names))):
+        yield Table("Votes", tuple(votes))
+    if not telling.is_run:
+        yield _unknown_outcome(night, picture)
+        return
+    cells = {column: _cell(changed[at]) for column, at in enumerate(seating) if changed[at]}
+    rows = list(_rows(found, "Outcome", names)) if found else []
+    if len(rows) == 1:
+        cells, rows = cells | dict(rows[0].cells), []
+    for column, person in enumerate(picture.people[at] for at in seating):
+        if person.process in picture.world.enemy.traitors:
+            cells[column] = (
+                Cell("you", "gold bold") if telling.is_mine else Cell(night.words.traitor, "lie bold")
+            )
+        elif person.process in picture.crashed and column not in cells:
+            cells[column] = Cell(night.words.crashes, "lie bold")
+    others = _rows(found, "", names) if found else ()
+    yield Table(
+        "Outcome",
+        (*others, *rows, TableRow(cells or dict.fromkeys(telling.columns, Cell("no change", "muted")))),
+    )
+
+
+def _rows(found: Tally, section: str, names: Sequence[str]) -> Iterator[TableRow]:
+    """The rows of a section, under the figures that its headings name. Other columns are written out.
+
+    In a row that counts the votes for an order, each number is followed by that order.
+    """
+    headings = found.table.headings
+    for (label, summaries), title in zip(found.table.rows, found.sections, strict=True):
+        texts = dict(zip(headings, map(_text, summaries), strict=True)) if title == section else {}
+        if tone_of(label) != "plain" and all(each.isdigit() for each in texts.values() if each):
+            texts, label = {name: text and f"{text} {label}" for name, text in texts.items()}, ""
+        if texts and set(headings) <= set(names):
+            yield TableRow({names.index(name): _cell(text) for name, text in texts.items()}, label)
+        else:
+            yield from (TableRow({}, f"{label}, {name}: {text}") for name, text in texts.items() if text)
+
+
+def _text(summary: Summary) -> str:
+    return " ".join((*(each.text for each in summary.marks), summary.says)).strip()
+
+
+def _cell(text: str) -> Cell:
+    """A text that is an order, or a number of votes for one, has that order's colour. None at all is faint."""
+    count, _, word = text.rpartition(" ")
+    if count == "0":
+        return Cell(text, "muted")
+    return Cell(text, f"{tone_of(word) if count.isdigit() else tone_of(text)} bold")

@@ -1,0 +1,91 @@
+"""The cast of an army, and what its generals do at dawn."""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Final
+
+from engine.machine import Machine
+from engine.orders import ATTACK, ORDERS, RETREAT
+from tui.view._columns.description import LOYAL, UNKNOWN, Cell, Figure, Message, Table, World, outcome_table
+from tui.view._columns.names import name_of
+from tui.view.boards.visibility import Visibility
+from tui.view.protocols import presenter_of
+
+PROTOCOLS: Final = ("oral-messages", "signed-messages")
+_POSES: Final = {ATTACK: "general-attacks", RETREAT: "general-retreats"}
+_CITY: Final = Figure("the city", "city", is_scenery=True)
+
+
+def is_army(machine: Machine) -> bool:
+    return name_of(machine.names[0]) != machine.names[0] and machine.verdicts == ORDERS
+
+
+def at_night(
+    machine: Machine, mine: Collection[int] = (), traitors: Collection[int] = ()
+) -> tuple[Figure, ...]:
+    """The army before it acts. Processes that are no army are drawn as computers."""
+    cast = []
+    for process, label in enumerate(machine.names):
+        tone = "gold" if process in mine else "lie" if process in traitors else LOYAL
+        sprite = "traitor" if process in traitors else "general"
+        if label == "C":
+            sprite = "caesar-sealing" if presenter_of(machine).signed else "caesar"
+        cast.append(Figure(name_of(label), sprite if is_army(machine) else "computer", tone))
+    return (*cast, _CITY) if is_army(machine) else tuple(cast)
+
+
+def known_traitors(sight: Visibility) -> list[int]:
+    return [each for each in sight.processes if sight.kind(each) == "traitor"]
+
+
+def at_dawn(sight: Visibility) -> tuple[Figure, ...]:
+    """The city falls if all loyal generals attack. If only some do, they fall instead."""
+    cast = list(at_night(sight.model.machine, sight.seats, known_traitors(sight)))
+    for process, order in enumerate(sight.decided):
+        figure = cast[process]._replace(is_down=sight.kind(process) == "crashed")
+        if figure.sprite == "general" and order in ORDERS:
+            sprite = "general-fallen" if order == ATTACK and RETREAT in sight.decided else _POSES[order]
+            figure = figure._replace(sprite=sprite, tone=order if figure.tone == LOYAL else figure.tone)
+        cast[process] = figure
+    if cast[-1] == _CITY and set(filter(None, sight.decided)) == {ATTACK}:
+        cast[-1] = _CITY._replace(sprite="city-burning")
+    return tuple(cast)
+
+
+def outcome(sight: Visibility, is_run: bool, own: Mapping[int, Cell] | None = None) -> Table:
+    """What each process does. `own` are cells to show instead, such as the player's decision."""
+    return outcome_table({each: _deed(sight, each, is_run) for each in sight.processes} | dict(own or {}))
+
+
+def _deed(sight: Visibility, process: int, is_run: bool) -> Cell:
+    machine, kind, order = sight.model.machine, sight.kind(process), sight.decided[process]
+    if kind == "traitor":
+        return (
+            Cell("you", "gold bold")
+            if process in sight.seats
+            else Cell("traitor" if is_army(machine) else "faulty", "lie bold")
+        )
+    if machine.names[process] == "C" and sight.has_commander:
+        return Cell("loyal", "muted") if is_run else Cell("")
+    if not is_run:
+        return UNKNOWN
+    if order in ORDERS:
+        return Cell(f"{order}s", f"{order} bold")
+    return Cell(
+        machine.decision_text(sight.ahead.now.decisions[process])
+        if order
+        else "crashed"
+        if kind == "crashed"
+        else "waits",
+        "plain bold",
+    )
+
+
+def unknown_outcome(machine: Machine) -> Table:
+    return outcome_table({at: UNKNOWN for at, label in enumerate(machine.names) if label != "C"})
+
+
+def world_of(sight: Visibility, messages: Sequence[Message], tables: Sequence[Table], is_run: bool) -> World:
+    night = at_night(sight.model.machine, sight.seats, known_traitors(sight))
+    return World(
+        at_dawn(sight) if is_run else night, tuple(messages), tuple(tables), cast_before=lambda _: night
+    )

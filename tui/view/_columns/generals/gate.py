@@ -1,0 +1,127 @@
+"""The boards of the two generals, whose letters must pass the city's gate."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from engine.grammar import quantity
+from engine.model import Model
+from engine.orders import ATTACK
+from engine.protocols.two_generals.messengers import BundleMessage
+from engine.run import Run
+from levels.session._answers import Answers
+from levels.stage.snapshot import Snapshot
+from tui.view._columns.description import (
+    UNKNOWN,
+    Cell,
+    Columns,
+    Fate,
+    Figure,
+    Letter,
+    Message,
+    World,
+    outcome_table,
+)
+from tui.view._columns.generals import controls
+from tui.view._columns.generals.letters import place_of
+from tui.view._columns.scene import ColumnScene
+from tui.view.boards.letter_keys import letters as letter_keys
+from tui.view.boards.visibility import run_visibility
+from tui.view.panels.lines import Place
+from tui.view.protocols import presenter_of
+from tui.view.scenes.hills import valley
+from tui.view.scenes.hills.letters import letters as letter_groups
+
+
+def world_of(
+    names: Sequence[str],
+    needs: Sequence[str],
+    rows: Sequence[Message],
+    marches: Sequence[bool] | None,
+    is_mine: bool,
+) -> World:
+    """The two armies, with the city between them. `marches` is None until the run."""
+    night = [Figure(name, "general", notes=(need,)) for name, need in zip(names, needs, strict=True)]
+    city = Figure("you" if is_mine else "the city", "city", "gold" if is_mine else "muted", is_scenery=True)
+    before, cast, cells = (night[0], city, night[1]), [night[0], city, night[1]], {0: UNKNOWN, 2: UNKNOWN}
+    for column, goes in zip((0, 2), marches or (), strict=False):
+        is_alone = goes and not all(marches or ())
+        sprite = "general-fallen" if is_alone else "general-attacks" if goes else "general-retreats"
+        cast[column] = cast[column]._replace(sprite=sprite, tone="attack" if goes else "retreat")
+        text = "marches alone" if is_alone else "marches" if goes else "stays in camp"
+        cells[column] = Cell(text, "attack bold" if goes else "retreat bold")
+    if marches and all(marches):
+        cast[1] = city._replace(sprite="city-burning")
+    return World(tuple(cast), tuple(rows), (outcome_table(cells),), cast_before=lambda _: before)
+
+
+def letter_row(sender: int, text: str, fate: Fate, number: int, at: Place | None = None) -> Message:
+    """A letter that is sent when the one before it, by `number`, has arrived."""
+    letter = Letter(2 - 2 * sender, text, fate, at=at, is_open=at is not None)
+    return Message(2 * sender, "", (letter,), sent=number - 1, arrives=number)
+
+
+def needs_of(machine: Any) -> list[str]:
+    """What each general needs before he marches. In a chain, that is the last letter that he expects."""
+    found = []
+    for process, needed in enumerate(machine.marches):
+        own = [at for at, each in enumerate(machine.bundles, 1) if each.sender != process]
+        is_chain = (
+            all(each.copies == 1 and each.after is not None for each in machine.bundles[1:])
+            and machine.bundles[0].copies == 1
+        )
+        what = (
+            f"letter {own[needed - 1]}" if is_chain and 0 < needed <= len(own) else quantity(needed, "letter")
+        )
+        found.append(f"marches if he gets {what}" if needed else "marches anyway")
+    return found
+
+
+def fates_in(machine: Any, run: Run[Any] | None, is_run: bool) -> list[tuple[int, Fate]]:
+    """The bundle and the fate of each letter of a plan. Without a run, they all wait."""
+    ends = Counter(
+        (e.payload.bundle, e.kind) for e in (run.journal if run else ()) if e.kind in ("delivered", "captured")
+    )
+    found: list[tuple[int, Fate]] = []
+    for at, bundle in enumerate(machine.bundles):
+        known: list[Fate] = ["lost"] * ends[at, "captured"]
+        known += ["read" if is_run else "waits"] * ends[at, "delivered"]
+        found += ((at, each) for each in known or ["unsent" if run else "waits"] * bundle.copies)
+    return found
+
+
+def build(snapshot: Snapshot, model: Model, answers: Answers) -> ColumnScene:
+    machine: Any = model.machine
+    sight, is_run = run_visibility(snapshot, model), snapshot.run.over
+    opened = {} if snapshot.over and snapshot.holds else dict(answers.open)
+    # A plan's bundles come to the gate in their order, and each is one choice.
+    places = dict(enumerate(map(place_of, opened)))
+    rows = [
+        letter_row(
+            machine.bundles[at].sender,
+            f"{number}. {machine.message_text(BundleMessage(at))}",
+            fate,
+            number,
+            places.get(at),
+        )
+        for number, (at, fate) in enumerate(fates_in(machine, answers.run, is_run), 1)
+    ]
+    names = [sight.name(each) for each in (0, 1)]
+    marches = [each == ATTACK for each in sight.decided] if is_run else None
+    cause, _ = (
+        presenter_of(machine).gate_cause(sight, tuple(letter_groups(sight)))
+        if is_run and not snapshot.holds
+        else ("", ())
+    )
+    return ColumnScene(
+        Columns(
+            (replace(world_of(names, needs_of(machine), rows, marches, True), is_scrolling=True),), side="below"
+        ),
+        {place_of(key): controls.cycling("This letter", each) for key, each in opened.items()},
+        keys={place_of(key): (key,) for key in opened},
+        letters=letter_keys([each.choice for each in opened.values()]),
+        is_run=is_run,
+        headline=valley.outcome(names, marches) if marches else "",
+        cause=cause,
+    )

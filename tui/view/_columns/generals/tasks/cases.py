@@ -1,0 +1,35 @@
+"""The board of an argument, if its case is a long chain of receipts."""
+
+from levels.stage.snapshot import Snapshot
+from levels.tasks.arguments._chains import LongChain
+from levels.tasks.cases import Cases
+from tui.view._columns.description import Columns, Fate
+from tui.view._columns.generals import controls, gate
+from tui.view._columns.scene import ColumnScene
+
+
+def build(snapshot: Snapshot, task: Cases) -> ColumnScene | None:
+    now = snapshot.run.now
+    if not isinstance(case := task.case(now), LongChain):
+        return None
+    is_run = now.solved or (now.missed and snapshot.drafts == task.prefill(now))
+    marks = now.given if is_run else task.marks(now, snapshot.drafts)
+    taken = min(marks or (), default=0)
+    rows, switches = [], {}
+    for at, number in enumerate(case.letters):
+        fate: Fate = "lost" if at == taken else "unsent" if at > taken else "read" if is_run else "waits"
+        rows.append(
+            gate.letter_row(1 - number % 2, case.targets[at], fate, number, None if now.solved else (at, 0))
+        )
+        switches[at, 0] = controls.switch(case.targets[at], 0, case.targets[at])
+    needs = [f"marches if he gets letter {each}" for each in case.awaited]
+    return ColumnScene(
+        Columns((gate.world_of(case.names, needs, rows, case.marches(taken) if is_run else None, True),)),
+        {} if now.solved else switches,
+        first=None if now.solved else (taken, 0),
+        defaults={} if now.solved else {0: case.targets[taken]},
+        is_run=is_run,
+        story=case.lesson if now.solved else case.story,
+        cause=task.answer(now) if is_run and not now.solved else "",
+        headline=case.lesson if snapshot.over else "",
+    )

@@ -1,0 +1,95 @@
+"""The board for the judge "stories": the traitors' letters, above the table of the selected lieutenant."""
+
+from dataclasses import replace
+from typing import Final
+
+from engine.ballot import Ballot
+from levels.phrases import shown
+from levels.tasks._stories import loyal_lieutenants, story_links
+from tui.view._columns.description import Columns, Letter, Message, Table, World
+from tui.view._columns.generals import army, controls, letters, votes
+from tui.view._columns.names import name_of, renaming_for
+from tui.view._columns.scene import ColumnScene
+from tui.view.boards.visibility import Visibility, full_visibility
+from tui.view.panels.body import Row
+from tui.view.panels.lines import Place
+from tui.view.scenes.knobs import Draft
+
+_ALL: Final = -1
+"""The column of the cursor position that sets a whole row of letters."""
+
+
+def build(draft: Draft) -> ColumnScene | None:
+    run = draft.example()
+    if run is None or run.protocol.machine.rounds != 3:
+        return None
+    sight = replace(full_visibility(draft.snapshot, run), seats=tuple(run.now.traitors))
+    scenario, (home, *stories), is_run = draft.task.stage.scenario, draft.dials, draft.submitted
+    present, by_link = [p for p in sight.loyal if p], dict(zip(story_links(scenario), stories, strict=True))
+    orders, dials = controls.of_plan([home])
+    rows, blocks, readers = dict(dials), dict[Place, tuple[int, ...]](), dict[Place, int]()
+    messages = list(
+        letters.rows_of(sight, (each for each in sight.visible_messages if each.round == 1), is_run)
+    )
+    for traitor in scenario.traitors:
+        own = {
+            seat: by_link[traitor, general]
+            for general, seat in zip(loyal_lieutenants(scenario), present, strict=False)
+        }
+        places = {seat: (traitor, seat) for seat in own} if home.open else {}
+        rows |= {at: replace(own[seat].row, why="", slides=False) for seat, at in places.items()}
+        readers |= {at: seat for seat, at in places.items()}
+        if places:
+            rows[traitor, _ALL], blocks[traitor, _ALL] = (
+                Row(("To all",), state="open"),
+                tuple(e.place for e in own.values()),
+            )
+        written = (
+            Letter(seat, shown(e.value), "read" if is_run else "waits", at=places.get(seat), is_open=home.open)
+            for seat, e in own.items()
+        )
+        messages.append(
+            Message(traitor, "tells", tuple(written), tone="gold", at=(traitor, _ALL) if places else None)
+        )
+    closest = min(present, key=lambda p: (sight.decided[p] == sight.decided[0], -len(sight.lies_to.get(p, ()))))
+
+    def world(general: int) -> World:
+        lines = *votes.report_rows(sight, general), votes.majority_row(sight, general, "majority")
+        table = Table(
+            f"Votes: {name_of(sight.name(general))}'s table, with the notes that each says he got", lines
+        )
+        return army.world_of(sight, messages, (table, army.outcome(sight, is_run)), is_run)
+
+    worlds = {each: world(each) for each in present}
+    return ColumnScene(
+        Columns((worlds[closest],), orders, side="below"),
+        rows if home.open else {},
+        first=next(iter(readers), None),
+        blocks=blocks,
+        worlds_at={} if is_run else {at: worlds[seat] for at, seat in readers.items()},
+        is_run=is_run,
+        cause=_cause(sight, draft, closest) if draft.failed else "",
+        _labels=renaming_for(run.protocol.machine.names),
+    )
+
+
+def _loyal_columns(sight: Visibility, general: int) -> list[Ballot]:
+    return [each for each in sight.ballots(general) if len(each.about) == 2 and each.about[1] in sight.loyal]
+
+
+def _cause(sight: Visibility, draft: Draft, general: int) -> str:
+    """Explain the result, beginning with the judge's verdict.
+
+    If the army held, that is followed by the vote on a loyal note in this general's table.
+    """
+    assert draft.outcome is not None
+    why = draft.outcome.why
+    if draft.outcome.run is not None:
+        return why
+    if not sight.lies_to:
+        return f"{why} For traitors, you have been remarkably honest."
+    loyal = _loyal_columns(sight, general)
+    if not loyal or any(each.tie or each.result != sight.decided[0] for each in loyal):
+        return why
+    column = sight.name(loyal[0].about[1])
+    return f"{why} In {column}'s column, the true rows beat yours {votes.tally(loyal[0])}."

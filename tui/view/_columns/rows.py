@@ -1,0 +1,260 @@
+"""Lays out one row of Messages: an arrow with its label, or a text under each receiver."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from tui.view._columns.cast import COLUMN_WIDTH, Lanes, bracketed, shortened
+from tui.view._columns.description import Fate, Letter, Message
+from tui.view.panels.cells import cell_len
+from tui.view.panels.lines import Place, tone_of, wrap
+
+MARKS: Final[dict[Fate, str]] = {
+    "lost": "×",
+    "held": "║",
+    "copy": "=",
+    "forged": "!",
+    "waits": "┄",
+    "ignored": "( )",
+}
+ACTS: Final = "●"
+_WORDS: Final[dict[Fate, str]] = {"read": "", "blank": "", "unsent": "never sent"}
+"""The word for a fate, where that is not its name."""
+_STOPPED: Final = ("lost", "held", "waits")
+"""These letters are drawn short of their receivers."""
+_BY_ENEMY: Final = ("lost", "held", "late", "copy", "forged")
+_SHORT_BY: Final = 4
+
+
+class Piece(NamedTuple):
+    """A text on line `line` of a row. Later pieces cover earlier ones."""
+
+    x: int
+    line: int
+    text: str
+    style: str
+    at: Place | None = None
+
+
+class Laid(NamedTuple):
+    """A row's pieces, and the marks in it that the title has to explain."""
+
+    pieces: list[Piece]
+    legend: tuple[str, ...] = ()
+
+    @property
+    def height(self) -> int:
+        return 1 + max((each.line for each in self.pieces), default=0)
+
+
+def lay_out(
+    message: Message, lanes: Lanes, cursor: Place | None, has_arrows: bool, travelled: float = 1
+) -> Laid:
+    """With `has_arrows`, a single letter is a labelled arrow if that fits. `travelled` is for the animation."""
+    if not message.letters and message.sender is not None:
+        return Laid([Piece(1, 0, f"{message.kind} ", message.tone)])
+    if not message.letters:
+        lines = enumerate(wrap(message.kind, lanes.width - 2))
+        return Laid([Piece((lanes.width - cell_len(e)) // 2, n, e, message.tone) for n, e in lines])
+    if message.sender is None:
+        return Laid(list(_event(message, lanes, cursor)))
+    if has_arrows and len(message.letters) == 1 and (arrow := _arrow(message, lanes, cursor, travelled)):
+        return Laid(arrow, (f"{MARKS['waits']} waits",) if message.letters[0].fate == "waits" else ())
+    return _Spread(message, lanes, cursor, travelled).laid()
+
+
+def _word(fate: Fate) -> str:
+    return _WORDS.get(fate, fate)
+
+
+def _labelled(letter: Letter, text: str, style: str, cursor: Place | None) -> tuple[str, str]:
+    """A letter's text and style, in brackets if it is open, and highlighted if it is selected."""
+    is_selected = letter.at is not None and letter.at == cursor
+    text = bracketed(text, is_selected) if letter.is_open or is_selected else text
+    return text, f"{style} bold chosen" if is_selected else style
+
+
+def _event(message: Message, lanes: Lanes, cursor: Place | None) -> Iterator[Piece]:
+    """An event begins at its column, or ends there if that leaves more room."""
+    (event,) = message.letters
+    x, said = lanes.xs[event.column], ": ".join(filter(None, (event.text, event.deed)))
+    text, style = _labelled(event, said, "plain bold" if event.deed else message.tone, cursor)
+    right, left = lanes.width - x - 2, x - 1
+    is_right = cell_len(text) <= right or right >= left
+    yield Piece(x, 0, ACTS if event.deed else "×" if message.tone == "lie" else "○", style.split()[0], event.at)
+    for line, part in enumerate(wrap(text, right if is_right else left)):
+        yield Piece(x + 2 if is_right else left - cell_len(part), line, part, style, event.at)
+
+
+def _arrow(message: Message, lanes: Lanes, cursor: Place | None, travelled: float) -> list[Piece]:
+    """An arrow from lifeline to lifeline, with the receiver's deed at its head; [] if the label is too long."""
+    (letter,) = message.letters
+    assert message.sender is not None
+    start, end = lanes.xs[message.sender], lanes.xs[letter.column]
+    way, fate = 1 if end > start else -1, letter.fate
+    said = ", ".join(filter(None, (f"{message.kind} {letter.text}".strip(), message.remark)))
+    tone = "line" if fate == "unsent" else "lie" if fate in _BY_ENEMY else message.tone
+    style = {"unsent": "muted", "ignored": "muted"}.get(fate, "lie" if tone == "lie" else "plain")
+    word = "" if fate == "waits" and not letter.deed else _word(fate)
+    label, style = _labelled(letter, f"{said}: {word}" if word else said, style, cursor)
+    label = label if letter.is_open or (cursor and letter.at == cursor) else f" {label} "
+    for deed in (f"{ACTS} {letter.deed}", letter.deed, ACTS) if letter.deed else ("",):
+        left = lanes.left_of(letter.column, deed)
+        head = end - way if not deed else left - 1 if way > 0 else left + cell_len(deed)
+        if (spare := (head - start) * way - 1 - cell_len(label)) >= 0:
+            break
+    else:
+        return []
+    rest = min(_SHORT_BY, spare) if fate in _STOPPED else 0
+    head -= way * rest
+    head = start + way * round(cell_len(label) + 1 + (abs(head - start) - 1 - cell_len(label)) * travelled)
+    low, high = sorted((start, head))
+    tip = (
+        "·"
+        if fate == "unsent"
+        else MARKS[fate]
+        if fate in ("lost", "held") and travelled == 1
+        else "←→"[way > 0]
+    )
+    x = (
+        (low + high + 1 - cell_len(label) + 1) // 2
+        if travelled == 1
+        else high - cell_len(label)
+        if way > 0
+        else low + 1
+    )
+    return [
+        Piece(low, 0, ("·" if fate == "unsent" else "─") * (high - low), tone),
+        Piece(
+            head + 1 if way > 0 else head - rest, 0, MARKS["waits"] * rest if fate == "waits" else "", "line"
+        ),
+        Piece(start, 0, "├" if way > 0 else "┤", tone),
+        Piece(head, 0, tip, f"{tone} bold"),
+        Piece(max(low + 1, min(x, high - cell_len(label))), 0, label, style, letter.at),
+        *([Piece(left, 0, deed, "plain bold")] if deed and travelled == 1 else []),
+    ]
+
+
+class _Spread:
+    """A row with the kind of letter under the sender, and each text under its receiver."""
+
+    def __init__(self, message: Message, lanes: Lanes, cursor: Place | None, travelled: float) -> None:
+        assert message.sender is not None
+        self._message, self._lanes, self._cursor, self._travelled = message, lanes, cursor, travelled
+        self._sender, self._start = message.sender, lanes.xs[message.sender]
+        self._room = lanes.room({message.sender, *(each.column for each in message.letters)})
+        self._pieces = list[Piece]()
+        self._cut = list[str]()
+        """The texts that were too long for their columns."""
+
+    def laid(self) -> Laid:
+        message = self._message
+        whole = [f"{message.kind} {each.text}".strip() for each in message.letters]
+        # "OPEN 1" is one thought, but an order stands alone, in its colour.
+        is_whole = (
+            all(
+                not each.text
+                or (cell_len(text) < COLUMN_WIDTH and tone_of(each.text) == "plain" and each.fate != "blank")
+                for each, text in zip(message.letters, whole, strict=True)
+            )
+            and not message.at
+            and message.kind.isupper()
+        )
+        texts = whole if is_whole else [each.text or message.kind for each in message.letters]
+        cells = list(map(self._cell, message.letters, texts))
+        verb = self._verb("" if is_whole else message.kind)
+        # The nearest letters come last, and so decide how the line to them looks.
+        for letter, cell in sorted(
+            zip(message.letters, cells, strict=True), key=lambda e: -abs(e[1].x - self._start)
+        ):
+            self._pieces += self._line(letter, cell)
+        self._pieces += (verb, *cells)
+        return Laid(self._pieces, self._annotate(sorted((e.x, e.x + cell_len(e.text)) for e in (verb, *cells))))
+
+    def _line(self, letter: Letter, cell: Piece) -> Iterator[Piece]:
+        """The line from the sender to a letter. It has an arrowhead if that arrives."""
+        is_right = self._lanes.xs[letter.column] > self._start
+        head = cell.x - 1 if is_right else cell.x + cell_len(cell.text)
+        low, high = sorted((self._start, head))
+        tone = "line" if letter.fate == "blank" else "lie" if letter.fate in _BY_ENEMY else self._message.tone
+        yield Piece(
+            low, 0, {"blank": "·", "waits": MARKS["waits"]}.get(letter.fate, "─") * (high - low + 1), tone
+        )
+        if letter.fate not in ("lost", "held", "blank"):
+            yield Piece(head, 0, "←→"[is_right], tone)
+
+    def _verb(self, text: str) -> Piece:
+        message, x = self._message, self._start
+        if message.at:
+            is_selected = message.at == self._cursor
+            text = bracketed(text, is_selected)
+            style = "gold bold chosen" if is_selected else message.tone
+            return Piece(self._lanes.left_of(self._sender, text), 0, text, style, message.at)
+        if text and cell_len(text) <= self._room[self._sender]:
+            return Piece(self._lanes.left_of(self._sender, text), 0, text, message.tone)
+        self._cut += filter(None, [text])
+        ways = {self._lanes.xs[each.column] > x for each in message.letters}
+        return Piece(x, 0, "┼" if len(ways) > 1 else "├" if True in ways else "┤", message.tone)
+
+    def _cell(self, letter: Letter, text: str) -> Piece:
+        fate, lanes = letter.fate, self._lanes
+        text = shortened(text, lanes, 2 * letter.is_open)
+        # A single letter may reach over the empty columns beside its receiver.
+        if cell_len(text) > self._room[letter.column]:
+            self._cut.append(text)
+            text = "…"
+        style = f"{tone_of(text)} bold" if tone_of(text) != "plain" else "plain"
+        if fate == "ignored":
+            text, style = text if letter.is_open else f"({text})", "muted"
+        elif fate in ("lost", "held"):
+            text, style = MARKS[fate] + text, "lie bold"
+        elif fate in ("blank", "unsent"):
+            style = "gold" if letter.at else "muted"
+        text, style = _labelled(letter, text, style, self._cursor)
+        x = lanes.left_of(letter.column, text) - (lanes.xs[letter.column] - self._start) * (1 - self._travelled)
+        text += ACTS if letter.deed and self._travelled == 1 else ""
+        return Piece(round(x), 0, text, style, letter.at)
+
+    def _annotate(self, taken: Sequence[tuple[int, int]]) -> tuple[str, ...]:
+        """Write the words for the marks beside the row. Returns those that are left to the title."""
+        message, letters = self._message, self._message.letters
+        fates = list(dict.fromkeys(each.fate for each in letters))
+        words = {each: f"{MARKS.get(each, '')} {each}".strip() for each in fates}
+        by_enemy = (
+            each if each in ("lost", "held") and not letters[1:] else words[each]
+            for each in fates
+            if each in _BY_ENEMY
+        )
+        needed = ", ".join(filter(None, (*dict.fromkeys(self._cut), *by_enemy, message.remark)))
+        deeds = list(dict.fromkeys(each.deed for each in letters if each.deed))
+        legend = [words[each] for each in fates if each in ("waits", "ignored")]
+        if self._travelled < 1:
+            return ()
+        if needed and not self._beside(needed, taken):
+            for line, part in enumerate(wrap(needed, self._lanes.width - 2), 1):
+                part = f"{'└' if line == 1 else ' '} {part}"
+                x = min(self._lanes.xs[letters[0].column], self._lanes.width - cell_len(part))
+                self._pieces.append(Piece(x, line, part, self._note_tone))
+        all_act = all(each.deed and self._lanes.xs[each.column] > self._start for each in letters)
+        if all_act and not needed and len(deeds) == 1 and taken[-1][1] + cell_len(deeds[0]) < self._lanes.width:
+            self._pieces.append(Piece(taken[-1][1] + 1, 0, deeds.pop(), "plain bold"))
+        return *legend, *[f"{ACTS} {deeds[0] if len(deeds) == 1 else 'acts'}" for _ in deeds[:1]]
+
+    @property
+    def _note_tone(self) -> str:
+        message = self._message
+        return "lie" if message.tone == "lie" or any(e.fate in _BY_ENEMY for e in message.letters) else "muted"
+
+    def _beside(self, text: str, taken: Sequence[tuple[int, int]]) -> bool:
+        """Write a text beyond the receivers, on the line, or behind the sender. False if it fits nowhere."""
+        size, right, left = cell_len(text), taken[-1][1] + 1, taken[0][0] - 1
+        sides = (right, left - size)
+        beyond, behind = (
+            sides if self._lanes.xs[self._message.letters[-1].column] > self._start else sides[::-1]
+        )
+        gaps = ((one[1], other[0]) for one, other in pairwise(taken))
+        inside = [(low + high - size) // 2 for low, high in gaps if size + 3 <= high - low]
+        x = next((each for each in (beyond, *inside, behind) if 0 <= each <= self._lanes.width - size), None)
+        if x is not None:
+            self._pieces.append(Piece(x, 0, text, self._note_tone))
+        return x is not None

@@ -1,1 +1,0 @@
-"""Describes the stages of the protocol engine as frames: an army of generals, or two of them on their hills."""
