@@ -30,8 +30,14 @@ def with_lie(trace: Trace, lie: Trick) -> Trace:
 
 def with_lie_replaced(trace: Trace, at: int, lie: Move | None) -> Trace:
     """The run in which the lie of a step is another one, or is left out."""
-    start = [*trace.moves[:at], *filter(None, [lie])]
+    start = [*trace.moves[:at], *([_possible(trace, at, lie)] if lie else [])]
     return _continued(board_run(trace.world, start), len(start), trace, at + 1)
+
+
+def _possible(trace: Trace, at: int, lie: Move) -> Move:
+    """A crash comes after the reader's last line, if he no longer gets as far as the line that it followed."""
+    same = [each for each in trace.world.moves(trace.states[at]) if each[:2] == lie[:2]]
+    return lie if lie in same else max(same, key=lambda each: -1 if each.crash is None else each.crash)
 
 
 def with_lie_moved(trace: Trace, at: int, way: int) -> tuple[Trace, int] | None:

@@ -182,5 +182,5 @@ def small_app(tmp_path: Path) -> Callable[..., Any]:
 
 @pytest.fixture
 def ring(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Show small armies on the ring, with its drawer, like those that are too large for the frame."""
-    monkeypatch.setattr("tui.view._frame.generals.build._LARGEST_ARMY", 0)
+    """Show small armies on the ring, with its drawer, like those that are too large for columns."""
+    monkeypatch.setattr("tui.view._columns.generals.build._LARGEST_ARMY", 0)

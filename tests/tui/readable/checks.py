@@ -7,7 +7,7 @@ from unittest.mock import patch
 from levels.format.campaign import shipped
 from tests.tui.screens.hands import ARROWS, routes
 from tui.screens.generals.play import PlayScreen
-from tui.view._frame.description import SELECT_ONLY
+from tui.view._columns.description import SELECT_ONLY
 from tui.view.campaign.cards import main_path
 from tui.view.panels.body import RenderContext
 from tui.view.panels.canvas import Canvas

@@ -8,7 +8,6 @@ from levels.page._attack.options import Item, items, options
 from tests.tui.screens.hands import Mouse
 from tui.screens.menu import Menu
 from tui.screens.pages._attack.forecast import ForecastScreen
-from tui.view._frame.description import SELECT_ONLY
 
 KEYS = {"hold": "z", "lose": "x"}
 
@@ -74,28 +73,26 @@ async def lie(you, decision):
     await you.press("enter")
 
 
-async def _open_letter(you, receiver):
+async def _tell(you, receiver, number):
     screen = you.screen
     if isinstance(you.hands, Mouse):
-        region = screen.query_one("#page-run").content_region
-        assert you.says("Messages")
-        while not isinstance(you.screen, Menu):  # A click on the count of hidden rows brings them in.
-            spots = [
-                each for each in screen._drawing.spots if each.at == (receiver, 0) or each.sets == SELECT_ONLY
-            ]
-            spot = max(spots, key=lambda each: each.at == (receiver, 0))
+        region, index = (
+            screen.query_one("#page-run").content_region,
+            1 + screen.view().table.offers.index(number),
+        )
+        for wanted in (lambda spot: spot.at == (receiver, 0), lambda spot: spot.node == index):
+            spot = next(filter(wanted, screen._drawing.spots))
             await you.hands.click(region.x + spot.x + 1, region.y + spot.y)
     else:
         await move_to(you, screen.items.index(Item("process", receiver)))
-        await you.press("space")
+        await you.press(str(number))
 
 
 async def break_it(you):
     """Close the story, and play the page's own attack."""
     if isinstance(screen := you.screen, ForecastScreen):
         for each in (each for each in screen.page.target.solution if each.verb == "lie"):
-            await _open_letter(you, screen.now.names.index(each.words[1]))
-            await you.hands.pick(you.screen.options.index(str(parse_message(each.message).values[0])))
+            await _tell(you, screen.now.names.index(each.words[1]), parse_message(each.message).values[0])
         await you.hands.run()
         await you.settled()
     else:

@@ -1,15 +1,16 @@
-"""The two ways to work a board: with the arrows, space, enter and tab, or with the mouse."""
+"""The two ways to work a board: with the keys that its screen names, or with the mouse."""
 
 from collections.abc import Iterator
 from unittest.mock import patch
 
-from tui.screens.cards.menus import BlockMenu
+from tui.input.keymap import BY_ID
+from tui.screens.confirm import Confirm
 from tui.screens.window import Dialog
-from tui.view._frame.description import SELECT_ONLY, Button
+from tui.view._columns.description import SELECT_ONLY, Tray
+from tui.view._columns.sidebar import TOOLS
 from tui.view.panels.lines import Place
 from tui.widgets.choice_list import Choices
 from tui.widgets.clickable_footer import KeyLine
-from tui.widgets.drawn import Drawn
 from tui.widgets.panel import PanelView
 
 ARROWS = {"down": (0, 1), "right": (1, 0), "up": (0, -1), "left": (-1, 0)}
@@ -41,45 +42,49 @@ class Keys:
         await self.key("enter")
 
     async def select(self, at: Place) -> None:
-        """Move the cursor there. If that is in the other pane, tab leads to it."""
-        for _ in range(2):
-            if (keys := next((keys for to, keys in routes(self.you.panel) if to == at), None)) is not None:
-                return await self.you.strike(*keys)
-            await self.key("tab")
-        raise AssertionError(f"No key leads to {at}:\n{self.you.shown()}")
+        keys = next((keys for to, keys in routes(self.you.panel) if to == at), None)
+        assert keys is not None, f"No arrow leads to {at}:\n{self.you.shown()}"
+        await self.you.strike(*keys)
 
     async def change(self, at: Place) -> None:
         await self.select(at)
         await self.key("space")
 
+    @property
+    def tray(self) -> Tray:
+        stage = self.you.board.stage
+        return stage.scene._describe(stage.cursor).tray
+
+    async def option(self, index: int) -> None:
+        """Take an option in the tray, with its digit, or by typing it if it is a number."""
+        option = self.tray.options[index]
+        await self.you.strike(*(option.key or option.text.replace(",", "")))
+
+    async def tool(self, command: str) -> None:
+        """Use a tool in the tray's title."""
+        assert command in dict(self.tray.tools), self.you.shown()
+        await self.key(BY_ID[command].keys[0])
+
     async def pick(self, index: int) -> None:
         """Choose an option of the menu that is open."""
         await self.you.settled()
         menu = self.you.screen
-        cursor = menu.cursor if isinstance(menu, BlockMenu) else menu.query_one(Choices).cursor
-        await self.you.strike(*["down"] * ((index - cursor) % len(menu.options)), "enter")
-
-    async def set_part(self, row: int, value: int) -> None:
-        """Choose a value in the dialog for a lie."""
-        dialog = self.you.screen
-        part = dialog.parts[row]
-        down, right = (row - dialog.row) % len(dialog.parts), (value - part.chosen) % len(part.values)
-        await self.you.strike(*["down"] * down, *["right"] * right)
+        await self.you.strike(
+            *["down"] * ((index - menu.query_one(Choices).cursor) % len(menu.options)), "enter"
+        )
 
     async def claim(self) -> None:
-        """Claim that the goal is impossible. The frame's button takes that claim once a try has failed."""
-        you, buttons = self.you, {Button.for_command(id, "").at for id in ("claim", "no-orders")}
-        if at := next(iter(buttons & you.board.stage.choices.keys()), None):
-            is_cards = you.match.level.has_nights
-            if not you.match.step.position.has_failed and getattr(you.match.run.model, "is_revised", False):
-                await self.run()
-                await you.settled()
-            if is_cards or you.match.step.position.has_failed:
-                await self.change(at)
-                await you.settled()
-                await self.run()
-                return
-        await you.press("i enter")
+        """Claim that the goal is impossible. A board in columns offers that once a run has failed."""
+        you = self.you
+        await you.settled()
+        if you.screen._in_columns and "i" not in you.footer:
+            await self.run()
+            await you.settled()
+        await self.key("i")
+        await you.settled()
+        if isinstance(you.screen, Confirm):
+            await self.run()
+            await you.settled()
 
 
 class Mouse(Keys):
@@ -102,41 +107,43 @@ class Mouse(Keys):
         assert column is not None, f"The footer has no {name}:\n{self.you.shown()}"
         await self.click(line.content_region.x + column, line.content_region.y)
 
-    async def select(self, at: Place) -> None:
-        raise AssertionError("A click changes what it selects.")
+    async def _click_spot(self, spot) -> None:
+        view = self.you.board.stage
+        await self.click(view.content_region.x + spot.x + 1, view.content_region.y + spot.y - view._top)
 
-    async def change(self, at: Place) -> None:
-        """Click it. If it is out of view, clicks on the count of hidden rows bring it in."""
+    async def _bring_in(self, at: Place):
+        """Its spot. If it is out of view, clicks on folded blocks and on counts of hidden rows bring it in."""
         view = self.you.board.stage
         for _ in range(len(view.choices) + 1):
             await self.you.settled()
             spots = [each for each in view._drawing.spots if each.node is None]
-            visible = [each for each in spots if each.at == at and each.sets != SELECT_ONLY]
-            paging = [each for each in spots if each.sets == SELECT_ONLY]
-            assert visible or paging, f"{at} cannot be clicked:\n{self.you.shown()}"
-            spot = visible[-1] if visible else min(paging, key=lambda each: abs(each.at[0] - at[0]))
-            await self.click(view.content_region.x + spot.x + 1, view.content_region.y + spot.y - view._top)
-            if visible:
-                return
+            if visible := [each for each in spots if each.at == at and each.sets != SELECT_ONLY]:
+                return visible[-1]
+            paging = [each for each in spots if each.sets == SELECT_ONLY and each.at != view.cursor]
+            assert paging, f"{at} cannot be clicked:\n{self.you.shown()}"
+            places = list(view.choices)
+            await self._click_spot(min(paging, key=lambda each: abs(places.index(each.at) - places.index(at))))
         raise AssertionError(f"{at} never comes into view:\n{self.you.shown()}")
+
+    async def select(self, at: Place) -> None:
+        """Only for a thing with a tray: any other is changed by its first click."""
+        spot = await self._bring_in(at)
+        if self.you.board.stage.cursor != at:
+            await self._click_spot(spot)
+
+    async def change(self, at: Place) -> None:
+        if self.you.board.stage.choices[at].state != "open":
+            await self.select(at)
+        await self._click_spot(await self._bring_in(at))
+
+    async def option(self, index: int) -> None:
+        await self.you.settled()
+        await self._click_spot(next(each for each in self.you.board.stage._drawing.spots if each.node == index))
+
+    async def tool(self, command: str) -> None:
+        await self.option(TOOLS + [each for each, _ in self.tray.tools].index(command))
 
     async def pick(self, index: int) -> None:
         await self.you.settled()
-        menu = self.you.screen
-        if isinstance(menu, BlockMenu):
-            region = menu.query_one(Drawn).content_region
-            while index not in (rows := [at for at, _ in menu._page()]):
-                await self.click(region.right - 2, region.y + len(rows))
-            await self.click(region.right - 2, region.y + rows.index(index))
-        else:
-            choices = menu.query_one(Choices)
-            await self.click(
-                choices.region.x + 4, choices.region.y + [at for at, _ in choices._rows].index(index)
-            )
-
-    async def set_part(self, row: int, value: int) -> None:
-        await self.you.settled()
-        dialog = self.you.screen
-        await self.click(
-            *(dialog.query_one("#parts").region.offset + dialog._spots[row, value].offset + (1, 0))
-        )
+        choices = self.you.screen.query_one(Choices)
+        await self.click(choices.region.x + 4, choices.region.y + [at for at, _ in choices._rows].index(index))

@@ -1,19 +1,20 @@
 """Makes any move of standing orders with the player's `hands`, and without a shortcut."""
 
+from heapq import heappop, heappush
+from itertools import count
+
+from levels.cards._attack_edits import with_tricks
 from levels.cards._drafts import drafted
 from levels.cards.edits import Edit
 from levels.cards.lie_switches import switches
 from levels.tasks.orders import CLAIM, label_of
-from tui.screens.cards.lie_dialog import LieDialog
-from tui.screens.cards.menus import BlockMenu, CrashMenu, card_text
-from tui.screens.generals._keys.change_menu import ChangeMenu
-from tui.view._frame.cards.letters import entries_of, is_new_letter
-from tui.view._frame.description import Button, command_at
-from tui.view.scenes.orders.attack_words import crash_text
+from tui.view._columns.cards.attack import changes_at
+from tui.view._columns.cards.entries import BLANKS, LETTERS, entries_of
+from tui.view._columns.cards.orders import spare_cards
 from tui.view.scenes.orders.listing import place_of
-from tui.view.scenes.orders.run import BOXES
+from tui.view.scenes.orders.run import BOXES, Run
 
-EDITS = {"add": "Add a line above it", "delete": "Delete it", "up": "Move it up", "down": "Move it down"}
+TOOLS = {"delete": "remove", "up": "line-up", "down": "line-down"}
 
 
 async def make_move(player, label):
@@ -22,60 +23,92 @@ async def make_move(player, label):
     if action == CLAIM:
         await player.hands.claim()
     elif action is None:
-        await _run(player)
+        gives_up = now.phase == "attacking" and not (now.trace.failure or task.night.futile)
+        await player.hands.key("l" if gives_up else "enter")
     elif isinstance(action, Edit):
         await _edit(player, task.night, action)
     elif player.screen.board.scene.boxes:
         await _switch_box(player, action)
     else:
         await _interfere(player, action)
-        await player.settled()
-        if player.match.drafts:  # A trick that wins waits for enter.
-            await player.hands.run()
     await player.settled()
 
 
-async def _run(player):
-    """An attack that has not worked is given up with a button."""
-    now, give_up = player.match.run.now, Button.for_command("hand-over", "").at
-    if give_up in player.panel.choices and not now.trace.failure:
-        await player.hands.change(give_up)
-        return
-    if command_at(player.panel.cursor):  # Enter would press that button.
-        await player.hands.select(player.screen.board.scene.start())
-    await player.hands.run()
-
-
 async def _edit(player, night, edit):
-    await player.hands.change(place_of(night, edit.block, edit.at))
-    if isinstance(player.screen, ChangeMenu):
-        await _pick(player, EDITS.get(edit.kind) or night.text(edit.line))
-    for text in (card_text(night.cards[edit.line.card]), night.text(edit.line)):
-        if isinstance(player.screen, BlockMenu):
-            await _pick(player, text)
+    hands, block = player.hands, edit.block
+
+    def lines():
+        return player.match.run.now.orders[block]
+
+    if edit.kind == "add":
+        is_first = edit.at == 0 and bool(lines())
+        spare = [each.line for each in spare_cards(night, player.match.run.now.orders, block)]
+        await hands.select(place_of(night, block, max(0, edit.at - 1)))
+        await hands.option(
+            min(range(len(spare)), key=lambda n: (spare[n].card != edit.line.card, spare[n] != edit.line))
+        )
+        if is_first:
+            await hands.tool("line-up")
+    elif edit.kind in TOOLS:
+        await hands.select(place_of(night, block, edit.at))
+        await hands.tool(TOOLS[edit.kind])
+        return
+    assert lines()[edit.at].card == edit.line.card, player.shown()
+    while lines()[edit.at] != edit.line:
+        await hands.change(place_of(night, block, edit.at))
 
 
 async def _interfere(player, trick):
-    run = player.screen.board.scene.run
-    rows = [each for each in entries_of(run, True) if each.step == trick.at]
-    row = max(rows, key=lambda each: (is_new_letter(each) and trick.kind == "lie", bool(each.letter.opens)))
-    await player.hands.change(row.letter.at)
-    if isinstance(menu := player.screen, ChangeMenu):
-        await player.hands.pick(next(at for at, each in enumerate(menu.entries) if _leads_to(each, trick)))
-    if isinstance(player.screen, CrashMenu):
-        text = crash_text(run, run.block(trick.at), trick)
-        await player.hands.pick(next(n for n, e in enumerate(player.screen.options) if e.startswith(text)))
-    elif isinstance(menu := player.screen, ChangeMenu):  # A submenu.
-        await player.hands.pick(next(at for at, each in enumerate(menu.entries) if _leads_to(each, trick)))
-    elif isinstance(player.screen, LieDialog):
-        await _write_lie(player, trick)
+    for at, index in _changes_for(player.screen.board.scene.run, trick):
+        changes = changes_at(player.screen.board.scene.run, at)
+        if len(changes) == 1 and changes[0].key:
+            await player.hands.change(at)
+            continue
+        await player.hands.select(at)
+        await (player.hands.option(index) if changes[index].key else player.hands.tool(changes[index].command))
+    await player.settled()
+    if player.match.drafts:  # A trick that wins waits for enter.
+        await player.hands.run()
 
 
-def _leads_to(option, trick):
-    if trick.kind == "lie":
-        return option.text.startswith("Write a letter")
-    made = getattr(option.choose, "args", ())[:1]
-    return any(each == trick or (isinstance(each, list) and trick in each) for each in made)
+def _changes_for(run, trick):
+    """The options that lead to a trick, each as a cursor position and an index. The closest lie is tried first."""
+    wanted, order = with_tricks(run.trace, trick), count()
+
+    def envelope(trace, step):
+        move = trace.moves[step]
+        return trace.world.envelope(trace.world.lies(trace.states[step])[move.subject])
+
+    def distance(trace, step):
+        if trick.move.kind != "lie":
+            return 0
+        one, other = envelope(trace, step).letter, envelope(wanted, trick.at).letter
+        parts = zip((*one.values, trace.moves[step].crash), (*other.values, trick.move.crash), strict=False)
+        is_other = (one.kind, envelope(trace, step).receiver) != (
+            other.kind,
+            envelope(wanted, trick.at).receiver,
+        )
+        return 9 * is_other + sum(a != b for a, b in parts) + abs(step - trick.at)
+
+    places = [(at, LETTERS) for at, each in enumerate(entries_of(run, True)) if each.step >= trick.at]
+    places += [(envelope(wanted, trick.at).receiver, BLANKS)] if trick.move.kind == "lie" else []
+    queue, seen = [(0, next(order), run, places, [])], set()
+    while queue:
+        _, _, run, places, path = heappop(queue)
+        for at in places:
+            for index, change in enumerate(changes_at(run, at)):
+                trace, focus = change.make()
+                if trace.moves == wanted.moves:
+                    return [*path, (at, index)]
+                is_lie = focus.step < len(trace.moves) and trace.moves[focus.step].kind == "lie"
+                if trace.moves not in seen and (is_lie or trick.move.kind != "lie") and len(seen) < 500:
+                    seen.add(trace.moves)
+                    after = Run(run.night, trace)
+                    rows = [(n, LETTERS) for n, e in enumerate(entries_of(after, True)) if e.step == focus.step]
+                    heappush(
+                        queue, (distance(trace, focus.step), next(order), after, rows, [*path, (at, index)])
+                    )
+    raise AssertionError(f"No options lead to {trick}.")
 
 
 async def _switch_box(player, trick):
@@ -88,18 +121,3 @@ async def _switch_box(player, trick):
         await player.hands.change((boxes.index(switch.envelope[same]), BOXES))
     if player.match.run.now.trace.failure:
         await player.hands.run()
-
-
-async def _write_lie(player, lie):
-    dialog, row = player.screen, 0
-    while row < len(dialog.parts):
-        part = dialog.parts[row]
-        await player.hands.set_part(row, part.values.index(dialog.form.lies[lie].get(part.key)))
-        row += 1
-    await player.hands.run()
-
-
-async def _pick(player, text):
-    menu = player.screen
-    texts = [each.text for each in menu.entries] if isinstance(menu, ChangeMenu) else menu.options
-    await player.hands.pick(texts.index(text))

@@ -2,17 +2,20 @@
 
 from collections.abc import Callable
 
-from levels.certification.reference_play import _by_task, _Run
+from levels.certification.reference_play import _by_task, _Run, _stage
 from levels.format.stage_tables import Reference
+from levels.session import moves
+from levels.session._answers import _made, answers_of
+from levels.session.level_session import LevelSession
 from levels.stage.task import Task
 from levels.tasks.cases import NEXT, Cases
 from levels.tasks.day import END
 from tests.tui.screens.hands import routes
 from tests.tui.screens.orders_keys import make_move
 from tests.tui.screens.player import Player
-from tui.screens.generals._keys.change_menu import ChangeMenu
+from tui.screens.menu import Menu
 from tui.view._columns.numbers import numbers
-from tui.view._frame.generals.scene import FramedScene
+from tui.view._columns.scene import ColumnScene
 from tui.view.game_board import board_of
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Place
@@ -33,8 +36,12 @@ async def win_stage(player: Player) -> None:
     while match.status == "playing":
         await player.predict()
         turn = board_of(match).turn
-        for place, label in answers(match, reference, turns).items():
-            await choose(player, place, label)
+        if getattr(player.board.stage.scene, "keys", None):
+            await _answer_all(player)
+            turn = board_of(match).turn
+        else:
+            for place, label in answers(match, reference, turns).items():
+                await choose(player, place, label)
         if board_of(match).turn == turn:
             await player.hands.run()
         assert board_of(match).turn != turn, f"Enter does not end the turn:\n{player.shown()}"
@@ -43,13 +50,45 @@ async def win_stage(player: Player) -> None:
     await player.settled()
 
 
+async def _answer_all(player: Player) -> None:
+    """Give the reference's answers to all the choices that a board in columns shows, in whichever round."""
+    twin, match = LevelSession(player.match.level), player.match
+    for stage in range(match.stage + 1):
+        if stage:
+            twin.play(moves.NextStage())
+        if twin.step.position.prediction:
+            twin.play(moves.SkipPrediction())
+        _stage(twin, twin.tables.reference or Reference())
+    for key, (choice, label, *_) in _made(twin.step.position, twin.run).items():
+        for _ in choice.options:
+            scene, shown = player.board.stage.scene, answers_of(match.step.position).open.get(key)
+            places = [at for at, own in scene.keys.items() if own == (key,)]
+            if not places or shown.label == label:
+                break
+            await _set(player, min(places, key=lambda at: scene.rows[at].turns != label), label)
+
+
+async def _set(player: Player, at: Place, label: str) -> None:
+    """Take a label from the tray, if it lies there. Otherwise change the thing once."""
+    scene = player.board.stage.scene
+    labels = list(scene.options_at(at)) if isinstance(scene, ColumnScene) else []
+    if label in labels and player.board.stage.cursor == at:
+        await player.hands.option(labels.index(label))
+    else:
+        await player.hands.change(at)
+    await player.settled()
+    if isinstance(player.screen, Menu):  # A question of the exam.
+        await player.hands.pick(scene.choices()[at].options.index(label))
+        await player.settled()
+
+
 async def choose(player: Player, place: int, label: str) -> None:
     """Select a choice and set it. In some scenes that also ends the turn."""
     match = player.match
     if match.level.has_nights:
         await make_move(player, label)
         return
-    if isinstance(player.board.stage.scene, FramedScene | QuestionScene):
+    if isinstance(player.board.stage.scene, ColumnScene | QuestionScene):
         await _choose_by_hand(player, place, match.batch[place].option(label).label)
         return
     turn, choice = board_of(match).turn, match.batch[place]
@@ -92,20 +131,15 @@ async def _choose_by_hand(player: Player, place: int, label: str) -> None:
     for _ in range(len(choice.options) + 1):
         rows = {at: row for at, row in player.board.stage.choices.items() if row.place == place}
         is_shown = any(row.value == label and not row.sets for row in rows.values())
+        is_shown |= (
+            place not in match.drafts and getattr(player.board.stage.scene, "defaults", {}).get(place) == label
+        )
         if match.drafts.get(place) == label or is_shown or (not rows and choice.option(None).label == label):
             return
-        offering = (
-            at
-            for at, row in rows.items()
-            if label in ([row.sets or row.turns] if row.sets or row.turns else row.options)
-        )
+        offering = (at for at, row in rows.items() if label in (row.options or [row.sets or row.turns]))
         at = next(offering, None)
         assert at, f"Nothing offers {label!r} at {place}:\n{player.shown()}"
-        await player.hands.change(at)
-        while isinstance(player.screen, ChangeMenu):  # What a menu lacks is in the bag, its last entry.
-            labels = [each.choose.args[1] for each in player.screen.entries]
-            await player.hands.pick(labels.index(label) if label in labels else len(labels) - 1)
-            await player.settled()
+        await _set(player, at, label)
         await player.predict()
     raise AssertionError(f"Nothing sets {label!r} at {place}:\n{player.shown()}")
 

@@ -1,6 +1,7 @@
-"""A new player goes from the title screen to the end of the exam at 80x24, and types nothing."""
+"""A new player goes from the title screen to the end of the exam at 80x24."""
 
 import re
+from unittest.mock import patch
 
 import pytest
 
@@ -10,12 +11,18 @@ from tests.levels.stages import at_stage
 from tests.tui.screens.attacker import break_it
 from tests.tui.screens.generals.test_exam import answer
 from tests.tui.screens.hands import ARROWS, Keys
+from tests.tui.screens.orders_keys import TOOLS
 from tests.tui.screens.player import PlayScreen, player
 from tests.tui.screens.reference_keys import win_stage
+from tui.input.keymap import BY_ID
 from tui.screens.campaign.chapter_end import ChapterEnd
 from tui.screens.campaign.lesson_end import LessonEnd
 from tui.screens.campaign.path_end import PathEnd
+from tui.screens.window import Dialog
+from tui.view._columns.description import DIGITS
 from tui.view.campaign.cards import exam_card, main_path
+
+TOOL_KEYS = [BY_ID[id].keys[0] for id in TOOLS.values()]
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -26,14 +33,20 @@ def level_of(you):
 
 
 async def win(you, level):
+    """No stage opens a menu, a form or any other dialog."""
+    with patch.object(Dialog, "__init__", side_effect=AssertionError(f"{level.id} opens a dialog.")):
+        await _win(you, level)
+
+
+async def _win(you, level):
     if level.is_page:
-        assert_frame(you)
+        assert_columns(you)
         await break_it(you)
         return
     for stage in range(shipped().nights_to_win(level.id) or len(level.stages)):
         if stage:
             await you.onwards()
-        assert_frame(you)
+        assert_columns(you)
         await win_stage(you)
 
 
@@ -42,19 +55,16 @@ async def press_enter(you):
     await you.settled()
 
 
-def assert_frame(you):
-    assert_panels(you)
-    assert [you.footer[key] for key in ("enter", "space", "u", "h")] == ["run", "change", "undo", "hint"]
-
-
-def assert_panels(you):
-    """Orders, and below them the three panels in their order."""
+def assert_columns(you):
+    """The bands in their order, with nothing given away, and a story of three lines at most."""
     lines = you.shown().splitlines()
-    [orders] = [at for at, line in enumerate(lines) if line.startswith("─ Orders ─")]
-    [panels] = [
-        at for at, line in enumerate(lines) if re.match(r"─ Messages .*┬ (Votes|State).*┬ Outcome ", line)
-    ]
-    assert 1 < orders < panels, you.shown()
+    bands = [found[1] for line in lines if (found := re.match(r"─ (Messages|Votes|Outcome)\b", line))]
+    assert bands in (["Messages", "Outcome"], ["Messages", "Votes", "Outcome"]), you.shown()
+    assert [you.footer[key] for key in ("enter", "space", "h", "?")] == ["run", "change", "hint", "help"]
+    assert 4 <= len(you.footer) <= 7
+    assert "i" not in you.footer
+    divider = max(at for at, line in enumerate(lines) if line.startswith("──"))
+    assert len([*filter(None, lines[divider + 1 : -1])]) <= 3, you.shown()
 
 
 async def go_on(you):
@@ -71,7 +81,15 @@ async def go_on(you):
 
 
 async def test_the_usual_keys_win_the_path_and_the_exam(tmp_path):
-    assert await play_everything(tmp_path, Keys) <= {*ARROWS, "space", "enter", "tab", "escape"}
+    assert await play_everything(tmp_path, Keys) <= {
+        *ARROWS,
+        *DIGITS,
+        *TOOL_KEYS,
+        "space",
+        "enter",
+        "i",
+        "escape",
+    }
 
 
 async def open_exam(you):
@@ -120,7 +138,7 @@ async def test_enter_alone_wins_no_stage_and_each_offers_the_claim(tmp_path, id)
             for _ in range(5):
                 await press_enter(you)
                 assert you.match.status in ("playing", "lost"), you.shown()
-                if you.says("It is impossible"):
+                if you.footer.get("i") == "impossible":
                     claim_was_offered = stage
             assert claim_was_offered == stage, you.shown()
             if stage + 1 < stages:

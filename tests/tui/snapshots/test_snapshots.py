@@ -6,6 +6,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from tui.view._frame.generals.scene import FramedScene
 
 from levels.format.campaign import FIRST_LESSON
 from tests.earlier_levels import earlier_level
@@ -28,7 +29,6 @@ from tests.tui.snapshots.states import (
 )
 from tui.capture.screenshots import MemoryHome
 from tui.view import scenes as scene_package
-from tui.view._frame.generals.scene import FramedScene
 from tui.view.scenes.knobs import KnobScene, PlanView
 from tui.view.tasks.arguments import CaseScene, CaseView
 

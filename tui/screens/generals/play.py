@@ -316,6 +316,8 @@ class PlayScreen(BoardScreen):
         if scene := self._answers.scene:
             letters = {id for id, key in LETTERS.items() if any(each.key == key for each in scene.letters)}
             usual -= {"act", "cycle", *letters}
+        if self._in_columns and self.takes_moves:
+            usual -= {"act"}
         if self._in_columns and self.match.level and self.match.status in ("playing", "lost"):
             usual -= set() if self.match.step.position.claimant else {"claim"}
         return self._orders.inactive(usual) if self._orders else usual

@@ -70,14 +70,16 @@ class Queue:
         """Draw the title and `lines` lines below it. Returns the row that travels at the `playhead`."""
         messages, shown = self._world.messages, self._fitting(lines)
         rows = {at: self._laid[at] for at in shown}
-        gap = int(sum(each.height + 1 for each in rows.values()) <= lines + 1)
+        # Where there is room, an empty line follows each row, unless that is a caption.
+        gaps = {at: int(bool(messages[at].letters) or messages[at].sender is None) for at in shown}
+        spare = lines - sum(each.height for each in rows.values()) - sum(gaps.values())
         moving = [at for at in shown if messages[at].letters]
         beat, travelled = divmod((1 if playhead is None else playhead) * len(moving), 1)
         current = moving[int(beat)] if beat < len(moving) else None
         for y in range(top + 1, top + 1 + lines):
             for x in self._lifelines:
                 sheet.put(x, y, sheet.glyphs.wall, "line")
-        y = top + 1 + (gap and sum(each.height + 1 for each in rows.values()) <= lines)
+        y = top + 1 + (spare >= 0)
         for at, laid in rows.items():
             now = laid if current is None or at < current else self._in_motion(at, current, travelled)
             for x, line, text, style, place in now.pieces:
@@ -85,7 +87,7 @@ class Queue:
                 (sheet.write if is_plain else sheet.stamp)(x, y + line, text, style)
                 if place:
                     sheet.spots.append(Spot(place, y + line, x, cell_len(text)))
-            y += laid.height + gap
+            y += laid.height + (gaps[at] if spare >= -1 else 0)
         self._draw_title(sheet, top, rows)
         return None if current is None else messages[current]
 

@@ -3,6 +3,7 @@
 from functools import cache
 
 import pytest
+from tui.view._frame.cards.letters import entries_of
 
 from engine.checker.setup import Enemy
 from engine.checker.world.state import Cut, Move
@@ -13,7 +14,6 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.levels.cards.examples import against
-from tui.view._frame.cards.letters import entries_of
 from tui.view.orders_file.run_text import run_text
 from tui.view.panels.body import RenderContext
 from tui.view.scenes.orders.picture import picture_in

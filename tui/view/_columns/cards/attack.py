@@ -68,15 +68,24 @@ def lies_at(run: Run, step: int) -> list[Trick]:
     return list(dict.fromkeys((*made, *others)))
 
 
+def _moment(crash: Move) -> tuple[int, float]:
+    return int(crash.crash or 0), crash.crash.letters if isinstance(crash.crash, Cut) else float("inf")
+
+
 class _Options:
     def __init__(self, run: Run) -> None:
         self._run, self._trace, self._night = run, run.trace, run.night
         self._enemy, self._wording = run.trace.world.enemy, wording_of(run.night, run.trace.world)
 
     def _at(self, step: int, *kinds: str) -> list[Trick]:
-        """The tricks of a step whose moves are of these kinds. A crash is of the kind "crash"."""
+        """The tricks of a step whose moves are of these kinds, without a crash."""
         here = (each for each in tricks_in(self._run) if each.at == step)
-        return [each for each in here if ("crash" if each.move.crash is not None else each.move.kind) in kinds]
+        return [each for each in here if each.move.crash is None and each.move.kind in kinds]
+
+    def _crashes(self, step: int) -> list[Move]:
+        """The step's move with each other crash that it allows, from the earliest."""
+        here = (each.move for each in tricks_in(self._run) if each.at == step)
+        return sorted((e for e in here if e.crash is not None and e != self._trace.moves[step]), key=_moment)
 
     def _trick(self, text: str, made: list[Trick], focus: Focus, command: str = "") -> Change | None:
         return Change(text, lambda: (with_tricks(self._trace, *made), focus), command) if made else None
@@ -156,13 +165,12 @@ class _Options:
     def _crash(self, step: int) -> Iterator[Change | None]:
         """A process that restarts crashes after its last line, and one that dies before its first."""
         reaction, words = self._run.reactions[step], self._night.words
-        whole = [each for each in self._at(step, "crash") if not isinstance(each.move.crash, Cut)]
+        whole = [each for each in self._crashes(step) if not isinstance(each.crash, Cut)]
         if self._trace.moves[step].crash is not None:
             yield self._spare(step)
         elif reaction and whole:
-            made = (max if self._enemy.restarts else min)(whole, key=lambda each: each.move.crash or 0)
-            text = f"Make {self._run.name(reaction.process)} {words.crash}"
-            yield self._trick(text, [made], Focus(step, "crash"), "interrupt")
+            make = partial(self._with_crash, step, whole[-1 if self._enemy.restarts else 0])
+            yield Change(f"Make {self._run.name(reaction.process)} {words.crash}", make, "interrupt")
         elif self._enemy.crashes:
             yield None
         for each in self._at(step, "kill"):
@@ -179,13 +187,10 @@ class _Options:
 
     def _moments(self, step: int) -> Iterator[Change]:
         """The tools that move a crash between the lines of its block."""
-        made = self._trace.moves[step]
-
-        def moment(move: Move) -> tuple[int, float]:
-            return int(move.crash or 0), move.crash.letters if isinstance(move.crash, Cut) else float("inf")
-
-        crashes = sorted((each.move for each in self._at(step, "crash")), key=moment)
-        earlier, later = ([e for e in crashes if (moment(e) > moment(made)) == way] for way in (False, True))
+        now = _moment(self._trace.moves[step])
+        earlier, later = (
+            [e for e in self._crashes(step) if (_moment(e) > now) == way] for way in (False, True)
+        )
         for text, moves, command in (("sooner", earlier[-1:], EARLIER), ("later", later[:1], LATER)):
             yield from (Change(text, partial(self._with_crash, step, each), command) for each in moves)
 
@@ -260,10 +265,10 @@ class _Options:
         return f"{part.label}: {' '.join(texts)}"
 
     def _lie_tools(self, step: int) -> Iterator[Change]:
-        def moved(way: int) -> tuple[Trace, Focus]:
-            trace, at = with_lie_moved(self._trace, step, way) or (self._trace, step)
-            return trace, Focus(at)
-
         for text, way, command in (("sooner", -1, EARLIER), ("later", 1, LATER)):
-            if 0 <= step + way < len(self._trace.moves):
-                yield Change(text, partial(moved, way), command)
+            if moved := with_lie_moved(self._trace, step, way):
+                yield Change(text, partial(_at_step, *moved), command)
+
+
+def _at_step(trace: Trace, step: int) -> tuple[Trace, Focus]:
+    return trace, Focus(step)
