@@ -127,7 +127,7 @@ class Queue:
 
 
 class Tables:
-    """The bands below Messages. A cell wraps in its column, and one without a column is written out below."""
+    """The bands below Messages. A cell wraps in its column, or else is written out below."""
 
     def __init__(self, world: World, lanes: Lanes) -> None:
         self._world, self._lanes = world, lanes
@@ -140,6 +140,7 @@ class Tables:
     def _lines_of(self, row: TableRow) -> list[TableRow]:
         lanes, cells = self._lanes, {at: cell for at, cell in row.cells.items() if cell.text}
         room = lanes.room(row.cells)
+        room = {at: width for at, width in room.items() if at not in cells or self._fits(cells[at], width)}
         texts = {
             at: [cells[at].text] if cells[at].at else self._wrapped(cells[at].text, room[at])
             for at in room
@@ -161,6 +162,11 @@ class Tables:
         )
         lines += (TableRow({}, each) for each in wrap(", ".join(others), lanes.width - 1) if each)
         return lines or [TableRow({})]
+
+    def _fits(self, cell: Cell, width: int) -> bool:
+        """Whether no word of a cell would have to be broken."""
+        words = (shortened(each, self._lanes, 3) for each in cell.text.split())
+        return cell.at is not None or all(cell_len(each) <= width for each in words)
 
     def _wrapped(self, text: str, width: int) -> list[str]:
         """ "3 ATTACK" becomes "3 A" rather than two lines."""

@@ -82,14 +82,14 @@ def label_height(cast: Sequence[Figure], lanes: Lanes) -> int:
 
 def draw_cast(sheet: Sketch, cast: Sequence[Figure], lanes: Lanes, top: int, tall: int) -> None:
     """Draw sprites that are `tall` lines high, and their labels below them."""
-    y, notes = top + tall, note_lines(cast, lanes)
+    y, notes, room = top + tall, note_lines(cast, lanes), lanes.room(lanes.xs)
     scale = 2 if tall > pixels.HEIGHT else 1
     for at, x in lanes.xs.items():
         figure, width = cast[at], lanes.widths[at]
         pixels.paint(sheet, x, y, figure, scale, (min(width, 2 * x + 1), tall))
         tone = figure.tone if figure.tone in ("lie", "gold") else "muted" if figure.is_scenery else "plain"
-        name = figure.name if cell_len(figure.name) < width else figure.name.removeprefix("the ")
-        sheet.centre(x, y, name, f"{tone} bold", width, tinted=False)
+        name = figure.name if cell_len(figure.name) <= room[at] else figure.name.removeprefix("the ")
+        sheet.centre(x, y, name, f"{tone} bold", max(width - 1, room[at]), tinted=False)
         if figure.control and figure.control.at:
             draw_cell(sheet, lanes, at, y + 1, figure.control)
             sheet.spots += (Spot(figure.control.at, up, x - width // 2, width) for up in range(top, y + 1))

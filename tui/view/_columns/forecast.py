@@ -13,7 +13,7 @@ from levels.format._art import sprite_for
 from levels.format.page._attack import ForecastTable
 from levels.page._attack.forecast import lies_in
 from tui.view._columns.description import (
-    DETAIL,
+    CAPTION,
     LOYAL,
     UNKNOWN,
     Cell,
@@ -77,7 +77,10 @@ class ForecastView:
         return all(isinstance(e.values.get(n), dict) for e in self._voters for n in (table.votes, table.pick))
 
     def draw(self, width: int, height: int, glyphs: Glyphs) -> Drawing:
-        story = list(self.result.lines) if self.result else story_lines(self.paragraphs, width, glyphs)
+        if self.result:
+            story = [((" ", "plain"), *each) for each in self.result.lines]
+        else:
+            story = story_lines(self.paragraphs, width, glyphs)
         story += [()] * (_STORY_HEIGHT - len(story))
         cursor = None if self.selected is None or self.tick is not None else (self.selected, 0)
         room = RenderContext(width, height - len(story), glyphs, cursor, swapped=self.swapped)
@@ -141,7 +144,7 @@ class ForecastView:
         is_own = kind == self.table.lie
         for sender, letters in sent.items():
             row = Message(column(sender), kind.lower(), tuple(letters))
-            yield row if is_own else row._replace(rank=DETAIL)
+            yield row if is_own else row._replace(rank=CAPTION)  # Votes has what these say.
         if is_own:
             lies, (traitor,), is_open = lies_in(now, kind), now.world.traitors, self.selected is not None
             own = (
@@ -157,14 +160,26 @@ class ForecastView:
             yield Message(column(traitor), kind.lower(), tuple(own), tone="gold")
 
     def _votes(self) -> Table:
-        heard, picks = dict[int, Cell](), dict[int, Cell]()
+        """What each voter has heard, from the smallest, and what he picks."""
+        heard, picks = dict[int, list[str]](), dict[int, Cell]()
         for voter in self._voters:
             column = self._order.index(voter.number)
             picks[column] = Cell(readable(voter.values[self.table.pick].get(voter.name)), "plain bold")
-            heard[column] = Cell(
-                " ".join(map(readable, sorted(voter.values[self.table.votes].values(), key=_size)))
-            )
-        return Table("Votes", (TableRow(heard, "has heard"), TableRow(picks, "picks")))
+            heard[column] = list(map(readable, sorted(voter.values[self.table.votes].values(), key=_size)))
+        rows = [
+            TableRow({at: Cell(own[n], "muted") for at, own in heard.items() if own[n:]})
+            for n in range(max(map(len, heard.values()), default=0))
+        ]
+        # Picks that are all on one row mark that row.
+        same = (
+            n
+            for n, row in enumerate(rows)
+            if [e.text for e in row.cells.values()] == [e.text for e in picks.values()]
+        )
+        at = min(same, key=lambda n: abs(n - len(rows) // 2), default=len(rows))
+        return Table(
+            "Votes: what each has heard, in order", (*rows[:at], TableRow(picks, "picks"), *rows[at + 1 :])
+        )
 
     def _outcome(self) -> Table:
         cells = {}

@@ -90,7 +90,7 @@ class AttackPlay:
         screen = self._screen
         earned = record_attack(screen.game.home, self._match) if self.is_on_path else None
         stars = tuple(Star("", at < earned, "") for at in range(3)) if earned is not None else ()
-        texts = " ".join((self.table.broken or "").split()), self.score()
+        texts = (" ".join(f"{self.table.broken or ''} {self.score()}".split()),)
         return Ending(
             "Victory" if stars else "You broke it",
             True,

@@ -180,7 +180,8 @@ def _rows(found: Tally, section: str, names: Sequence[str]) -> Iterator[TableRow
         if texts and set(headings) <= set(names):
             yield TableRow({names.index(name): _cell(text) for name, text in texts.items()}, label)
         else:
-            yield from (TableRow({}, f"{label}, {name}: {text}") for name, text in texts.items() if text)
+            leads = {name: f"{label}, {name}" if headings[1:] else label for name in headings}
+            yield from (TableRow({}, f"{leads[name]}: {text}") for name, text in texts.items() if text)
 
 
 def _text(summary: Summary) -> str:

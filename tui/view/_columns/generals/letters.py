@@ -163,7 +163,11 @@ def _of_round(
                 for to, count in counts
             )
             yield Message(
-                sender, "lies", letters, tone="gold" if sender in sight.seats else "lie", arrives=number
+                sender,
+                f"round {number}",
+                letters,
+                tone="gold" if sender in sight.seats else "lie",
+                arrives=number,
             )
         return
     yield from (_sent(sight, each, is_run) for each in messages)

@@ -53,7 +53,7 @@ def _evidence(sight: Visibility, generals: Sequence[int]) -> Table:
         {p: Cell(own[n]) for p, own in held.items() if own[n:]}
         for n in range(max(map(len, held.values()), default=0))
     )
-    return Table("Votes", tuple(map(TableRow, rows)) or (TableRow({}),))
+    return Table("Votes", tuple(map(TableRow, rows)) or uncounted(generals).rows[:1])
 
 
 def reports(sight: Visibility, general: int) -> dict[int, dict[int, str]]:
@@ -77,9 +77,7 @@ def report_rows(sight: Visibility, general: int, known: Collection[int] | None =
     return [
         TableRow(
             {at: Cell(shown(order), order) for at, order in row.items() if known is None or sender in known},
-            "you got"
-            if sender in sight.seats and len(sight.seats) == 1
-            else f"{name_of(sight.name(sender))} got",
+            "you" if sight.seats == (sender,) else name_of(sight.name(sender)),
         )
         for sender, row in reports(sight, general).items()
     ]

@@ -1,4 +1,4 @@
-"""The story below the frame of an attack."""
+"""The story below the board of an attack."""
 
 from collections.abc import Sequence
 
