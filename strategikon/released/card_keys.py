@@ -1,9 +1,11 @@
 """Members of the cards' key handlers from before every level had the same footer."""
 
-from typing import Any
+from typing import Any, Final
 
 from tui.input.keymap import BY_ID
 from tui.view.scenes.orders.scene import TOOLS
+
+REORDER: Final = "Let another letter arrive first…"
 
 
 class OrdersKeys:
@@ -21,6 +23,10 @@ class Attacking:
 
 
 class Editing(Attacking):
+    @property
+    def at_end_of_block(self: Any) -> bool:
+        return bool(self._edits("add-line")) and not self._edits("remove")
+
     def note_command(self, id: str) -> None:
         """Called before each command."""
 

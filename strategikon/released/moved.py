@@ -514,6 +514,7 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "tui.screens.cards._attack": "strategikon.released.card_keys",
     "levels.cards.edits": "strategikon.released.card_moves",
     "levels.cards.tricks": "strategikon.released.card_moves",
     "tui.view.scenes.orders.attack_words": "strategikon.released.card_pictures",
@@ -1210,6 +1211,7 @@ RESPELLED = {
 """Old name -> its new names, in the modules of `_spellings.py`. `MOST_X` is `MAX_X` without an entry."""
 
 RENAMED = {
+    "tui.screens.cards._attack": {"Switching": "Attacking"},
     "engine": {"OldNames": "strategikon.released.modules:Finder"},
     "engine.oracle.signed.position": {"Muster": "Roles", "Standing": "Position"},
     "engine.oracle.signed.search": {"Whispers": "SignedSearch"},
@@ -1724,7 +1726,7 @@ REMOVED: dict[str, dict[str, tuple[str, str]]] = {
     "levels.war_room.session": {"Sandbox": ("sessions", "ANSWERED MOVES")},
     "tui.app": {"StrategikonApp": ("interface", "finish")},
     "tui.screens.cards._attack": {"Attacking": ("card_keys", "labels")},
-    "tui.screens.cards._editing": {"Editing": ("card_keys", "labels note_command")},
+    "tui.screens.cards._editing": {"Editing": ("card_keys", "at_end_of_block labels note_command")},
     "tui.screens.cards._keys": {"OrdersKeys": ("card_keys", "click footer")},
     "tui.screens.generals._keys.drafting": {"DraftEditor": ("screen_members", "typing")},
     "tui.screens.generals._display.story_line": {"StoryLine": ("screen_members", "end_notice notice say")},

@@ -12,7 +12,7 @@ from levels.tasks.orders import Action
 from tui.screens.cards._mode import OrdersMode
 from tui.view._columns.cards.orders import Card, blocks_in_order, cards_for, spare_cards
 from tui.view.panels.lines import Place
-from tui.view.scenes.orders.listing import place_of
+from tui.view.scenes.orders.listing import line_at, place_of
 
 EDITS: Final = {
     "add-line": "add",
@@ -159,7 +159,10 @@ class Editing(OrdersMode):
         """Keep the cursor on the line that was edited. After a run, it goes to the line that is to blame."""
         if isinstance(action, Edit):
             self._select_line(action.block, action.target)
-        elif (line := self._last_line) and self._screen.takes_moves and not self._scene._board.blamed:
+        elif (line := self._last_line) and self._screen.takes_moves and not self._blames_other(line):
             self._select(line)
         else:
             super()._follow(action)
+
+    def _blames_other(self, line: Place) -> bool:
+        return self._scene._board.blamed not in (None, (line_at(self._scene.night, line)[0], None))

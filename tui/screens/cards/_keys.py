@@ -305,6 +305,7 @@ def _as_tried(board: Board) -> Board:
     assert scene.now.trace is not None
     verdict = explain(scene.night, scene.now.trace).cause or "The orders hold against that."
     if not (scene.now.trace.tricks or scene.boxes):
-        verdict = KeyText("Nothing goes wrong by itself. Select a letter, and change it with {cycle}.")
+        what = "[+], and write a letter" if scene.now.trace.world.traitors else "a letter, and change it"
+        verdict = KeyText(f"Nothing goes wrong by itself. Select {what} with {{cycle}}.")
     tried = replace(scene, _was_tried=True, story=verdict)
     return replace(board, build_scene=lambda: tried)

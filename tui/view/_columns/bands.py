@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from tui.view._columns.cast import Lanes, draw_cell, shortened
+from tui.view._columns.cast import Lanes, draw_cell, shortened, wrap_list
 from tui.view._columns.description import (
     CAPTION,
     SELECT_ONLY,
@@ -156,7 +156,7 @@ class Tables:
         elif row.label:
             lines[:0] = (TableRow({}, each) for each in wrap(row.label, lanes.width - 1))
         others = (
-            f"{self._world.cast[at].name}: {e.text}"
+            f"{self._world.cast[at].name}: {', '.join(e.text.splitlines())}"
             for at, e in cells.items()
             if at not in room and e != UNKNOWN
         )
@@ -172,7 +172,7 @@ class Tables:
         """ "3 ATTACK" becomes "3 A" rather than two lines."""
         if cell_len(text) > width and len(text.split()) <= 2:
             text = " ".join(shortened(each, self._lanes, 3) for each in text.split())
-        return wrap(text, width)
+        return wrap_list(text.splitlines(), width)
 
     def draw(self, sheet: Sketch, y: int, hides_results: bool) -> None:
         for table, lines in zip(self._world.tables, self._lines, strict=True):

@@ -71,7 +71,13 @@ def can_double(cast: Sequence[Figure], lanes: Lanes) -> bool:
 
 def note_lines(cast: Sequence[Figure], lanes: Lanes) -> dict[int, list[str]]:
     room = lanes.room(at for at, each in enumerate(cast) if each.notes or each.control)
-    return {at: wrap(", ".join(cast[at].notes), room[at]) for at in room if cast[at].notes}
+    return {at: wrap_list(cast[at].notes, room[at]) for at in room if cast[at].notes}
+
+
+def wrap_list(items: Sequence[str], width: int) -> list[str]:
+    """Items share a line if they all fit on it. Otherwise each begins its own."""
+    whole = ", ".join(items)
+    return [whole] if cell_len(whole) <= width else [line for each in items for line in wrap(each, width)]
 
 
 def label_height(cast: Sequence[Figure], lanes: Lanes) -> int:

@@ -18,18 +18,22 @@ DIGITS: Final = "1234567890"
 """The keys of the options in a tray."""
 FEW_OPTIONS: Final = 3
 """A thing with more options than this shows them in the tray."""
+NOTHING: Final = "(nothing)"
+"""The only line of an empty block of Orders."""
 LOYAL: Final = "network"
 """The tone of a loyal character's clothes."""
 
 EVIDENCE, HELPFUL, DETAIL, CAPTION = range(4)
 """The ranks of rows. Evidence is never left out, and a caption is not even counted when it is."""
 
-Fate = Literal["read", "waits", "lost", "held", "late", "copy", "forged", "ignored", "unsent", "blank"]
+Fate = Literal[
+    "read", "waits", "lost", "held", "late", "copy", "forged", "overheard", "ignored", "unsent", "blank"
+]
 """What becomes of a letter. A "blank" is the place for one that the player has yet to write."""
 
 
 class Cell(NamedTuple):
-    """A text in a column. With a cursor position `at`, the player can change it."""
+    """A text in a column. With a cursor position `at`, the player can change it. Lines are a list."""
 
     text: str
     style: str = "plain"

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from tui.view._columns.cast import COLUMN_WIDTH, Lanes, bracketed, shortened
+from tui.view._columns.cast import Lanes, bracketed, shortened
 from tui.view._columns.description import Fate, Letter, Message
 from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import Place, tone_of, wrap
@@ -22,8 +22,9 @@ _WORDS: Final[dict[Fate, str]] = {"read": "", "blank": "", "unsent": "never sent
 """The word for a fate, where that is not its name."""
 _STOPPED: Final = ("lost", "held", "waits")
 """These letters are drawn short of their receivers."""
-_BY_ENEMY: Final = ("lost", "held", "late", "copy", "forged")
+_BY_ENEMY: Final = ("lost", "held", "late", "copy", "forged", "overheard")
 _SHORT_BY: Final = 4
+_LEAST_LINE: Final = 5
 
 
 class Piece(NamedTuple):
@@ -143,6 +144,11 @@ class _Spread:
         self._message, self._lanes, self._cursor, self._travelled = message, lanes, cursor, travelled
         self._sender, self._start = message.sender, lanes.xs[message.sender]
         self._room = lanes.room({message.sender, *(each.column for each in message.letters)})
+        if not message.letters[1:]:
+            # A single letter may reach over the empty columns beyond its receiver.
+            column = message.letters[0].column
+            beyond = lanes.width - self._start if column > message.sender else self._start
+            self._room[column] = max(self._room[column], beyond - _LEAST_LINE)
         self._pieces = list[Piece]()
         self._cut = list[str]()
         """The texts that were too long for their columns."""
@@ -152,24 +158,27 @@ class _Spread:
         whole = [f"{message.kind} {each.text}".strip() for each in message.letters]
         # "OPEN 1" is one thought, but an order stands alone, in its colour.
         is_whole = (
-            all(
-                not each.text
-                or (cell_len(text) < COLUMN_WIDTH and tone_of(each.text) == "plain" and each.fate != "blank")
-                for each, text in zip(message.letters, whole, strict=True)
-            )
-            and not message.at
-            and message.kind.isupper()
+            message.kind.isupper() and not message.at and all(map(self._is_whole, message.letters, whole))
         )
         texts = whole if is_whole else [each.text or message.kind for each in message.letters]
+        if len(texts) > 1:
+            pairs = zip(message.letters, texts, strict=True)
+            texts = [each.fate if each.fate == "overheard" else text for each, text in pairs]
         cells = list(map(self._cell, message.letters, texts))
         verb = self._verb("" if is_whole else message.kind)
-        # The nearest letters come last, and so decide how the line to them looks.
-        for letter, cell in sorted(
-            zip(message.letters, cells, strict=True), key=lambda e: -abs(e[1].x - self._start)
+        # Only the nearest letter on each side has a line. More would look as if each receiver passed it on.
+        placed = sorted(zip(message.letters, cells, strict=True))
+        for letter, cell in (
+            *[each for each in placed if each[0].column < self._sender][-1:],
+            *[each for each in placed if each[0].column > self._sender][:1],
         ):
             self._pieces += self._line(letter, cell)
         self._pieces += (verb, *cells)
         return Laid(self._pieces, self._annotate(sorted((e.x, e.x + cell_len(e.text)) for e in (verb, *cells))))
+
+    def _is_whole(self, letter: Letter, text: str) -> bool:
+        fits = cell_len(text) + 2 <= self._room[letter.column]
+        return not letter.text or (fits and tone_of(letter.text) == "plain" and letter.fate != "blank")
 
     def _line(self, letter: Letter, cell: Piece) -> Iterator[Piece]:
         """The line from the sender to a letter. It has an arrowhead if that arrives."""
@@ -199,7 +208,6 @@ class _Spread:
     def _cell(self, letter: Letter, text: str) -> Piece:
         fate, lanes = letter.fate, self._lanes
         text = shortened(text, lanes, 2 * letter.is_open)
-        # A single letter may reach over the empty columns beside its receiver.
         if cell_len(text) > self._room[letter.column]:
             self._cut.append(text)
             text = "…"
@@ -208,17 +216,27 @@ class _Spread:
             text, style = text if letter.is_open else f"({text})", "muted"
         elif fate in ("lost", "held"):
             text, style = MARKS[fate] + text, "lie bold"
+        elif text == "overheard":
+            style = "lie"
         elif fate in ("blank", "unsent"):
             style = "gold" if letter.at else "muted"
         text, style = _labelled(letter, text, style, self._cursor)
-        x = lanes.left_of(letter.column, text) - (lanes.xs[letter.column] - self._start) * (1 - self._travelled)
+        x = lanes.left_of(letter.column, text)
+        if not self._message.letters[1:]:
+            is_right, gap = letter.column > self._sender, _LEAST_LINE - 1
+            x = (
+                max(x, self._start + gap)
+                if is_right
+                else max(0, min(x, self._start - gap + 1 - cell_len(text)))
+            )
+        x -= round((lanes.xs[letter.column] - self._start) * (1 - self._travelled))
         text += ACTS if letter.deed and self._travelled == 1 else ""
-        return Piece(round(x), 0, text, style, letter.at)
+        return Piece(x, 0, text, style, letter.at)
 
     def _annotate(self, taken: Sequence[tuple[int, int]]) -> tuple[str, ...]:
         """Write the words for the marks beside the row. Returns those that are left to the title."""
         message, letters = self._message, self._message.letters
-        fates = list(dict.fromkeys(each.fate for each in letters))
+        fates = list(dict.fromkeys(e.fate for e in letters if e.fate != "overheard" or not letters[1:]))
         words = {each: f"{MARKS.get(each, '')} {each}".strip() for each in fates}
         by_enemy = (
             each if each in ("lost", "held") and not letters[1:] else words[each]

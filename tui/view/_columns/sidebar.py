@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from engine.grammar import quantity
 from tui.view._columns.bands import draw_title
-from tui.view._columns.description import EVIDENCE, SELECT_ONLY, Columns, OrderBlock, Tray
+from tui.view._columns.description import EVIDENCE, NOTHING, SELECT_ONLY, Columns, OrderBlock, Tray
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
@@ -76,7 +77,9 @@ def _unfolded(block: OrderBlock, room: RenderContext) -> list[_Row]:
 
 def _folded(block: OrderBlock, room: RenderContext) -> list[_Row]:
     """Only the heading, with the number of lines below it."""
-    count = f" +{len(block.lines)}"
+    size = sum(each.text != NOTHING for each in block.lines)
+    counts = (f" +{quantity(size, 'line')}", f" +{size}") if size else (f" {NOTHING}", " +0")
+    count = counts[cell_len(block.heading + counts[0]) >= room.width]
     heading = fit(spell(block.heading, room.glyphs), room.width - 1 - len(count), room.glyphs)
     first = next((each.at for each in block.lines if each.at), None)
     return [(((f" {heading}", block.style), (count, "muted")), first, SELECT_ONLY)]

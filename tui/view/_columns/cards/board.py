@@ -12,7 +12,7 @@ from tui.view._columns.cards.entries import BLANKS, LETTERS, Entry, entries_of
 from tui.view._columns.cards.messages import Telling
 from tui.view._columns.cards.orders import orders_of, spare_cards
 from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
-from tui.view._columns.description import Columns, Option, Tray, World
+from tui.view._columns.description import FEW_OPTIONS, Columns, Option, Tray, World
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import Place
@@ -131,6 +131,8 @@ class CardsBoard(NamedTuple):
         lines, cards = len(self.now.orders[block]), spare_cards(self.night, self.now.orders, block)
         tools = {("line-up", "up"): at > 0, ("line-down", "down"): at + 1 < lines, ("remove", "remove"): lines}
         options = tuple(Option(each.key or " ", self.night.text(each.line)) for each in cards)
-        return Tray(
-            "Spare cards" if options else "This line", options, tuple(e for e, works in tools.items() if works)
-        )
+        settings = self.night.cards[self.now.orders[block][at].card].settings if at < lines else ()
+        others = [each for n, each in enumerate(settings) if n != self.now.orders[block][at].setting]
+        note = f"{{cycle}} tries: {' / '.join(others)}" if 0 < len(others) < FEW_OPTIONS else ""
+        usable = tuple(each for each, works in tools.items() if works)
+        return Tray("Spare cards" if options else "This line", options, usable, note)

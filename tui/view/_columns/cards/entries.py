@@ -54,16 +54,45 @@ def idle_blocks(night: Night) -> frozenset[Block]:
 
 @lru_cache(maxsize=8)
 def entries_of(run: Run, is_attack: bool = False) -> tuple[Entry, ...]:
-    """The letters that still wait at the end come last. An attack also lists every step that is open to it."""
+    """A letter is listed when it is read or thrown away, and otherwise when it is sent.
+
+    An attack also lists every step that is open to it.
+    """
     open_steps = {each.at for each in tricks_in(run) if each.kind != "lie"} if is_attack else set()
-    found = [
-        each
-        for step in range(len(run.trace.moves))
-        for each in _of_step(run, step, is_attack, step in open_steps)
-    ]
-    last = len(run.trace.moves)
-    waiting = (each for each in run.journeys if each.is_pending and (each.held is None or each.is_copy))
-    return *found, *(Entry(last, "letter", each.envelope.receiver, each) for each in waiting)
+    found = list[Entry]()
+    for step in range(len(run.trace.moves)):
+        for entry in _of_step(run, step, is_attack, step in open_steps):
+            # What a process has sent before its crash comes before that crash, if it can.
+            is_earlier = found and found[-1].kind == "crash" and _was_sent_by(entry, found[-1])
+            found.insert(len(found) - bool(is_earlier), entry)
+    return tuple(found)
+
+
+def _was_sent_by(entry: Entry, crash: Entry) -> bool:
+    journey = entry.journey
+    return (
+        journey is not None
+        and journey.sent <= crash.step
+        and journey.envelope.sender == crash.process != entry.process
+    )
+
+
+@lru_cache(maxsize=8)
+def _unread(run: Run) -> dict[int, list[Journey]]:
+    """Step -> the letters that leave the road unread in it, or that it sends and that still wait at the end.
+
+    Of letters that are sent together, one that waits comes after those before it.
+    """
+    trace, found = run.trace, dict[int, list[Journey]]()
+    left = [set(map(trace.world.envelope, (*each.road, *each.later, *each.held))) for each in trace.states[1:]]
+    for each in run.journeys:
+        if each.dropped:
+            step = next(at for at in range(each.sent, len(left)) if each.envelope not in left[at])
+            found.setdefault(step, []).append(each)
+        elif each.is_pending and (each.held is None or each.is_copy):
+            older = (e.ended or 0 for e in run.sent_in(each.sent) if e.number < each.number)
+            found.setdefault(max((each.sent, *older)), []).append(each)
+    return found
 
 
 def _of_step(run: Run, step: int, is_attack: bool, is_open: bool) -> Iterator[Entry]:
@@ -85,7 +114,7 @@ def _of_step(run: Run, step: int, is_attack: bool, is_open: bool) -> Iterator[En
     # A spy gets a copy of every letter, which would double the queue. Only those that he uses are listed.
     delivered = {each.envelope.letter for each in sent if each.envelope.receiver not in trace.world.traitors}
     delivered -= {each.envelope.letter for each in sent if not is_attack and each.number in copied_letters(run)}
-    for each in (each for each in sent if each.dropped):
+    for each in _unread(run).get(step, ()):
         if not (each.envelope.receiver in trace.world.traitors and each.envelope.letter in delivered):
             yield Entry(step, "letter", each.envelope.receiver, each)
     if move.crash is not None and reaction:

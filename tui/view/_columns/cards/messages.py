@@ -15,7 +15,7 @@ from tui.view.scenes.orders.focus import copied_letters, essential_steps, helpfu
 from tui.view.scenes.orders.run import BOXES, Run
 
 _FEW: Final = 3
-"""Up to this many letters that the decisive step sends are all evidence."""
+"""Up to this many different letters that the decisive step sends are evidence."""
 
 
 class Telling(NamedTuple):
@@ -46,12 +46,15 @@ def messages_of(telling: Telling, has_boxes: bool = False) -> tuple[Message, ...
         if has_boxes and entry.journey and set(entry.journey.envelope[:2]) & set(world.traitors):
             continue
         row = _letter(telling, entry, entry.journey) if entry.journey else _event(telling, entry)
+        rank = ranks.of(entry)
+        if telling.lesson:  # A win has no verdict to prove, and its sprites matter more.
+            rank = HELPFUL if rank == EVIDENCE or row.letters[0].deed else DETAIL
         letters = tuple(each._replace(at=None if has_boxes else (index, LETTERS)) for each in row.letters)
         when = _round(run, entry) if world.setup.rounds else entry.step
         sent = when - 1 if world.setup.rounds or not entry.journey else entry.journey.sent
         add_row(
             rows,
-            row._replace(letters=letters, rank=ranks.of(entry), sent=sent, arrives=when),
+            row._replace(letters=letters, rank=rank, sent=sent, arrives=when),
             bool(world.setup.rounds),
         )
     for row in (
@@ -126,6 +129,9 @@ def _fate(telling: Telling, entry: Entry, journey: Journey) -> Fate:
             return "copy" if wording.is_copied(envelope) else "forged"
     if journey.ended is not None and journey.held is not None:
         return "late"
+    role = world.setup.cast[world.machine.names[envelope.receiver]]
+    if envelope.receiver in world.traitors and all(each.role != role for each in run.night.headings):
+        return "overheard"
     if journey.is_pending or not telling.is_run:
         return "waits"
     if journey.dropped:
@@ -195,7 +201,16 @@ class _Ranks:
         self._letters = letters_under_way(run, lesson) | set(copied_letters(run))
         if run.explanation and (step := run.explanation.step) is not None:
             sent, decisive = run.sent_in(step), run.journey_ending(step)
-            self._letters |= {each.number for each in sent if len(sent) <= _FEW}
+            self._letters |= set({each.envelope.letter: each.number for each in sent[:_FEW][::-1]}.values())
+            # The votes that were counted by those who have acted.
+            if "Votes" in run.night.sections and not run.trace.world.setup.rounds:
+                actors = {each.process for at, each in enumerate(run.reactions) if each and _deed(run, at)}
+                read = (each for each in run.journeys if each.ended is not None and not each.captured)
+                self._letters |= {
+                    e.number
+                    for e in read
+                    if e.envelope.receiver in actors and not _is_ignored(run, e.ended or 0)
+                }
             # A letter that "came again" needs its first coming.
             same = [
                 e

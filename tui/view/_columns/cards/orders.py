@@ -20,6 +20,7 @@ from tui.view._columns.description import (
     FEW_OPTIONS,
     HELPFUL,
     LOYAL,
+    NOTHING,
     OrderBlock,
     OrderLine,
     digit_for,
@@ -80,7 +81,7 @@ def _block(listing: Listing, block: Block, can_select: bool, has_run: bool) -> O
         else:
             lines.append(OrderLine(text, "muted" if is_fixed else "plain", place))
     if not lines:
-        lines.append(OrderLine("(nothing)", "muted", place_of(night, block, 0) if can_select else None))
+        lines.append(OrderLine(NOTHING, "muted", place_of(night, block, 0) if can_select else None))
     if progress and progress.crashed:
         lines.insert(progress.lines, OrderLine(f"{night.words.crashes} here", "lie bold", mark="×"))
     is_blamed = listing.blamed is not None and listing.blamed[0] == block
@@ -100,14 +101,34 @@ class Card(NamedTuple):
     is_setting: bool
 
 
-@lru_cache(maxsize=64)
-def cards_for(night: Night, block: Block) -> tuple[Card, ...]:
+def _dealt(night: Night, block: Block) -> list[tuple[Line, bool]]:
     by_card = [list(own) for _, own in groupby(night.offered(block), lambda line: line.card)]
     dealt = [own if len(own) > FEW_OPTIONS else own[:1] for own in by_card]
     if sum(map(len, dealt)) > len(DIGITS):
         dealt = [own[:1] for own in by_card]
-    lines = ((line, len(own) > 1) for own in dealt for line in own)
-    return tuple(Card(digit_for(at), *each) for at, each in enumerate(lines))
+    return [(line, len(own) > 1) for own in dealt for line in own]
+
+
+@lru_cache(maxsize=16)
+def _digits(night: Night) -> dict[Line, str]:
+    """A line has the same digit in every block, as long as there are enough digits."""
+    hands, found = [{line for line, _ in _dealt(night, each)} for each in night.open], dict[Line, str]()
+    for line in (
+        line for block in blocks_in_order(night) if block in night.open for line, _ in _dealt(night, block)
+    ):
+        taken = {found.get(other) for hand in hands if line in hand for other in hand}
+        found.setdefault(line, next((each for each in DIGITS if each not in taken), ""))
+    return found
+
+
+@lru_cache(maxsize=64)
+def cards_for(night: Night, block: Block) -> tuple[Card, ...]:
+    dealt, digits = _dealt(night, block), _digits(night)
+    if not all(digits.get(line) for line, _ in dealt):
+        return tuple(Card(digit_for(at), *each) for at, each in enumerate(dealt))
+    return tuple(
+        sorted((Card(digits[each[0]], *each) for each in dealt), key=lambda each: DIGITS.index(each.key))
+    )
 
 
 def spare_cards(night: Night, orders: Orders, block: Block) -> Iterator[Card]:

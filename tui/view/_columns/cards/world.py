@@ -130,7 +130,7 @@ def run_world(telling: Telling) -> World:
     for before, now in zip(first.people, shown.people, strict=True):
         notes = () if _is_tabled(run.night, now) else _notes(run.night, shown, now)
         kept.append(tuple(e for e in notes if e in before.notes and not (telling.is_run and not now.process)))
-        changed.append(", ".join(each for each in notes if each not in kept[-1]))
+        changed.append("\n".join(each for each in notes if each not in kept[-1]))
 
     def cast_before(row: Message) -> tuple[Figure, ...]:
         step = 0 if run.trace.world.setup.rounds else min(row.arrives, len(run.reactions))
