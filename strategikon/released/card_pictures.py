@@ -1,23 +1,64 @@
-"""Texts and drawings of the board of cards from before it had the frame."""
+"""Texts and drawings of the board of cards from before it had columns."""
 
 from collections.abc import Sequence
-from dataclasses import replace
-from typing import Any
+from typing import Final
 
 from engine.checker.setup import Block
+from engine.checker.world.state import Cut
 from engine.events import Send
-from engine.grammar import upper
+from engine.grammar import join_names, upper
 from levels.cards.journeys import Journey
 from levels.cards.tricks import Trick
+from strategikon.released.card_listing import Listing as Listing
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import wrap
 from tui.view.scenes.orders import picture
-from tui.view.scenes.orders.attack_words import letter_text
-from tui.view.scenes.orders.listing import WRITING, line_at
 from tui.view.scenes.orders.run import Run
-from tui.view.scenes.orders.worlds import rule
 from tui.view.scenes.sketch import Sketch, paste
+
+_CUT_KEYS: Final = "abcdefgimnoprtuvxyz"
+
+
+def crash_text(run: Run, block: Block, trick: Trick) -> str:
+    """Say at which point of a handler (`block`) a crash happens, as in "Before line 1"."""
+    trace, crash, lines = run.trace, trick.move.crash, run.trace.world.orders[block]
+    if isinstance(crash, Cut):
+        reaction = trace.world.reaction(trace.states[trick.at], trick.move)
+        assert reaction is not None
+        sent = (each for each in reaction.until(crash).lines[-1].commands if isinstance(each, Send))
+        names = join_names(list(dict.fromkeys(run.name(each.receiver) for each in sent)))
+        return f"In line {int(crash)}, after writing to {names}"
+    if crash:
+        return f"After “{run.night.text(lines[crash - 1])}”"
+    return "On opening the letter, which is lost" if run.journey_ending(trick.at) else "Before line 1"
+
+
+def crash_keys(crashes: Sequence[Trick]) -> str:
+    """The keyboard shortcut of each crash.
+
+    A digit means “after this line” in every step. A crash within a line, or after line 10 or later, gets a
+    letter.
+    """
+    letters, moments = iter(_CUT_KEYS), (each.move.crash for each in crashes)
+    return "".join(next(letters, " ") if isinstance(e, Cut) or (e or 0) > 9 else str(e) for e in moments)
+
+
+def letter_text(run: Run, letter: Journey) -> str:
+    """A message's text, with its sender or receiver if another message reads the same."""
+    (sender, receiver, _), words = letter.envelope, run.words(letter.envelope)
+    alike = [each.envelope for each in run.journeys if run.words(each.envelope) == words]
+    source = f" from {run.name(sender)}" if any(each.sender != sender for each in alike) else ""
+    return (
+        words
+        + source
+        + (f" to {run.name(receiver)}" if any(each.receiver != receiver for each in alike) else "")
+    )
+
+
+def rule(sketch: Sketch, y: int, text: str, style: str) -> None:
+    sketch.put(0, y, sketch.glyphs.rule * sketch.width, "line")
+    sketch.stamp(1, y, f" {text} ", style)
 
 
 def crash_after_sending(run: Run, letter: Journey, crashes: Sequence[Trick]) -> int:
@@ -57,17 +98,3 @@ def draw_worlds(runs: Sequence[Run], room: RenderContext) -> Drawing:
         paste(sketch, part.drawing(), 0, y)
         y += picture.HEIGHT + (room.height > needed + len(runs))
     return sketch.drawing()
-
-
-class Listing:
-    def collapsed(self: Any, blocks: Sequence[Block], room: RenderContext) -> Drawing:
-        """Every heading, with the lines of the selected and the blamed block, and of as many others as fit."""
-        selected = room.cursor and room.cursor[1] == WRITING and line_at(self.night, room.cursor)
-        focus = next((blocks.index(e[0]) for e in (selected, self.blamed) if e and e[0] in blocks), 0)
-        listing = replace(self, shut=frozenset(e for e in blocks if not self.blamed or e != self.blamed[0]))
-        for at in sorted(range(len(blocks)), key=lambda at: (abs(at - focus), -at)):
-            wider = replace(listing, shut=listing.shut - {blocks[at]})
-            if at == focus or len(wider.draw(blocks, room).lines) <= room.height:
-                listing = wider
-        drawing: Drawing = listing.draw(blocks, room)
-        return drawing

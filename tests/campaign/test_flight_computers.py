@@ -14,7 +14,7 @@ from levels.cards.outcome_table import outcome_table
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from tui.view.scenes.orders.diagram import rows_of
+from tests.tui.view.scenes.card_boards import board_text
 from tui.view.scenes.orders.run import Run
 
 ALTIMETERS, WIRE, UPDATE = nights_of(shipped().level("flight-computers"))
@@ -143,5 +143,5 @@ def test_the_table_follows_a_false_reading_from_the_gremlin_to_the_vote():
 
 def test_a_copy_for_the_broken_computer_is_drawn_in_the_round_in_which_it_arrives():
     [setup] = (each for each in WIRE.setups if each.enemy.traitors == ("Cy",))
-    texts = [row.event.text for row in rows_of(Run(WIRE, play(World(setup, WIRE.solution))))]
-    assert texts.index("end of round 1") < texts.index("COPY 530")
+    text = board_text(Run(WIRE, play(World(setup, WIRE.solution))))
+    assert text.index("round 2") < text.index("COPY")

@@ -1,11 +1,9 @@
 """The retired night watch can still be attacked, and its crashes are drawn correctly."""
 
 from importlib.resources import files
-from itertools import pairwise
 
 import pytest
 
-from engine.checker.world.state import Move
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from levels.cards.explain.diagnosis import diagnose
@@ -13,8 +11,6 @@ from levels.cards.tricks import longer_hold, tricks
 from levels.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in
 from tests.tui.screens.player import player
-from tui.view.scenes.orders.diagram import rows_of
-from tui.view.scenes.orders.run import Run
 
 FILE = files("levels") / "campaign/04-the-silent-general/night-watch.toml"
 CALM, ARCHER, EXPERT, FOG, WINTER, FUNERAL = nights_in(source_of(FILE.read_bytes(), FILE.name))
@@ -63,38 +59,3 @@ async def hold(you, letter):
             return await you.press("z")
         await you.press("up")
     raise AssertionError(you.shown())
-
-
-def chart(night, trace):
-    return [row.event for row in rows_of(Run(night, trace))]
-
-
-def test_a_letter_to_the_dead_is_drawn_with_the_rest_of_its_broadcast():
-    rows = chart(EXPERT, play(World(EXPERT.setups[0], EXPERT.solution), [Move("event", crash=2)]))
-    [(before, lost)] = [pair for pair in pairwise(rows) if any(end.fate == "lost" for end in pair[1].targets)]
-    assert before.text == "end of round 1"
-    assert [each.targets[0].fate for each in rows[rows.index(lost) :][:3]] == ["lost", "arrives", "arrives"]
-
-
-def test_a_letter_to_the_dead_is_drawn_below_the_fall():
-    moves = [Move("event"), Move("event"), Move("event", crash=1)]
-    rows = chart(ARCHER, play(World(ARCHER.setups[0], ARCHER.solution), moves))
-    lost = [at for at, row in enumerate(rows) if any(end.fate == "lost" for end in row.targets)]
-    assert min(lost) > [row.kind for row in rows].index("crash")
-
-
-def test_no_letter_is_drawn_through_the_cross_of_a_lost_one():
-    rows = chart(
-        ARCHER, play(World(ARCHER.setups[0], ARCHER.solution), [Move("event"), Move("event", crash=0)])
-    )
-    assert {len(row.targets) for row in rows if any(end.fate == "lost" for end in row.targets)} == {1}
-
-
-def test_a_broadcast_that_a_fall_cuts_short_stays_in_view():
-    rows = chart(ARCHER, play(World(ARCHER.setups[0], ARCHER.solution), [Move("event", crash=1)]))
-    assert next(row for row in rows if row.targets and row.sources[0].lane == 0).pinned
-
-
-def test_among_three_captains_each_row_has_one_sender():
-    rows = chart(FOG, play(World(FOG.setups[0], FOG.solution)))
-    assert {len(row.sources) for row in rows if row.targets} == {1}

@@ -47,9 +47,9 @@ def test_the_end_of_a_long_chain_behaves_like_a_short_one(series):
 async def test_a_failed_plan_shows_the_captured_letters(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(at_stage(ID, 4)))
-        await you.press("down right enter")
-        assert you.says("Narses → Belisarius #6 captured")
+        await you.press("down space enter")
+        assert you.says("6. “Got letter 5”: lost")
         assert "The city took letter 6. To Narses" in you.shown()
         await you.press("up space enter")
-        assert you.shown().count("captured│") == 6, you.shown()
+        assert you.shown().count(": lost") == 6, you.shown()
         assert "every copy" in you.shown()

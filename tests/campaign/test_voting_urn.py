@@ -41,7 +41,7 @@ def test_every_lieutenant_takes_the_majority_of_caesars_orders_with_silence_as_r
     task = StandingOrders(CAESAR, FOUR.solution)
     for letters in product(LETTERS, repeat=3):
         shown, ayes = rows(CAESAR, with_letters(task, letters).trace), letters.count("ATTACK")
-        assert shown["In his urn"] == [f"{ayes} ATTACK {3 - ayes} RETREAT"] * 3
+        assert (shown["ATTACK"], shown["RETREAT"]) == ([str(ayes)] * 3, [str(3 - ayes)] * 3)
         assert shown["At dawn"] == ["ATTACK" if ayes > 1 else "RETREAT"] * 3
 
 
@@ -68,9 +68,11 @@ def test_the_claim_needs_a_betrayal_that_was_sent():
 def test_the_win_shows_the_notes_that_convince_primus():
     [run] = victory_runs(FOUR, FOUR.solution, None)
     primus = {label: cells[0] for label, cells in rows(FOUR, run).items()}
-    votes = [primus[each] for each in ("Caesar", "Primus", "Secundus", "Tertius", "In his urn")]
-    assert votes == ["RETREAT", "", "ATTACK", "ATTACK", "2 ATTACK 1 RETREAT"]
-    assert {cells[0] for cells in rows(FOUR, run, 0).values()} == {"", "0 ATTACK 0 RETREAT"}
+    votes = [
+        primus[each] for each in ("ORDER from Caesar", "NOTE from Secundus", "NOTE from Tertius", "ATTACK")
+    ]
+    assert [each.split()[0] for each in votes] == ["RETREAT", "ATTACK", "ATTACK", "2"]
+    assert {cells[0] for cells in rows(FOUR, run, 0).values()} == {"", "0"}
 
 
 def test_only_the_majority_of_all_notes_wins_and_every_other_design_has_a_diagnosis():

@@ -17,6 +17,7 @@ from levels.session.opening import open_match, replay
 from levels.stage.solution import batch_along
 from tests.levels.stages import at_stage, win
 from tests.soak import soak
+from tui.view._columns.names import name_of
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.lines import plain
@@ -38,23 +39,27 @@ def screen(session, width=80, height=16):
 
 
 def table(session):
-    """Label -> cells, for the rows of the Votes section. A general's own order is left out, as on the slide."""
-    rows = board_of(session).scene.content.votes.parts[0].rows
-    texts = [[cell.text.strip() for cell in row] for row in rows]
-    return {label: "".join(each if len(each) == 1 else "-" for each in cells) for label, *cells in texts}
+    """Label -> the initials under each lieutenant, for the rows of Votes. A tie is a question mark."""
+    votes, _ = board_of(session).scene.content.worlds[0].tables
+    initials = {"ATTACK": "A", "RETREAT": "R", "a tie": "?"}
+    return {
+        label: "".join(initials.get(cells[p].text, "-") if p in cells else "-" for p in range(1, 8))
+        for cells, label in votes.rows
+    }
 
 
-def test_the_tables_are_those_of_slide_28():
+def test_the_table_is_that_of_slide_28():
+    """The player is lieutenant 2. Another lieutenant's table has the same rows, and ends in the same votes."""
     session = at_stage(ID, 2)
     send(session, "my row of notes")
     send(session, "L1")
-    assert table(session)["vote"] == "?AAARRR"
+    rows = table(session)
+    assert rows["majority"] == "?AAARRR"
+    # Nobody reports the player's own note back to them, and their own row has their order.
+    shown = [rows[name] for name in ("you", "Otho", "Remus", "Livy", "Pliny", "Cato")]
+    assert [row[0] + row[2:] for row in shown] == [row[0] + row[2:] for row in SLIDE_28]
     send(session, "retreat")
-    both = table(session)
-    assert "L5's table" in board_of(session).scene.content.votes.title
-    assert [both[f"L{p} got"] for p in range(2, 8)] == [f"{row}│{row}" for row in SLIDE_28]
-    assert both["vote"] == "RAAARRR│RAAARRR"
-    assert len(set(both["L1 got"].split("│"))) == 2
+    assert table(session) == {"you count": "RAAARRR", "Livy too": "RAAARRR"}
 
 
 @pytest.mark.parametrize("others", ["retreat", "silence"])
@@ -67,7 +72,8 @@ def test_the_player_faces_whichever_lies_they_told(fooled, others):
     assert (task.general, task.hasty.result) == (fooled[0], "attack")
     assert task.opposite not in fooled
     send(session, "my row of notes")
-    assert [p for p in range(2, 8) if table(session)[f"L{p} got"][0] == "A"] == list(fooled)
+    names = {p: "you" if p == task.general else name_of(f"L{p}") for p in range(2, 8)}
+    assert [p for p, name in names.items() if table(session)[name][0] == "A"] == list(fooled)
     send(session, "L1")
     send(session, "retreat")
     assert session.status == "between"
@@ -76,7 +82,7 @@ def test_the_player_faces_whichever_lies_they_told(fooled, others):
 
 def test_a_loyal_general_sees_no_row_early_and_no_traitor_before_dawn():
     session = at_stage(ID, 2)
-    assert [label for label, cells in table(session).items() if cells.strip("-")] == ["L2 got"]
+    assert [label for label, cells in table(session).items() if cells.strip("-")] == ["your row"]
     for answer in ("my row of notes", "L1", "retreat"):
         assert not {"traitor", "retreats"} & {
             word for line in screen(session, 120, 30) for word in line.split()
@@ -164,7 +170,7 @@ def test_the_bounds_and_the_bill_come_only_with_the_win():
     send(session, 10, 4)
     run = session.playing.model.example(session.run.now.handed[-1])
     total = f"{sum(entry.kind == 'sent' for entry in run.journal):,}"
-    assert any(line.split()[:2] == ["Total", total] for line in screen(session))
+    assert any("in all" in line and total in line for line in screen(session, height=18))
     assert all(words in LEVEL.text.won for words in (total, "3d + 1 generals", "d + 1 rounds"))
 
 
@@ -181,7 +187,7 @@ def test_a_students_variant_has_the_same_story(number):
             assert session.playing.model.exposed == [liar]
         if session.stage == 2:
             assert labels[0] == "2"
-            assert f"L{liar} (you)" in [each.name for each in board_of(session).scene.content.scene[0].cast]
+            assert board_of(session).scene.content.worlds[0].cast[liar].tone == "gold"
         send(session, *labels)
 
 

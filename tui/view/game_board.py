@@ -11,6 +11,7 @@ from levels.session.session import Session
 from levels.session.undo import can_undo
 from levels.stage.snapshot import Snapshot
 from levels.stage.task import Task
+from levels.tasks.cases import Cases
 from tui.view import boards, scenes
 from tui.view.board import Board, Panel
 from tui.view.boards.assemble import LazyBoard
@@ -80,7 +81,7 @@ def _released_scene(
     model = snapshot.model
     machine = getattr(getattr(model, "stage", None), "scenario", model)
     had_board = (snapshot.task or snapshot.part.role == "traitor") and getattr(machine, "processes", 0) != 2
-    if had_board or board is None or (old := picture()) is None:
+    if (had_board and not isinstance(model, Cases)) or board is None or (old := picture()) is None:
         return board
     return replace(old, headline=board.headline, cause=board.cause, story=board.story)
 

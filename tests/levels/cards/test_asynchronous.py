@@ -22,9 +22,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights, random_orders
 from tests.levels.cards.reference_asynchronous import AsynchronousReference, TooLargeError
 from tests.soak import exhaustive, soak_except
+from tests.tui.view.scenes.card_boards import board_text
 from tui.view.orders_file.report import Report
-from tui.view.orders_file.run_text import run_text
-from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
 RELAY_FILE = Path(__file__).with_name("relay.toml")
@@ -49,7 +48,7 @@ def outcome_of(night, attack):
         state = attack.world.apply(state, attack.world.moves(state).index(move))
     assert state == attack.states[-1]
     assert attack.failure
-    assert len(rows_of(run := Run(night, attack))) <= 3 * len(list(run_text(run)))
+    assert "left out" not in board_text(Run(night, attack))
     return "unsafe" if attack.world.violation(state) and attack.failure.goal != JAM else "stuck"
 
 

@@ -15,9 +15,9 @@ from levels.session import moves
 from levels.war_room.orders_cluster import open_cluster
 from tests.levels.cards.examples import SUPPER, random_orders
 from tests.levels.cards.reference import Reference
+from tests.tui.view.scenes.card_boards import board_text
 from tui.cli.entry import run
 from tui.view.orders_file.run_text import run_text
-from tui.view.scenes.orders.diagram import rows_of
 from tui.view.scenes.orders.run import Run
 
 WHEN = 'when = "step.captured"'
@@ -211,7 +211,7 @@ def test_a_letter_to_oneself_arrives_in_format_2_only():
     assert old.verdict(old.solution).holds
     fooled = Run(new, new.verdict(new.solution).attack)
     assert fooled.trace.failure.goal == "fooled"
-    assert "YES to self" in [row.event.text for row in rows_of(fooled)]
+    assert "YES to himself" in board_text(fooled)
 
 
 def test_a_letter_to_oneself_arrives_in_the_live_cluster():

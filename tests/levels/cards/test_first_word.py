@@ -65,8 +65,7 @@ def test_two_lies_win_a_run_that_has_no_step():
 
 async def test_the_board_offers_a_new_letter(tmp_path):
     async with player(tmp_path, level=LEVEL) as you:
-        await you.press("enter")
-        assert you.says("+ write a letter")
+        assert you.says("‹+›")
         for receiver, hour in (("Ada", 1), ("Bo", 2)):
             await make_move(you, lie(you.match, receiver, hour))
         assert you.match.status == "won"

@@ -21,8 +21,7 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.reference import Reference, TooLargeError
 from tests.soak import exhaustive, soak, soak_except
-from tui.view.orders_file.run_text import run_text
-from tui.view.scenes.orders.diagram import rows_of
+from tests.tui.view.scenes.card_boards import board_text
 from tui.view.scenes.orders.run import Run
 
 REPLACED = ["the-urn", "flight-computers"]
@@ -59,7 +58,7 @@ def assert_is_a_failing_run(night, attack):
         world.violation(state) or world.unmet(state) or attack.ending == "loop" or attack.failure.goal == IDLE
     )
     assert explain(night, attack).consequence
-    assert len(rows_of(run := Run(night, attack))) <= 5 * len(list(run_text(run)))
+    assert "left out" not in board_text(Run(night, attack))
 
 
 def compared(night, setup, orders):

@@ -1,6 +1,6 @@
 """Symbols are one cell wide in both Unicode and ASCII; how the symbol set is chosen."""
 
-from dataclasses import fields
+from dataclasses import fields as all_fields
 
 import pytest
 from rich.cells import cell_len
@@ -9,6 +9,10 @@ from tui.look.glyphs import supports_unicode
 from tui.view.panels.glyphs import ASCII, UNICODE, spell
 
 WORDS = ("name", "keys", "city_small", "city", "city_large")
+
+
+def fields(glyphs):
+    return [each for each in all_fields(glyphs) if not each.name.startswith("_")]
 
 
 @pytest.mark.parametrize("glyphs", [UNICODE, ASCII], ids=lambda glyphs: glyphs.name)

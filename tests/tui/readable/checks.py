@@ -8,12 +8,12 @@ from levels.format.campaign import shipped
 from tests.tui.screens.hands import ARROWS, routes
 from tui.screens.generals.play import PlayScreen
 from tui.view._columns.description import SELECT_ONLY
+from tui.view._columns.names import renamed
 from tui.view.campaign.cards import main_path
 from tui.view.panels.body import RenderContext
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import plain
-from tui.view.scenes.orders.scene import OrdersScene
 from tui.widgets.header import HeaderLine
 from tui.widgets.panel import PanelView
 
@@ -47,7 +47,7 @@ def cut(screen: PlayScreen, texts: dict[str, str]) -> Iterator[str]:
         if id in screen.view._views and (hidden := screen.view._views[id]._hidden):
             yield f"{id} has hidden lines: {hidden}"
     goal = screen.query_one(HeaderLine)._goal
-    if goal and goal.sentence not in texts["header"]:
+    if goal and renamed(goal.sentence, screen._labels) not in texts["header"]:
         yield "the goal is not in the header"
 
 
@@ -75,20 +75,14 @@ def repeated(texts: dict[str, str]) -> Iterator[str]:
 
 def misdirected(view: PanelView) -> Iterator[str]:
     """The arrows reach every choice, and each moves in its own direction."""
-    reached, start, scene = [at for at, _ in routes(view)], view.cursor, getattr(view, "scene", None)
-    # The board of standing orders has two views, and a key of its own switches between them.
-    choices = {at for at in view.choices if not isinstance(view.scene, OrdersScene) or at[1] == start[1]}
-    if missing := choices - set(reached):
+    reached, start = [at for at, _ in routes(view)], view.cursor
+    if missing := view.choices.keys() - set(reached):
         yield f"the arrows do not reach {sorted(missing)}"
     for at in reached:
         view._cursor, view._trail = at, ()
         spots = view.panel.body.draw(RenderContext(*view.content_size, cursor=at)).spots
-        if is_frame := scene and scene.HAS_OVERVIEW:
-            # A letter's row in Messages comes after its label in the scene.
-            spots = list({spot.at: spot for spot in spots if spot.x < 2 and spot.sets != SELECT_ONLY}.values())
+        spots = [each for each in spots if each.sets != SELECT_ONLY and each.node is None]
         for key, (dx, dy) in ARROWS.items():
-            if is_frame and not _is_next_row(view, at, dy):
-                continue
             target = view.neighbour(dx, dy)
             here, there = (
                 [(spot.x + spot.width / 2) * dx + spot.y * dy for spot in spots if spot.at == each]
@@ -99,15 +93,9 @@ def misdirected(view: PanelView) -> Iterator[str]:
     view._cursor = start
 
 
-def _is_next_row(view: PanelView, at: tuple, dy: int) -> bool:
-    """In a frame, the arrows also go on to the next panel or column, and from the last row to the first."""
-    places = [each for each in view.choices if each[1] == at[1]]
-    return bool(dy) and 0 <= places.index(at) + dy < len(places)
-
-
 def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
     view, texts = screen.view, parts(screen)
-    # On a small screen, the table of an optional level of cards may be too long. The chart shows it whole.
+    # On a small screen, the table of an optional level of cards may be too long.
     is_optional_cards = screen.match.level.has_nights and screen.match.level.id not in main_path(shipped())
     if not (is_optional_cards and screen.app.size.height < 36):
         yield from cut(screen, texts)
@@ -119,7 +107,10 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
             yield "the win does not fit on one page"
         return
     rule = " ".join(screen.board.rules.split())
-    if not rule or rule not in texts.get("#rules", ""):
+    if screen.board.scene.HAS_OVERVIEW:  # Its rule is in the story, until a verdict takes their place.
+        if moment.endswith("first") and not (rule and renamed(rule, screen._labels) in texts["#story"]):
+            yield "the rule is not in the story"
+    elif not rule or rule not in texts.get("#rules", ""):
         yield "the rule is not on the screen"
     if moment.endswith("failed"):
         if not screen.board.scene.cause:
@@ -146,4 +137,6 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
 
 def _overflows(screen: PlayScreen) -> bool:
     shown = " ".join(" ".join(map(plain, screen.result.pages[0].lines)).split())
-    return not all(" ".join(text.split()) in shown for text in screen.result.ending.paragraphs)
+    return not all(
+        " ".join(renamed(text, screen._labels).split()) in shown for text in screen.result.ending.paragraphs
+    )

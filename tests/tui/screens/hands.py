@@ -7,6 +7,7 @@ from tui.input.keymap import BY_ID
 from tui.screens.confirm import Confirm
 from tui.screens.window import Dialog
 from tui.view._columns.description import SELECT_ONLY, Tray
+from tui.view._columns.scene import description_of
 from tui.view._columns.sidebar import TOOLS
 from tui.view.panels.lines import Place
 from tui.widgets.choice_list import Choices
@@ -53,7 +54,7 @@ class Keys:
     @property
     def tray(self) -> Tray:
         stage = self.you.board.stage
-        return stage.scene._describe(stage.cursor).tray
+        return description_of(stage.scene, stage.cursor).tray
 
     async def option(self, index: int) -> None:
         """Take an option in the tray, with its digit, or by typing it if it is a number."""

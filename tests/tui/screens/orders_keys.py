@@ -72,7 +72,7 @@ async def _interfere(player, trick):
 
 
 def _changes_for(run, trick):
-    """The options that lead to a trick, each as a cursor position and an index. The closest lie is tried first."""
+    """The options that lead to a trick, as cursor positions with indices. The closest lie is tried first."""
     wanted, order = with_tricks(run.trace, trick), count()
 
     def envelope(trace, step):

@@ -62,7 +62,9 @@ async def _answer_all(player: Player) -> None:
     for key, (choice, label, *_) in _made(twin.step.position, twin.run).items():
         for _ in choice.options:
             scene, shown = player.board.stage.scene, answers_of(match.step.position).open.get(key)
-            places = [at for at, own in scene.keys.items() if own == (key,)]
+            places = [
+                at for at, own in scene.keys.items() if own == (key,) or key.kind == own[0].kind == "seat"
+            ]
             if not places or shown.label == label:
                 break
             await _set(player, min(places, key=lambda at: scene.rows[at].turns != label), label)
@@ -136,7 +138,9 @@ async def _choose_by_hand(player: Player, place: int, label: str) -> None:
         )
         if match.drafts.get(place) == label or is_shown or (not rows and choice.option(None).label == label):
             return
-        offering = (at for at, row in rows.items() if label in (row.options or [row.sets or row.turns]))
+        offering = (
+            at for at, row in rows.items() if label in ([row.sets] if row.sets else row.options or [row.turns])
+        )
         at = next(offering, None)
         assert at, f"Nothing offers {label!r} at {place}:\n{player.shown()}"
         await _set(player, at, label)
@@ -146,7 +150,7 @@ async def _choose_by_hand(player: Player, place: int, label: str) -> None:
 
 def assert_shows(player: Player, text: str) -> None:
     """The text is on the screen, however it is wrapped."""
-    assert player.says(text), player.shown()
+    assert player.says(player.named(text)), player.shown()
 
 
 def assert_selection_is_visible(player: Player) -> None:

@@ -33,30 +33,26 @@ async def test_space_after_a_loss_changes_the_selection_at_once(tmp_path):
         assert you.match.status == "between"
 
 
-@pytest.mark.parametrize(
-    ("id", "stage", "keys"), [("one-last-letter", 2, "space"), ("sealing-wax", 1, "space down enter")]
-)
-async def test_trying_again_keeps_the_last_choices(tmp_path, id, stage, keys):
+@pytest.mark.parametrize(("id", "stage", "keys"), [("one-last-letter", 2, "space"), ("sealing-wax", 1, "2")])
+async def test_enter_after_a_loss_runs_the_same_letters_again(tmp_path, id, stage, keys):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(at_stage(id, stage)))
-        await you.press(keys)
-        drafts = dict(you.match.drafts)
+        await you.press(f"{keys} enter")
+        first = you.match.status, you.match.run.picks
         await you.press("enter")
-        assert you.match.status == "lost"
-        await you.press("enter")
-        assert (you.match.status, you.match.drafts) == ("playing", drafts)
+        assert (you.match.status, you.match.run.picks) == first == ("lost", first[1])
 
 
-async def test_enter_takes_the_general_under_the_cursor(tmp_path):
+async def test_enter_runs_as_the_chosen_general_wherever_the_cursor_is(tmp_path):
     async with player(tmp_path, start="the-fourth-general") as you:
         await you.press("right space right enter")
-        assert you.says("You are L2")
+        assert you.says("You are Geta")
 
 
 async def test_a_run_without_interference_asks_for_a_change(tmp_path):
     async with player(tmp_path, start="dead-or-slow") as you:
         await you.press("enter enter")
-        assert you.says("Nothing went wrong in this run.")
+        assert you.says("Nothing goes wrong by itself.")
 
 
 async def test_a_click_on_a_key_of_a_dialog_presses_it(tmp_path):
@@ -68,9 +64,8 @@ async def test_a_click_on_a_key_of_a_dialog_presses_it(tmp_path):
         assert you.screen is screen
 
 
-async def test_the_chart_shows_a_letter_reaching_the_spy_before_he_copies_it(tmp_path):
+async def test_the_board_shows_a_letter_reaching_the_spy_before_he_copies_it(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(at_stage("swordfish", 2)))
-        await you.press("enter space down enter right enter t")
-        chart = you.shown().partition("begins")[2]
-        assert chart.index("→■") < chart.index("OPEN (CS)"), chart
+        await you.press("2 enter")
+        assert you.shown().index("overheard") < you.shown().index("= copy"), you.shown()

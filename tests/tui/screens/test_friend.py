@@ -27,7 +27,7 @@ def line_in(shown: str, word: str) -> str:
 async def test_friend_code_round_trip(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     async with player(tmp_path / "ada", start="retreat-to-be-safe") as ada:
-        await ada.press("down enter r enter")
+        await ada.press("right space down r enter")
         await ada.skip_to_result()
         assert ada.is_over
         assert ada.footer["f"] == "fool a friend"

@@ -87,19 +87,14 @@ async def test_the_footer_follows_the_cursor_after_try_again(tmp_path):
 
 
 @pytest.mark.sample(every=2)
-@pytest.mark.parametrize(("id", "keys"), [("secure", "space enter"), ("instant", "z c c enter")])
+@pytest.mark.parametrize(("id", "keys"), [("secure", "space enter"), ("instant", "z enter")])
 async def test_try_again_keeps_the_move(tmp_path, id, keys):
     async with player(tmp_path, start=id) as you:
-        await you.press(keys.removesuffix(" enter"))
-        drafts = dict(you.match.drafts)
+        await you.press(keys)
+        assert you.match.status == "lost"
+        picks = you.match.run.picks
         await you.press("enter")
-        while you.match.status == "playing":
-            await you.press(f"c*{len(you.match.batch)}")
-            drafts = {**drafts, "later": dict(you.match.drafts)}
-            await you.press("enter")
-        await you.press("enter")
-        assert you.match.drafts
-        assert you.match.drafts in (drafts.pop("later", None), drafts)
+        assert (you.match.status, you.match.run.picks) == ("lost", picks)
 
 
 async def test_the_title_screen_names_one_key_to_resume(tmp_path):

@@ -90,7 +90,7 @@ class Attacking(OrdersMode):
         if change.make:
             self._edit(change.make)
             return
-        run, entry = self._scene.run, self._scene._board.entry_at(self._view.stage.cursor)
+        run, entry = self._scene.run, self._board.entry_at(self._view.stage.cursor)
         assert run is not None
         assert entry is not None
         lies = lies_at(run, entry.step)
@@ -127,7 +127,7 @@ class Attacking(OrdersMode):
         if not (self._attacking and self._screen.takes_moves):
             self._follow(None)
             return
-        entries = list(enumerate(self._scene._board.entries))
+        entries = list(enumerate(self._board.entries))
         same = [at for at, e in entries if e.journey and e.journey.number == focus.letter]
         near = [at for at, e in entries if (e.step, e.kind) == (focus.step, focus.kind)]
         later = [at for at, e in entries if e.step >= focus.step]

@@ -12,7 +12,7 @@ from levels.tasks.orders import Action
 from tui.screens.cards._mode import OrdersMode
 from tui.view._columns.cards.orders import Card, blocks_in_order, cards_for, spare_cards
 from tui.view.panels.lines import Place
-from tui.view.scenes.orders.listing import line_at, place_of
+from tui.view.scenes.orders.listing import place_of
 
 EDITS: Final = {
     "add-line": "add",
@@ -82,8 +82,10 @@ class Editing(OrdersMode):
         return {id for id in (*EDITS, "cycle") if self._edits(id)}
 
     def act(self) -> None:
-        """Enter runs the orders, which is the action None."""
-        self._note_line()
+        """Enter runs the orders, which is the action None. Only the first run moves the cursor."""
+        self._left_at = None
+        if self._screen.match.run.picks:
+            self._note_line()
         self._make(None)
 
     def _note_line(self) -> None:
@@ -93,7 +95,7 @@ class Editing(OrdersMode):
     def switch_pane(self) -> None:
         """Go to the decisive letter of the last run, or back to the line that the player left."""
         self._view.close()
-        if self._line and (row := self._scene._decisive_row):
+        if self._line and (row := self._board.decisive_row):
             self._note_line()
             self._select(row)
         else:
@@ -156,13 +158,10 @@ class Editing(OrdersMode):
         self._select(place_of(self._scene.night, block, min(at, last)))
 
     def _follow(self, action: Action) -> None:
-        """Keep the cursor on the line that was edited. After a run, it goes to the line that is to blame."""
+        """Keep the cursor on the line that was edited. The first run takes it to the line that is to blame."""
         if isinstance(action, Edit):
             self._select_line(action.block, action.target)
-        elif (line := self._last_line) and self._screen.takes_moves and not self._blames_other(line):
+        elif (line := self._last_line) and self._screen.takes_moves:
             self._select(line)
         else:
             super()._follow(action)
-
-    def _blames_other(self, line: Place) -> bool:
-        return self._scene._board.blamed not in (None, (line_at(self._scene.night, line)[0], None))

@@ -102,7 +102,7 @@ class OrdersKeys(OrdersMode):
     @property
     def switches_panes(self) -> bool:
         """Whether tab moves the cursor between the orders and the letters of the last run."""
-        return self.is_editing and self._scene._decisive_row is not None and self._screen.takes_moves
+        return self.is_editing and self._board.decisive_row is not None and self._screen.takes_moves
 
     def switch_pane(self) -> None:
         self._editing.switch_pane()
@@ -293,7 +293,7 @@ class OrdersKeys(OrdersMode):
             self._make(None)  # Other orders have run since, so the enemy has to break these again.
             return
         self._view.close()
-        self._select(scene._row_of(0) or scene.first_line)
+        self._select(self._board.row_of(0) or scene.first_line)
         self._screen.say("This is the attack, from its first step. The arrows step through it.", "gold")
 
 

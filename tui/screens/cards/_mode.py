@@ -8,7 +8,9 @@ from engine.checker.setup import Block
 from levels.session import moves
 from levels.tasks.orders import Action, StandingOrders, label_of
 from tui.screens.generals._keys.controls import PlayControls
+from tui.view._columns.cards.board import CardsBoard
 from tui.view.panels.lines import Place
+from tui.view.scenes.orders._board import board_in
 from tui.view.scenes.orders.listing import WRITING, line_at
 from tui.view.scenes.orders.scene import OrdersScene
 
@@ -25,6 +27,10 @@ class OrdersMode:
         scene = self._screen.board.scene
         assert isinstance(scene, OrdersScene)
         return scene
+
+    @property
+    def _board(self) -> CardsBoard:
+        return board_in(self._scene)
 
     @property
     def _task(self) -> StandingOrders:

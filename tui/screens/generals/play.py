@@ -30,8 +30,7 @@ from tui.screens.generals.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
 from tui.view._columns.description import DIGITS
 from tui.view._columns.footer import TOO_EARLY
-from tui.view._columns.scene import ColumnScene, InColumns
-from tui.view._columns.sidebar import TOOLS
+from tui.view._columns.scene import ColumnScene
 from tui.view.board import Board, KeyAction
 from tui.view.ending import NOT_YET
 from tui.widgets.panel import PanelView
@@ -75,7 +74,7 @@ class PlayScreen(BoardScreen):
         if level is None:
             return self.result, 0
         question = self._predicting if level.free is not True else None
-        result = None if self.result and self.result._is_retry else self.result
+        result = None if self.result and self.result.is_retry else self.result
         return result or question, len(self.match.run.picks) if level.once else 0
 
     @property
@@ -134,7 +133,7 @@ class PlayScreen(BoardScreen):
         return "debrief" if self.result else self.SCOPE
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        is_retry = self.result is not None and self.result._is_retry and self._in_columns
+        is_retry = self.result is not None and self.result.is_retry and self._in_columns
         if (shown := self.result or self._predicting) and not is_retry:
             return shown.footer()
         if not self._in_columns or self._films.playing:
@@ -358,23 +357,8 @@ class PlayScreen(BoardScreen):
             self._drafting.type(str(digit))
         elif self._orders:
             self._orders.press_digit(str(digit))
-        elif self._in_columns:
-            self._choose(DIGITS.index(str(digit)))
-        else:
+        elif not (self._in_columns and _column_keys.press_digit(self, digit)):
             super()._digit(digit)
-
-    def _choose(self, index: int) -> None:
-        """Take the option with this index in the tray. Three options or fewer have no tray, and no digits."""
-        scene, row = self.view.stage.scene, self._drafting.row
-        labels = list(scene.options_at(self.view.stage.cursor)) if isinstance(scene, ColumnScene) else []
-        if self._orders:
-            self._orders.choose(index)
-        elif index >= len(labels):
-            self.say("No option has that number here.", "gold")
-        elif self._answers.scene:
-            self._answers.set(labels[index])
-        elif row.place is not None:
-            self._drafting.set(row.place, labels[index])
 
     @on(events.Key)
     def _on_unbound_key(self, event: events.Key) -> None:
@@ -503,17 +487,9 @@ class PlayScreen(BoardScreen):
         if self._predicting and self.view.panel_view(panel) is self.view.hand:
             self._predicting.click(node)
         elif self._in_columns and self.view.panel_view(panel) is self.view.stage:
-            self._worker.after_current_job(partial(self._clicked_tray, node))
+            self._worker.after_current_job(partial(_column_keys.click_tray, self, node))
         else:
             super()._clicked(panel, node)
-
-    def _clicked_tray(self, node: int) -> None:
-        scene = self.view.stage.scene
-        tray = scene._describe(self.view.stage.cursor).tray if isinstance(scene, InColumns) else None
-        if tray and tray.tools[node - TOOLS :] and node >= TOOLS:
-            self.action_command(tray.tools[node - TOOLS][0])
-        elif tray and node < len(tray.options):
-            self._choose(node)
 
     def on_click(self) -> None:
         self._drafting.stop_typing()

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, ClassVar
 
 from levels.phrases import shown, upper
-from tui.view._columns.cursor import neighbour
+from tui.view._columns.cursor import band_stops, neighbour
 from tui.view._columns.description import FEW_OPTIONS, Columns, Option, Tray, World, digit_for
 from tui.view._columns.layout import draw_board, film_ticks
 from tui.view._columns.names import Renaming
@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class InColumns(Scene):
-    """What the scenes of both engines share. `playhead` runs from 0 to 1 during the animation."""
+class InColumns:
+    """What the scenes of both engines share, as a mixin. `_playhead` runs from 0 to 1 during the animation."""
 
     HAS_OVERVIEW: ClassVar[bool] = True
     MIN_WIDTH: ClassVar[int] = 78
@@ -50,13 +50,14 @@ class InColumns(Scene):
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         return neighbour(self._describe(cursor), cursor, dx, dy)
 
-    def frame(self, before: Scene, tick: int) -> Scene:
-        last = self.ticks(before) - 1
-        return replace(self, _playhead=tick / last) if tick < last else self
+
+def description_of(scene: Scene | None, cursor: Place | None = None) -> Columns | None:
+    """What a scene shows; None if it is no board in columns."""
+    return scene._describe(cursor) if isinstance(scene, InColumns) else None
 
 
 @dataclass(frozen=True)
-class ColumnScene(InColumns):
+class ColumnScene(InColumns, Scene):
     """A stage of the protocol engine. A row's first cell names it, and its `why` is a note for the tray.
 
     Attributes:
@@ -118,6 +119,15 @@ class ColumnScene(InColumns):
 
     def ticks(self, before: Scene) -> int:
         return film_ticks(self.content) if self.is_run else 0
+
+    def frame(self, before: Scene, tick: int) -> Scene:
+        last = self.ticks(before) - 1
+        return replace(self, _playhead=tick / last) if tick < last else self
+
+    def place_under(self, general: int, cursor: Place | None) -> Place | None:
+        """Something in a general's column, in the cursor's row if that has one."""
+        own = (row[general] for row in band_stops(self.content) if general in row)
+        return min(own, key=lambda at: cursor is None or at[0] != cursor[0], default=None)
 
 
 def tray_of(title: str, texts: Mapping[str, str], value: str, note: str = "") -> Tray:

@@ -14,27 +14,19 @@ pytestmark = pytest.mark.usefixtures("shared_answers")
 async def test_the_failing_run_stays_in_the_panels_while_the_orders_are_edited(tmp_path, size):
     async with player(tmp_path, size, start="the-voting-urn") as you:
         await you.press("enter")
-        evidence = "Caesar → Primus ORDER ATTACK", "- no vote = RETREAT", "The army splits:"
+        evidence = "→ATTACK silence silence", "1 ATTACK 0 ATTACK 0 ATTACK", "nobody noticed"
         assert all(map(you.says, evidence)), you.shown()
-        await you.press("a 3")
-        assert all(map(you.says, (*evidence, "Before your edit:", "Tell the others"))), you.shown()
+        await you.press("a")
+        assert all(map(you.says, (*evidence, "Messages: before your edit", "Tell the others"))), you.shown()
 
 
 async def test_space_never_sends_letters_that_would_win(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(at_stage("the-voting-urn", 4)))
-        await you.press("enter space down space space")
-        assert (you.match.status, you.says("That will do it")) == ("playing", True), you.shown()
+        await you.press("space right space space")
+        outcome = you.shown().partition("─ Outcome")[2].splitlines()[1]
+        assert (you.match.status, outcome.split()[:2]) == ("playing", ["?", "?"]), you.shown()
         await you.press("space enter")
         assert (you.match.status, you.says("Not yet")) == ("playing", True)
         await you.press("space space enter")
         assert you.match.status == "won"
-
-
-async def test_the_lie_dialog_starts_with_a_lie(tmp_path):
-    async with player(tmp_path) as you:
-        await you.app.push_screen(PlayScreen(at_stage("the-urn", 2)))
-        await you.press("enter space enter")
-        assert you.says("Tertius sends NOTE retreat")
-        await you.press("escape")
-        assert you.says("ORDER attack")

@@ -100,7 +100,7 @@ async def test_an_attack_that_has_won_a_night_is_known(tmp_path):
         await you.press("g")
         assert you.says("known to fail")
         await you.press("b")
-        assert you.says("Step 1:")
+        assert you.says("This is the attack, from its first step.")
 
 
 @pytest.mark.soak

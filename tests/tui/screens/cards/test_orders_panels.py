@@ -28,7 +28,7 @@ async def test_the_orders_have_the_whole_width_until_the_drawer_is_opened(tmp_pa
         assert you.board.stage.size.width == 120
 
 
-def test_the_film_of_a_big_run_fills_in_its_votes():
+def test_the_film_of_a_big_run_hides_its_outcome_until_the_end():
     night = nights_of(shipped().level("two-traitors"))[1]
     orders = night.wrong["one round of notes"]
     run = Run(night, night.verdict(orders).attack)
@@ -36,8 +36,7 @@ def test_the_film_of_a_big_run_fills_in_its_votes():
     before = replace(scene, now=OrdersState("writing", orders), run=None)
     frames = (each.draw(RenderContext(120, 30, UNICODE)) for each in (scene.frame(before, 0), scene))
     first, last = ("\n".join(map(plain, each.lines)) for each in frames)
-    assert ("so far" in first, run.explanation.consequence[:16] in first) == (True, False), first
-    assert ("so far" in last, run.explanation.consequence[:16] in last) == (False, True), last
+    assert ["?" in each.partition("─ Outcome")[2] for each in (first, last)] == [True, False], first
 
 
 def test_the_state_has_words_but_no_drawings():

@@ -1,4 +1,4 @@
-"""At 80x24, every stage of cards keeps its frame, and one key brings the story or the chart."""
+"""At 80x24, every stage of cards keeps its bands, and one key brings the story."""
 
 import re
 
@@ -43,20 +43,13 @@ async def read_story(you, *texts, label="story"):
 
 
 async def check_views(you):
-    """The chart takes the place of the frame, and the same key brings that back."""
-    assert you.says("─ Messages ─"), you.shown()
-    if not you.screen.board.scene.boxes:
-        await you.press("t")
-        assert not you.says("─ Messages ─"), you.shown()
-        await you.press("t")
-        assert you.says("─ Messages ─"), you.shown()
+    assert all(map(you.says, ("─ Messages", "─ Outcome"))), you.shown()
 
 
 async def check_night(you):
     night = you.screen.board.scene.night
     await read_story(you, night.story, night.rule)
     if you.match.run.now.phase != "writing":
-        await you.press("enter")
         await read_story(you, night.story, night.attack)
         await check_views(you)
         if night.attack_wins:
@@ -86,7 +79,7 @@ def stages(id):
 @pytest.mark.soak
 @pytest.mark.parametrize("id", NIGHTS)
 @pytest.mark.usefixtures("shared_answers", "no_campaign")
-async def test_every_night_keeps_its_story_and_has_two_views(tmp_path, id):
+async def test_every_night_keeps_its_story_and_its_bands(tmp_path, id):
     async with player(tmp_path) as you:
         for session in stages(id):
             await you.app.push_screen(PlayScreen(session))
@@ -130,22 +123,6 @@ async def test_a_classic_stage_offers_its_story_once_another_text_hides_it(tmp_p
                 await you.press("enter")
                 assert you.says(story) or you.footer.get("y") == "story", you.shown()
             await you.app.pop_screen()
-
-
-async def test_the_first_cards_are_edited_with_the_keys_that_the_screen_shows(tmp_path):
-    async with player(tmp_path, start="the-urn") as you:
-        for text in ("Run it", "enter run", "+ add a line", "space change"):
-            assert you.says(text)
-        await you.press("down space")
-        for text in ("Move it up <", "Replace it =", "Delete it -", "Add a line below it +"):
-            assert you.says(text), you.shown()
-        await you.press("escape up")
-        orders = you.match.run.now.orders
-        await you.press("down + 4 < > x u - u -")
-        assert you.match.run.now.orders == orders
-        await you.press("down + 4 right down = 7 1")
-        assert you.says("3 Tell the others, in my own NOTE")
-        assert you.says("1 Follow most votes")
 
 
 def page_parts(you):

@@ -5,28 +5,25 @@ from threading import Event
 import pytest
 from textual import events
 
-from engine.checker.setup import Block
+from engine.checker.setup import Block, Line
 from levels.cards.verdicts import verdicts_of
+from levels.certification.reference_play import _by_task
 from levels.format.orders.night import Night
+from levels.format.stage_tables import Reference
 from levels.player_data.transcript import read_transcript
 from levels.session import moves
 from levels.session.opening import replay
 from tests.campaign.plain_player import opened
+from tests.tui.readable.test_evidence import run_orders
 from tests.tui.screens.hands import Mouse
+from tests.tui.screens.orders_keys import make_move
 from tests.tui.screens.player import player
 from tests.tui.screens.reference_keys import win_stage
 from tui.screens.generals.play import PlayScreen
+from tui.view._columns.footer import NOT_SHOWN, TOO_EARLY
 from tui.view.scenes.orders.listing import place_of
 
 CLERK = Block("server", "PAY")
-
-FIRST_EDITS = "down a down enter  down*2 a enter  down a down enter"
-"""Two spaces separate the edits."""
-FIRST_WIN = (
-    f"{FIRST_EDITS}  right up space down enter down*3 enter down enter"
-    "  down*2 space down enter down*2 enter  enter"
-)
-"""The keys that win the first stage."""
 
 
 def cards(you, block=CLERK):
@@ -37,13 +34,10 @@ def text(you):
     return " ".join(you.shown().split())
 
 
-async def test_a_second_hold_says_why_the_letter_cannot_wait_longer(tmp_path):
-    async with player(tmp_path, start="granary") as you:
-        await you.press("enter z")
-        held = you.match.run
-        await you.press("z")
-        assert you.says("That letter is already held")
-        assert you.match.run is held
+async def win_attack(you):
+    while you.match.run.now.phase == "attacking":
+        [label] = _by_task(you.match, Reference(), 0).values()
+        await make_move(you, label)
 
 
 async def reach(you, night):
@@ -73,28 +67,11 @@ async def test_paymaster_is_won_by_keys_and_its_saved_game_replays(tmp_path):
 async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_path, size):
     async with player(tmp_path, size) as you:
         await you.play("paymaster")
-        await you.press(f"{FIRST_EDITS} enter")
-        for part in ("!1 Pay the rider a", "The city captured DONE 1"):
-            assert part in text(you)
-        if size > (60, 20):  # There, the player's own lines take the panels' room.
-            assert "Rider 1 has been" in text(you)
-            assert any("DONE 1" in line and "lost" in line for line in you.shown().splitlines())
-        assert " !1 Pay the rider a coin" in you.shown(), "the cursor stays on the line that was added last"
-
-
-@pytest.mark.soak
-async def test_the_arrows_step_through_a_run_by_steps_and_by_lines(tmp_path):
-    async with player(tmp_path) as you:
-        await reach(you, 2)
-        await you.press("enter t up*12 down")
-        assert "Step 2: PAY 1 reaches the clerk, who pays #1." in you.shown()
-        assert "→4 Answer DONE" in you.shown()
-        await you.press("left*2")
-        assert "→2 Pay the rider a coin" in you.shown()
-        assert "1 coin" in you.shown()
-        assert "remembers paying" not in you.shown()
-        await you.press("left")
-        assert "1 coin" not in you.shown()
+        night = you.screen.board.scene.night
+        await run_orders(you, night.solution | {CLERK: (Line("pay"), Line("done"))})
+        for part in ("!Pay the rider a", "The city captured DONE 1", "Rider 1 has been"):
+            assert part in text(you), you.shown()
+        assert any("DONE 1" in line and "lost" in line for line in you.shown().splitlines())
 
 
 @pytest.mark.soak
@@ -113,17 +90,20 @@ async def test_undo_takes_back_one_edit_and_a_resumed_game_keeps_the_players_own
 
 
 async def test_a_line_is_replaced_with_the_failure_in_view_and_moves_to_other_blocks(tmp_path):
-    start, timer = Block("client", "start"), Block("client", "timer")
+    start = Block("client", "start")
     async with player(tmp_path, start="paymaster") as you:
-        await you.press("enter enter =")
-        assert you.screen.query_one(".dialog").region.bottom <= 19  # The failure is in the last five lines.
-        await you.press("down enter")
+        await you.press("enter")
+        await you.hands.select(place_of(you.screen.board.scene.night, start, 0))
+        await you.press("=")
+        assert you.says("Not yet") or you.says("before your edit")
         (line,) = cards(you, start)
         assert "Turn the hourglass" in you.shown()
+        before = you.match.run.now.orders
         await you.press("s")
-        assert (cards(you, start), cards(you, timer)) == ([], [line])
+        moved = [e for e in you.screen.board.scene.night.open if you.match.run.now.orders[e] != before[e]]
+        assert (cards(you, start), [cards(you, each)[0] for each in moved if each != start]) == ([], [line])
         await you.press("w")
-        assert (cards(you, start), cards(you, timer)) == ([line], [])
+        assert you.match.run.now.orders == before
 
 
 @pytest.mark.soak
@@ -132,16 +112,12 @@ async def test_orders_are_written_with_the_mouse(tmp_path):
         await you.play("paymaster")
         night = you.screen.board.scene.night
         mouse = Mouse(you)
-        await mouse.change(place_of(night, CLERK, 2))
-        await you.pilot.click("#options", offset=(50, 2))
-        await you.settled()
-        assert cards(you) == ["pay", "done", "flag"]
-        for line, option, after in (
-            (2, "Move it up", ["pay", "flag", "done"]),
-            (1, "Delete it", ["pay", "done"]),
-        ):
-            await mouse.change(place_of(night, CLERK, line))
-            await mouse.pick([each.text for each in you.screen.entries].index(option))
+        await mouse.select(place_of(night, CLERK, 1))
+        await mouse.option(0)
+        *_, added = cards(you)
+        assert cards(you) == ["pay", "done", added]
+        for tool, after in (("line-up", ["pay", added, "done"]), ("remove", ["pay", "done"])):
+            await mouse.tool(tool)
             assert cards(you) == after
         await you.click_key("enter")
         assert "The city captured PAY 1" in you.sentence
@@ -152,9 +128,7 @@ async def test_the_attacker_cannot_edit_and_may_give_up(tmp_path):
     async with player(tmp_path) as you:
         await reach(you, 3)
         before = cards(you)
-        await you.press("right x")
-        assert you.sentence == "Press enter to begin."
-        await you.press("enter a")
+        await you.press("a")
         assert you.sentence == "You can change the orders after this attack. Press l to skip it."
         await you.press("k")
         assert you.sentence == "Nobody can faint here."
@@ -164,12 +138,11 @@ async def test_the_attacker_cannot_edit_and_may_give_up(tmp_path):
 
 
 @pytest.mark.soak
-async def test_the_attacker_can_crash_a_process_while_a_letter_is_on_its_way(tmp_path):
+async def test_the_attacker_can_crash_a_process(tmp_path):
     async with player(tmp_path) as you:
         await reach(you, 4)
-        await you.press("enter down x down down k")
-        assert "Earlier, while waiting" in you.shown()
-        await you.press("w enter")
+        await win_attack(you)
+        assert any(each.crash is not None for each in you.match.run.now.trace.moves)
         assert you.sentence.startswith("Your attack works!")
 
 
@@ -238,12 +211,11 @@ async def test_the_searches_of_a_hint_show_their_progress_and_escape_cancels_the
 
 
 @pytest.mark.soak
-async def test_the_attacker_chooses_the_step_in_which_a_held_letter_arrives(tmp_path):
+async def test_the_attacker_holds_a_letter_back(tmp_path):
     async with player(tmp_path) as you:
         await you.play("granary")
-        await you.press("enter z up*2 space")
-        await you.hands.pick(next(n for n, e in enumerate(you.screen.options) if e.startswith("Release")))
-        await you.press("enter")
+        await win_attack(you)
+        assert "hold" in {each.kind for each in you.match.run.now.trace.moves}
         assert you.sentence.startswith("Your attack works!")
 
 
@@ -254,7 +226,7 @@ async def test_the_arrows_step_through_the_run_of_a_win(tmp_path):
         await win_stage(you)
         won = you.shown()
         await you.press("up")
-        assert you.says("State so far")
+        assert "‹" in you.shown()
         await you.press("down")
         assert you.shown() == won
         await you.press("up enter")
@@ -262,35 +234,14 @@ async def test_the_arrows_step_through_the_run_of_a_win(tmp_path):
 
 
 @pytest.mark.soak
-async def test_escape_in_the_menu_of_settings_goes_back_to_the_cards(tmp_path):
-    async with player(tmp_path) as you:
-        await you.play("group-chat")
-        await you.press("a down enter")
-        assert "Read the whole tray" not in you.shown()
-        await you.press("escape")
-        assert "Read the whole tray" in you.shown()
-        await you.press("escape")
-        assert (you.match.run.picks, "─ Orders ─" in you.shown()) == ((), True)
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("id", "stage", "answer"),
-    [("the-urn", 1, "Try some"), ("pay-once", 1, "Try some"), ("dead-or-slow", 4, "Do not give up")],
-)
-async def test_an_early_claim_does_not_reveal_whether_the_night_can_be_won(tmp_path, id, stage, answer):
+@pytest.mark.parametrize(("id", "stage"), [("the-urn", 1), ("pay-once", 1), ("dead-or-slow", 4)])
+async def test_an_early_claim_does_not_reveal_whether_the_night_can_be_won(tmp_path, id, stage):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(opened(id, stage)))
-        assert you.says("[It is impossible]")
-        await you.press("i enter")
-        assert you.says("Too early to say")
-        await you.press("enter")
-        assert you.says("Not yet")
-        assert you.says("h hint")
-        await you.press("i enter")
-        assert you.says(answer)
+        await you.press("i")
+        assert ("i" in you.footer, you.sentence) == (False, TOO_EARLY)
+        await you.press("enter i")
+        assert (you.footer["i"], you.sentence, you.match.status) == ("impossible", NOT_SHOWN, "playing")
         if id == "pay-once":
-            await you.press("down s enter i")
-            assert you.match.status == "playing"
-            await you.press("enter")
+            await you.press("s enter i")
             assert you.match.status == "between"

@@ -5,7 +5,6 @@ import pytest
 from levels.cards.explain.diagnosis import steps_of
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.tui.screens.player import player
-from tui.screens.menu import Menu
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -24,17 +23,18 @@ async def click(you, text):
     await you.settled()
 
 
-async def test_a_lie_is_written_below_the_scene_and_the_next_one_starts_afresh(tmp_path):
+async def test_each_part_of_a_lie_has_a_digit(tmp_path):
     async with player(tmp_path, start="chain-of-seals") as you:
         you.skip_stage()
-        await you.press("enter space right down down right down right")
-        assert you.screen.query_one(".dialog").region.y >= 17  # The scene ends above.
-        assert "Titus sends ORDER retreat (CT) to Primus" in you.shown()
-        assert "[CT]" in you.shown()
-        await you.press("enter end space down right")
-        assert "Caesar sends ORDER attack (C) to Sextus" in you.shown()
-        await you.press("escape home x")
-        assert you.match.run.now.trace.states[-1].lies == 0
+        await you.press("space")
+        before = you.match.run.now.trace.moves
+        options = [each.text for each in you.hands.tray.options]
+        assert "Order: [attack] retreat" in options
+        await you.hands.option(options.index("Order: [attack] retreat"))
+        await you.settled()
+        assert you.says("Order: attack [retreat]")
+        await you.press("u")
+        assert you.match.run.now.trace.moves == before
 
 
 @pytest.mark.soak
@@ -60,9 +60,10 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         await you.play("autopilot")
         for _ in range(4):
             you.skip_stage()
-        await you.press("enter space")
-        if isinstance(you.screen, Menu):
-            await you.hands.pick(next(n for n, e in enumerate(you.screen.options) if e.startswith("Write")))
+        await you.press("space")
+        await you.hands.option(
+            next(at for at, each in enumerate(you.hands.tray.options) if each.text.endswith("…"))
+        )
         await you.press("7 1 0")
         assert "Radar sends HEIGHT 700 to Ada" in you.shown()
         assert "the nearest to 710" in you.shown()

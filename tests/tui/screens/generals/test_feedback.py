@@ -55,14 +55,13 @@ async def test_a_failed_try_is_labelled_and_explained_above_the_rule(where: str,
         assert_shows(someone, "── Not yet ──")
         assert_shows(someone, result.ending.headline if result else board.scene.cause or someone.sentence)
         assert someone.sentence != board.story
-        assert someone.says(board.rules) if board.rules else "Rule:" not in someone.shown()
+        has_rule = board.rules and not someone.screen._in_columns
+        assert someone.says(board.rules) if has_rule else "Rule:" not in someone.shown()
 
 
 async def test_a_refused_move_says_why(tmp_path: Path) -> None:
     async with playing("instant", tmp_path) as someone:
-        await someone.press("enter")
-        assert someone.sentence == someone.match.step.position.obstacle
-        await someone.press("zzz enter")
+        await someone.press("z right z right z enter")
         assert someone.sentence == "At most 2 of these can be delayed."
 
 

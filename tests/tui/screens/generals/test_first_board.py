@@ -17,7 +17,7 @@ from tui.widgets.status import StatusLine
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-ARROWS = {"arrows", "↑↓", "←→", "↑↓←→"}
+ARROWS = {"arrows", "↑↓", "←→", "↑↓←→", "←↑↓→"}
 SKIPPED = {"esc", "?", "F4", "ctrl+p", "d", "h", "v", "w", "i", "R", "[ ]", "F6", "t", "y", "tab", *ARROWS}
 """Keys that leave, open a dialog, start the oracle or only move."""
 NAMED = {"three-tents": 3}
@@ -33,8 +33,7 @@ def check_buttons(you):
         for key, label in you.screen.footer_keys()
         if key not in ARROWS
     }
-    # The frame's footer never changes, so it also has keys whose buttons are disabled for now.
-    assert wanted <= {back, *(dict(actions).values() if you.screen._in_frame else enabled(you))}
+    assert wanted <= {back, *enabled(you)}
     keys = dict(actions)
     for command in you.screen.available_commands():
         # Where space does the same as a letter, they share a button.
@@ -50,8 +49,8 @@ async def check_main_panels(you):
     session = you.match
     label, panels = you.footer.get("tab", ""), {panel.id: panel for panel in board_of(session).panels}
     names = {id: name_of(panels[id]) for id in PINNED if id in panels}
-    if you.screen._in_frame:
-        assert re.search("─ Messages .*┬ (Votes|State).*┬ Outcome", you.shown())
+    if you.screen._in_columns:
+        assert re.search("(?s)─ Messages.*─ Outcome", you.shown())
         return
     assert label
     assert not names or next(iter(names.values())) in label
@@ -74,7 +73,7 @@ async def check_main_panels(you):
 
 
 async def check_offered_keys(you):
-    """No key in the footer is refused, wherever the cursor is. The frame's footer is the same everywhere."""
+    """No key in the footer is refused, wherever the cursor is."""
     random, refused = Random(you.match.level.id), set()
     screen = you.screen
     for _ in range(25):
@@ -85,7 +84,7 @@ async def check_offered_keys(you):
             if any(letter.key == hidden for letter in board.letters) and id in screen.inactive_commands():
                 await you.strike(hidden)
                 assert screen.board is board, f"{hidden} acts, but is not offered"
-        offered = [key for key, _ in screen.footer_keys() if key not in SKIPPED and not screen._in_frame]
+        offered = [key for key, _ in screen.footer_keys() if key not in SKIPPED]
         if not offered:
             continue
         key = random.choice(offered)

@@ -84,18 +84,14 @@ async def test_a_failure_replaces_the_story_and_the_next_try_starts_at_the_last_
     async with player(tmp_path, start="three-all") as you:
         board, picture = board_of(you.match), you.board.stage.region
         await you.press("4 space")
-        changed, drafts = you.chosen, dict(you.match.drafts)
-        await you.press("1 enter")
-        cause = board_of(you.match).scene.cause
-        assert [you.says(text) for text in ("Not yet", cause, board.rules, board.story)] == [True] * 3 + [False]
+        changed = you.chosen[:2]
+        await you.press("enter")
+        cause, picks = you.named(you.screen.board.scene.cause), you.match.run.picks
+        assert [you.says(text) for text in ("Not yet", cause, you.named(board.story))] == [True, True, False]
         assert "tried this before" not in you.shown()
-        assert you.board.stage.region == picture
-        for key in ("enter", "left", "r"):
-            await you.press(key)
-            assert (you.match.status, you.chosen, you.match.drafts) == ("playing", changed, drafts), key
-            assert you.sentence == f"Last try: {cause}"
-            await you.press("enter")
-            assert "Not yet: you have tried this before" in you.shown()
+        assert (you.board.stage.region, you.chosen[:2]) == (picture, changed)
+        await you.press("enter")
+        assert ("Not yet: you have tried this before" in you.shown(), you.match.run.picks) == (True, picks)
         await you.press("d")
         assert "Your run" in you.result
         assert you.screen.result.page == 1

@@ -9,7 +9,8 @@ from tui.web.page.buttons import buttons_of, disabled_keys
 
 async def test_the_key_and_the_button_appear_after_a_right_case(tmp_path):
     async with player(tmp_path, start=LEVEL) as you:
-        await you.press("i enter m")
+        await you.hands.claim()
+        await you.press("m")
         assert you.says("Get one case right at the first try")
         assert "m" not in you.footer
         assert "m" in disabled_keys(you.app)

@@ -124,7 +124,7 @@ async def test_three_hints_are_shown_in_order(tmp_path: Path) -> None:
             said.append(traitor.screen._lines[0])
             assert ("Ask again for a bigger hint." in traitor.screen._lines) == (len(titles) < 3)
             assert traitor.match.step.position.snapshot.forecast == (len(titles) > 1)
-            assert any("would end" in line for line in traitor.screen._lines) == (len(titles) == 2)
+            assert any("also shows the votes" in line for line in traitor.screen._lines) == (len(titles) == 2)
             await traitor.press("enter")
             assert isinstance(traitor.screen, PlayScreen)
         assert titles == ["Hint 1 of 3", "Hint 2 of 3", "Hint 3 of 3"]
@@ -417,7 +417,8 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
 @pytest.mark.soak
 async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "i enter")
+        await traitor.press("enter")
+        await quick(traitor, "i")
         await until(traitor, "Checking your claim")
         assert traitor.match.false_claims == 0
         here = traitor.chosen

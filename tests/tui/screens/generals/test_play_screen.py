@@ -59,6 +59,7 @@ def column(snapshot, board):
 @pytest.fixture
 def play(tmp_path, monkeypatch, unpainted, no_campaign):
     monkeypatch.setattr("tui.view.scenes.build", column)
+    monkeypatch.setattr("tui.view._columns.generals.build.build", lambda *_: None)
     monkeypatch.setattr("tui.input.order.MAX_WAIT_SECONDS", 20.0)
 
     @asynccontextmanager

@@ -92,7 +92,7 @@ async def test_the_war_room_forecasts_from_the_start(tmp_path: Path) -> None:
     army = {"protocol": "oral-messages", "generals": 4, "depth": 1, "order": "attack", "traitors": [3]}
     async with player(tmp_path, setting=Setting(army, {"traitor:3": "you"})) as traitor:
         await traitor.settled()
-        assert traitor.shown().count("will attack") == 2
+        assert traitor.shown().count("3 ATTACK") == 2
 
 
 async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: Path) -> None:

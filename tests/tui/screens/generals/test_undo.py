@@ -13,7 +13,6 @@ from tests.soak import soak_except, times_scale
 from tests.tui.screens.hands import ARROWS, routes
 from tests.tui.screens.player import Player, keys, player
 from tui.screens.cards.lie_dialog import LieDialog
-from tui.screens.cards.menus import BlockMenu
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.generals.play import PlayScreen
@@ -37,7 +36,7 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
     for key in random.choices(KEYS, k=random.choice((4, 10))):
         node = session.step.position.node
         await someone.strike(key)
-        while isinstance(someone.screen, Menu | BlockMenu | Notice | LieDialog | Confirm):
+        while isinstance(someone.screen, Menu | Notice | LieDialog | Confirm):
             await someone.press("enter")
         pressed.append(key)
         count += session.step.position.node is not node
@@ -101,7 +100,7 @@ async def test_undoing_a_selection_is_reported(stage, tmp_path):
         await someone.press("space space")
         title = someone.match.step.position.node.title
         await someone.press("u")
-        assert someone.says(f"Undone: {title}.")
+        assert someone.says(f"Undone: {someone.named(title)}.")
 
 
 async def test_letting_several_letters_through_is_undone_and_redone_in_one_step(tmp_path):

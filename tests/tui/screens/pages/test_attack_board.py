@@ -14,8 +14,6 @@ from levels.format.campaign import shipped
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.campaign.plain_player import opened
 from tests.tui.screens.player import player
-from tui.screens.cards._attack import REORDER
-from tui.screens.cards.menus import CardMenu
 from tui.screens.generals.play import PlayScreen
 from tui.view.tasks.orders import _ending
 
@@ -25,13 +23,6 @@ pytestmark = pytest.mark.usefixtures("shared_answers")
 def opening(id, number):
     task = shipped().level(id).stages[number - 1].task
     return task.night, board_run(World(task.night.setups[0], task.night.opening(task.inherited)))
-
-
-async def skip_to(you, id, number):
-    await you.play(id)
-    for _ in range(number - 1):
-        you.skip_stage()
-    await you.press("enter")
 
 
 def test_a_seen_letter_can_be_resent_and_a_missing_seal_is_explained():
@@ -105,28 +96,7 @@ def test_an_impossible_night_says_which_failures_count():
 
 async def attack(you, id, number):
     await you.app.push_screen(PlayScreen(opened(id, number)))
-    await you.press("enter")
-
-
-@pytest.mark.soak
-async def test_a_digit_in_the_menu_of_crashes_is_the_number_of_a_line(tmp_path):
-    async with player(tmp_path) as you:
-        await attack(you, "watchtowers", 3)
-        await you.press("k")
-        assert you.screen.options[0].startswith("Earlier, while waiting")
-        await you.press("2")
-        assert you.match.run.now.trace.moves[4].crash == 2
-
-
-async def test_capturing_a_captured_letter_keeps_it_captured(tmp_path):
-    async with player(tmp_path) as you:
-        await attack(you, "march-at-dawn", 5)
-        await you.press("down x")
-        before = you.match.run.now.trace
-        captured = [each.kind for each in before.moves].index("capture")
-        await you.press("x")
-        assert you.match.run.now.trace.moves[: captured + 1] == before.moves[: captured + 1]
-        assert "already lost" in you.sentence
+    await you.settled()
 
 
 @pytest.mark.soak
@@ -146,7 +116,7 @@ async def test_one_undo_takes_back_all_moves_of_a_key(tmp_path):
 async def test_undo_skips_a_run_and_the_cursor_comes_back_to_its_line(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(opened("the-urn", 2)))
-        await you.press("l enter")
+        await you.press("l")
         before = you.match.run.now.orders
         await you.press("w")  # The line leaves its block, which takes two moves.
         line = you.panel.cursor
@@ -155,25 +125,14 @@ async def test_undo_skips_a_run_and_the_cursor_comes_back_to_its_line(tmp_path):
         await you.press("u")
         assert you.match.run.now.orders == before
         await you.press("u")
-        assert you.match.run.now.phase == "invited"
+        assert you.match.run.now.phase == "attacking"
 
 
-async def test_the_attack_can_be_left_to_the_enemy_and_a_opens_the_cards_from_its_run(tmp_path):
+async def test_the_attack_can_be_left_to_the_enemy(tmp_path):
     async with player(tmp_path, start="granary") as you:
         await you.press("l")
         assert (you.match.run.now.phase, you.match.run.now.news) == ("writing", "refuted")
-        await you.press("a")
-        assert isinstance(you.screen, CardMenu)
-
-
-@pytest.mark.soak
-async def test_many_reorderings_share_one_entry(tmp_path):
-    async with player(tmp_path) as you:
-        await skip_to(you, "watchtowers", 3)
-        await you.press("space")
-        assert len(you.screen.options) < 10
-        await you.press("down " * you.screen.options.index(REORDER) + "enter")
-        assert all(each.endswith("arrive next") for each in you.screen.options)
+        assert you.says("Spare cards")
 
 
 @pytest.mark.soak
@@ -181,17 +140,5 @@ async def test_an_attack_that_breaks_nothing_does_not_read_like_a_success(tmp_pa
     async with player(tmp_path) as you:
         await attack(you, "open-sesame", 2)
         await you.press("enter")
-        assert you.says("Not yet.")
-        assert you.says("Goal not reached.")
-
-
-@pytest.mark.soak
-async def test_the_cards_of_other_blocks_are_left_out_of_the_menu(tmp_path):
-    async with player(tmp_path) as you:
-        await you.app.push_screen(PlayScreen(opened("granary-key", 4)))
-        await you.settled()
-        await you.press("right a")
-        assert you.says("Choose a card that fits this block")
-        assert not you.says("Put the key's number on")
-        await you.press("escape left a")
-        assert you.says("Put the key's number on")
+        assert you.says("Not yet")
+        assert you.says("Nothing goes wrong by itself.")

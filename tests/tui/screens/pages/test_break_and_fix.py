@@ -126,17 +126,17 @@ async def test_bots_that_press_keys_without_reading_do_not_win(id, tmp_path):
             await you.press("R home")
 
 
-async def test_a_forecast_follows_each_edit_and_only_sending_wins(tmp_path):
+async def test_the_votes_follow_each_edit_and_only_sending_wins(tmp_path):
     async with player(tmp_path, start="bad-sensor") as you:
-        assert all(on_screen(you, each) for each in ("Messages", "Votes", "Outcome", "Rule:"))
+        assert all(on_screen(you, each) for each in ("Messages", "Votes", "Outcome", "picks the middle"))
         assert not re.search("TICK|median|decision", screen_text(you))
         await you.press("5009 backspace")
-        for text in ("at C1 480 520 500 500", "C1 switches off", "C2 flies on at 480"):
-            assert on_screen(you, text)
+        assert on_screen(you, "picks 500 480 480")
+        assert on_screen(you, "? ? ?")
         await you.press("enter")
-        assert on_screen(you, "Not yet")
-        await you.press("enter down 9000")
-        assert all(on_screen(you, each) for each in ("at C2 480 520 9000 520", "C3 switches off", "lies 2"))
+        assert all(on_screen(you, each) for each in ("Not yet", "switches flies on flies on"))
+        await you.press("right 9000")
+        assert all(on_screen(you, each) for each in ("picks 500 520 480", "? ? ?", "lies 2"))
         assert not you.match.run.now.attack.best
         await you.press("enter")
         assert len(you.match.run.now.attack.best) == 5

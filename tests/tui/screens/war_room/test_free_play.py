@@ -1,5 +1,6 @@
 """Free play: five dials, and then a game on the same board."""
 
+import re
 from itertools import product
 from random import Random
 
@@ -11,8 +12,11 @@ from engine.oracle.plans.plan import Plan
 from levels.war_room._free_play import CAESAR, LIEUTENANTS, LOYAL, Dials
 from tests.tui.screens.hands import Mouse
 from tests.tui.screens.player import player
-from tests.tui.screens.test_main_path import assert_panels
 from tui.screens.war_room._free_play import FreePlayScreen
+
+
+def assert_panels(you):
+    assert re.search("(?s)─ Messages.*─ Votes.*─ Outcome", you.shown()), you.shown()
 
 
 def every_army(generals):
@@ -73,3 +77,16 @@ async def test_a_click_changes_a_dial(tmp_path):
         await Mouse(you).click(line.index("[") + 2, y)
         assert you.screen.dials.seals == "yes"
         assert you.says("‹yes›")
+
+
+@pytest.mark.parametrize("start", ["a", "bad-sensor"])
+async def test_a_rebound_key_changes_the_selection(tmp_path, start):
+    (tmp_path / "settings.json").write_text('{"format": 1, "key.cycle": "f7"}')
+    async with player(tmp_path, **({} if start == "a" else {"start": start})) as you:
+        await you.press("a" if start == "a" else "")
+        before = you.shown()
+        assert you.footer["F7"] == "change"
+        await you.press("space")
+        assert you.shown().splitlines()[:-2] == before.splitlines()[:-2]
+        await you.press("f7")
+        assert you.shown().splitlines()[:-2] != before.splitlines()[:-2]

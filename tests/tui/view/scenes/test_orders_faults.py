@@ -3,7 +3,6 @@
 from functools import cache
 
 import pytest
-from tui.view._frame.cards.letters import entries_of
 
 from engine.checker.setup import Enemy
 from engine.checker.world.state import Cut, Move
@@ -14,6 +13,7 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.tasks.orders import OrdersState, StandingOrders
 from tests.levels.cards.examples import against
+from tui.view._columns.cards.entries import BLANKS, entries_of
 from tui.view.orders_file.run_text import run_text
 from tui.view.panels.body import RenderContext
 from tui.view.scenes.orders.picture import picture_in
@@ -39,8 +39,12 @@ def attacking(night, trace):
 def test_an_attack_begins_at_a_step_with_the_trick_that_the_night_is_about(level, number, kind):
     night = night_of(level, number)
     scene = attacking(night, trace := calm_run(night))
-    step = entries_of(scene.run, True)[scene.start()[0]].step
-    assert kind in {each.move.kind for each in tricks(trace) if each.at == step}
+    at, column = scene.start()
+    assert (column == BLANKS) == (kind == "lie")
+    if column != BLANKS:
+        assert kind in {
+            each.move.kind for each in tricks(trace) if each.at == entries_of(scene.run, True)[at].step
+        }
 
 
 def test_starting_a_latecomer_while_letters_are_on_the_road_counts_as_interfering():

@@ -139,7 +139,7 @@ class Result:
         return self._status == "lost" and not self._once and not self.page
 
     @property
-    def _is_retry(self) -> bool:
+    def is_retry(self) -> bool:
         """Whether the failed run stays on a board whose letters can be changed, so that it keeps its keys."""
         scene = self._screen.board.scene
         is_whole = (
@@ -228,7 +228,7 @@ class Result:
 
     def command_for(self, key: str) -> str | None:
         """The result's command for a key; None leaves the key to the board."""
-        if self._is_retry:
+        if self.is_retry:
             return None
         id = next((each.id for each in scope_commands("debrief") if key in self._game.keyring.keys(each)), None)
         return None if id in ("back-to-fatal", "twin", "encore") and not self.words()[id] else id
@@ -239,7 +239,7 @@ class Result:
         match id:
             case "next-level" | "act":
                 self._continue()
-            case _ if id in _EDITS and self._is_retry:
+            case _ if id in _EDITS and self.is_retry:
                 return False
             case "read-on" | "cycle" if self._in_story and self._just_animated:
                 pass
@@ -356,7 +356,7 @@ class Result:
                 screen._history.goto(with_drafts(self._match.step.position, self.debrief.fatal), then=arrive)
 
         last_turn = self._match.step.position.node.parent
-        if self._is_retry:
+        if self.is_retry:
             screen._answers.reopen(arrive)
         elif first is not None and first.subject.kind == "seat" and screen._in_columns and last_turn:
             screen._history.goto(last_turn.number, then=arrive)

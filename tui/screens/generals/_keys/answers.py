@@ -26,7 +26,7 @@ class AnswerEditor:
     def scene(self) -> ColumnScene | None:
         """The scene, if the keys go to one whose letters can be changed now."""
         screen, scene = self._screen, self._screen.view.stage.scene
-        is_over = screen.result is not None and not screen.result._is_retry
+        is_over = screen.result is not None and not screen.result.is_retry
         is_open = isinstance(scene, ColumnScene) and scene.keys and not (is_over or screen._predicting)
         return scene if is_open and isinstance(scene, ColumnScene) and not screen.view.in_drawer else None
 
@@ -52,7 +52,12 @@ class AnswerEditor:
         assert cursor is not None
         position = screen.match.step.position
         answers = answers_of(position).open
-        if changes := {key: label for key in scene.keys[cursor] if label in answers[key].choice.labels}:
+        keys = scene.keys[cursor]
+        changes = {key: label for key in keys if label in answers[key].choice.labels}
+        if keys[0].kind == "seat":
+            seats = *(answers[key].label for key in keys if answers[key].label != label), label
+            changes = dict(zip(keys, seats[-len(keys) :], strict=True))
+        if changes:
             self._play(partial(moves_to_answer, position, changes), "set")
         elif label in scene.options_at(cursor) and (place := scene.rows[cursor].place) is not None:
             screen._send(moves.Draft(place, label), partial(self._explain_forgery, label))

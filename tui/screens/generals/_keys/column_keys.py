@@ -1,4 +1,4 @@
-"""The footer, the tab key and the claim of a board in columns. They are the same in every level."""
+"""The footer, the tray, the tab key and the claim of a board in columns."""
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
@@ -7,9 +7,11 @@ from engine.oracle.question import SearchLimits
 from levels.session import moves
 from levels.session.play import play
 from tui.screens.worker import Wait
+from tui.view._columns.description import DIGITS
 from tui.view._columns.footer import NOT_SHOWN, footer_for
 from tui.view._columns.layout import has_spare_room
-from tui.view._columns.scene import InColumns
+from tui.view._columns.scene import ColumnScene, description_of
+from tui.view._columns.sidebar import TOOLS
 from tui.widgets.drawer import name_of
 
 if TYPE_CHECKING:
@@ -40,8 +42,7 @@ def next_page(screen: "PlayScreen") -> str:
 
 def _can_swap(screen: "PlayScreen") -> bool:
     """Whether there are Orders that the cast has left no room for."""
-    stage = screen.view.stage
-    board = stage.scene._describe(None) if isinstance(stage.scene, InColumns) else None
+    board = description_of(screen.view.stage.scene)
     is_spare = board is not None and board.side == "spare" and len(board.worlds) == 1
     return board is not None and is_spare and not has_spare_room(board, screen.app.size.width)
 
@@ -68,6 +69,43 @@ def next_pane(screen: "PlayScreen") -> None:
         screen.say("Everything is on the screen already.", "muted")
         return
     screen.cursor_moved()
+
+
+def press_digit(screen: "PlayScreen", digit: int) -> bool:
+    """Take an option in the tray. Without one, go to the general with that number, if there is one."""
+    scene, cursor = screen.view.stage.scene, screen.view.stage.cursor
+    if not isinstance(scene, ColumnScene):
+        return False
+    if scene.options_at(cursor):
+        _choose(screen, DIGITS.index(str(digit)))
+    elif place := scene.place_under(digit, cursor):
+        screen.view.stage.select(place)
+        screen.cursor_moved()
+    else:
+        return False
+    return True
+
+
+def click_tray(screen: "PlayScreen", node: int) -> None:
+    board = description_of(screen.view.stage.scene, screen.view.stage.cursor)
+    tray = board and board.tray
+    if tray and node >= TOOLS and tray.tools[node - TOOLS :]:
+        screen.action_command(tray.tools[node - TOOLS][0])
+    elif tray and node < len(tray.options):
+        _choose(screen, node)
+
+
+def _choose(screen: "PlayScreen", index: int) -> None:
+    scene, row = screen.view.stage.scene, screen._drafting.row
+    labels = list(scene.options_at(screen.view.stage.cursor)) if isinstance(scene, ColumnScene) else []
+    if screen._orders:
+        screen._orders.choose(index)
+    elif index >= len(labels):
+        screen.say("No option has that number here.", "gold")
+    elif screen._answers.scene:
+        screen._answers.set(labels[index])
+    elif row.place is not None:
+        screen._drafting.set(row.place, labels[index])
 
 
 def claim_for_free(screen: "PlayScreen") -> None:

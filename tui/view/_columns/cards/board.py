@@ -12,7 +12,7 @@ from tui.view._columns.cards.entries import BLANKS, LETTERS, Entry, entries_of
 from tui.view._columns.cards.messages import Telling
 from tui.view._columns.cards.orders import orders_of, spare_cards
 from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
-from tui.view._columns.description import FEW_OPTIONS, Columns, Option, Tray, World
+from tui.view._columns.description import EVIDENCE, FEW_OPTIONS, Columns, Option, Tray, World
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import Place
@@ -65,6 +65,24 @@ class CardsBoard(NamedTuple):
         return (
             self.entries[cursor[0]] if cursor and cursor[1] == LETTERS and self.entries[cursor[0] :] else None
         )
+
+    def row_of(self, step: int) -> Place | None:
+        """The row of Messages that shows a step, or else the next one that has a row."""
+        entries = self.entries
+        own = [
+            at for at, each in enumerate(entries) if each.step == step and (each.arrives or not each.journey)
+        ]
+        later = [at for at, each in enumerate(entries) if each.step >= step]
+        return ((*own, *later, len(entries) - 1)[0], LETTERS) if entries else None
+
+    @property
+    def decisive_row(self) -> Place | None:
+        """Where the cursor enters Messages from Orders."""
+        found = self.runs[0].explanation if self.runs and self.now.phase == "writing" else None
+        if found and found.step is not None:
+            return self.row_of(found.step)
+        rows = [each for each in self._worlds(None)[0].messages if each.rank == EVIDENCE and each.stops]
+        return max(rows[-1].stops.items())[1] if rows else None
 
     def describe(self, cursor: Place | None) -> Columns:
         night, phase = self.night, self.now.phase

@@ -110,7 +110,11 @@ def _letter(telling: Telling, entry: Entry, journey: Journey) -> Message:
     )
     letter = Letter(telling.columns[envelope.receiver], text, fate, deed, is_open=is_open)
     if envelope.sender == envelope.receiver:
-        return Message(None, "", (letter._replace(text=f"{envelope.letter.kind} {text} to himself"),))
+        return Message(
+            None,
+            "",
+            (letter._replace(text=" ".join(filter(None, (envelope.letter.kind, text, "to himself")))),),
+        )
     tone = "muted" if not is_lie else "gold" if telling.is_mine else "lie"
     return Message(telling.columns[envelope.sender], envelope.letter.kind, (letter,), remark, tone)
 

@@ -1,7 +1,7 @@
 """The boards of the two generals, whose letters must pass the city's gate."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -91,22 +91,22 @@ def fates_in(machine: Any, run: Run[Any] | None, is_run: bool) -> list[tuple[int
     return found
 
 
+def rows_of(machine: Any, fates: Sequence[tuple[int, Fate]], places: Mapping[int, Place]) -> list[Message]:
+    """`places` has the cursor position of each bundle that the player can capture."""
+    rows = list[Message]()
+    for number, (at, fate) in enumerate(fates, 1):
+        text = f"{number}. {machine.message_text(BundleMessage(at))}"
+        rows.append(letter_row(machine.bundles[at].sender, text, fate, number, places.get(at)))
+    return rows
+
+
 def build(snapshot: Snapshot, model: Model, answers: Answers) -> ColumnScene:
     machine: Any = model.machine
     sight, is_run = run_visibility(snapshot, model), snapshot.run.over
     opened = {} if snapshot.over and snapshot.holds else dict(answers.open)
     # A plan's bundles come to the gate in their order, and each is one choice.
     places = dict(enumerate(map(place_of, opened)))
-    rows = [
-        letter_row(
-            machine.bundles[at].sender,
-            f"{number}. {machine.message_text(BundleMessage(at))}",
-            fate,
-            number,
-            places.get(at),
-        )
-        for number, (at, fate) in enumerate(fates_in(machine, answers.run, is_run), 1)
-    ]
+    rows = rows_of(machine, fates_in(machine, answers.run, is_run), places)
     names = [sight.name(each) for each in (0, 1)]
     marches = [each == ATTACK for each in sight.decided] if is_run else None
     cause, _ = (

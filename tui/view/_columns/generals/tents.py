@@ -99,18 +99,19 @@ def _with_row_control(row: Message, rows: dict[Place, Row], keys: dict[Place, tu
 def _with_seats(
     world: World, opened: Mapping[Key, Answer], rows: dict[Place, Row], keys: dict[Place, tuple[Key, ...]]
 ) -> World:
-    """Put a switch under each general whom the player can be. It changes the last seat that offers him."""
+    """Put a switch under each general whom the player can be. Of several seats, he takes the oldest."""
     cast, seats = list(world.cast), {key: each for key, each in opened.items() if key.kind == "seat"}
     taken = {getattr(each.choice.option(each.label).action, "value", None) for each in seats.values()}
-    for key, answer in seats.items():
+    for answer in seats.values():
         for option in answer.choice.options:
             assert isinstance(option.action, Choose)
             at, is_taken = (0, option.action.value), option.action.value in taken
             labels = answer.choice.labels
-            label = labels[(labels.index(option.label) + (option.label == answer.label)) % len(labels)]
+            is_only = option.label == answer.label and len(seats) == 1
+            label = labels[(labels.index(option.label) + is_only) % len(labels)]
             rows[at], keys[at] = (
                 replace(controls.switch("Be him", answer.place, label), chosen=is_taken),
-                (key,),
+                tuple(seats),
             )
             control = Cell("you", "gold bold", at) if is_taken else Cell("be him", "muted", at)
             cast[at[1]] = cast[at[1]]._replace(control=control)

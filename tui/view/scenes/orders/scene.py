@@ -15,7 +15,7 @@ from tui.view._columns.cards.entries import BLANKS, LETTERS
 from tui.view._columns.cards.orders import blocks_in_order
 from tui.view._columns.cards.world import tally_of
 from tui.view._columns.cursor import band_stops, neighbour, order_stops
-from tui.view._columns.description import EVIDENCE, Columns
+from tui.view._columns.description import Columns
 from tui.view._columns.layout import film_ticks
 from tui.view._columns.scene import InColumns
 from tui.view.panels.body import RenderContext, Row
@@ -33,7 +33,7 @@ _OPEN, _SETTLED = Row((), state="open"), Row(())
 
 
 @dataclass(frozen=True)
-class OrdersScene(InColumns):
+class OrdersScene(InColumns, Scene):
     """The board of a level of standing orders: the orders to edit, and a run to read or to interfere in.
 
     `playhead` is the index of a frame during the animation. Its fraction moves a message along. `twin` and
@@ -75,7 +75,7 @@ class OrdersScene(InColumns):
             return replace(self, playhead=None, _playhead=self.playhead / len(self.run.frames)).draw(room)
         if self.run and room.cursor and room.cursor[1] in (WATCHING, OUTCOME):
             frames = self.run.frames[room.cursor[0] :]
-            room = replace(room, cursor=self._row_of(frames[0].step) if frames else None)
+            room = replace(room, cursor=self._board.row_of(frames[0].step) if frames else None)
         elif self.now.phase == "won" and room.cursor == self.start():
             room = replace(room, cursor=None)  # Messages then shows what matters, and not its last rows.
         return super().draw(room)
@@ -126,28 +126,13 @@ class OrdersScene(InColumns):
         block, line = blamed if blamed and blamed[0] in self.night.open else (first, 0)
         return place_of(self.night, block, line or 0)
 
-    def _row_of(self, step: int) -> Place | None:
-        """The row of Messages that shows a step, or else the next one that has a row."""
-        entries = self._board.entries
-        rows = [at for at, each in enumerate(entries) if each.step >= step]
-        return (rows[0] if rows else len(entries) - 1, LETTERS) if entries else None
-
-    @property
-    def _decisive_row(self) -> Place | None:
-        """Where the cursor enters Messages from Orders."""
-        found = self.run.explanation if self.run and self.now.phase == "writing" else None
-        if found and found.step is not None:
-            return self._row_of(found.step)
-        rows = (e for e in self._describe(None).worlds[0].messages if e.rank == EVIDENCE and e.stops)
-        return next((max(each.stops.items())[1] for each in list(rows)[::-1]), None)
-
     @property
     def steps_in_rows(self) -> bool:
         """Whether a row has several letters, so that left and right go by steps."""
         return any(len(each.stops) > 1 for each in self._describe(None).worlds[0].messages)
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return neighbour(self._describe(None), cursor, dx, dy, self._decisive_row)
+        return neighbour(self._describe(None), cursor, dx, dy, self._board.decisive_row)
 
     # The film.
 

@@ -8,7 +8,6 @@ from typing import Any, Final, NamedTuple
 from engine.grammar import join_names
 from engine.machine import Machine
 from engine.orders import ATTACK
-from engine.protocols.two_generals.messengers import BundleMessage
 from levels.phrases import amount, number_word, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.judges.oracle import plan_of
@@ -52,12 +51,7 @@ def _of_letters(draft: Draft, machine: Any) -> ColumnScene:
         [draft.task.stage.names.get(each, each) for each in machine.names],
         gate.fates_in(machine, run, True),
     )
-    rows = [
-        gate.letter_row(
-            machine.bundles[at].sender, f"{number}. {machine.message_text(BundleMessage(at))}", fate, number
-        )
-        for number, (at, fate) in enumerate(fates, 1)
-    ]
+    rows = gate.rows_of(machine, fates, {})
     marches = [each == ATTACK for each in run.now.decisions] if run else None
     taken, sender = [n for n, (_, fate) in enumerate(fates, 1) if fate == "lost"], machine.bundles[-1].sender
     cause = ""

@@ -1,0 +1,104 @@
+"""The spare cards and the options of a letter lie face up, each with a digit."""
+
+import pytest
+
+from engine.checker.setup import Block
+from tests.levels.stages import at_stage
+from tests.tui.screens.player import PlayScreen, player
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+ORDER, VOTE = Block("lieutenant", "ORDER"), Block("lieutenant", "VOTE")
+
+
+def cards(you, block):
+    return [line.card for line in you.match.run.now.orders[block]]
+
+
+async def open_stage(you, id, number):
+    await you.app.push_screen(PlayScreen(at_stage(id, number)))
+    await you.settled()
+
+
+def digit_of(you, text):
+    [key] = [each.key for each in you.hands.tray.options if each.text.startswith(text)]
+    assert you.says(f"{key} {text}")
+    return key
+
+
+async def test_a_digit_adds_its_card_below_the_cursor_and_is_the_same_in_the_next_block(tmp_path):
+    async with player(tmp_path, start="the-siege") as you:
+        act = digit_of(you, "Act on")
+        await you.press(act)
+        assert cards(you, ORDER) == ["caesar", "act", "today", "obey"]
+        assert you.says("space tries: two equal votes")
+        await you.press("space")
+        assert you.says("Act on [two equal votes]")
+        await you.press("end")
+        assert digit_of(you, "Act on") == act
+        await you.press(act)
+        assert cards(you, VOTE) == ["act"]
+
+
+async def test_space_changes_every_line_and_one_undo_takes_it_back(tmp_path):
+    async with player(tmp_path, start="post-office") as you:
+        start = you.match.run.now.orders
+        for _ in range(6):
+            await you.press("space")
+            assert you.match.run.now.orders != start, you.shown()
+            await you.press("u")
+            assert you.match.run.now.orders == start
+            await you.press("down")
+
+
+async def test_only_the_first_run_takes_the_cursor_to_the_blamed_line(tmp_path):
+    async with player(tmp_path, start="pay-once") as you:
+        await you.press("enter")
+        assert you.says("›!Pay the rider a coin")
+        await you.press("down down")
+        line = you.panel.cursor
+        await you.press("enter")
+        assert (you.panel.cursor, you.says("!Pay the rider a coin")) == (line, True)
+
+
+async def test_a_crash_is_a_row_and_a_line_of_orders_that_moves_like_a_card(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "pay-once", 2)
+        await you.press(digit_of(you, "Make the clerk faint"))
+        assert you.says("‹faints›")
+        for above in ("Send Anna DONE", "Stamp its number as paid", "Pay the rider a coin"):
+            lines = you.shown().splitlines()
+            assert above in lines[next(at for at, each in enumerate(lines) if "faints here" in each) - 1]
+            await you.press("<")
+        await you.press(digit_of(you, "Spare the clerk"))
+        assert you.match.run.now.trace.tricks == 0
+
+
+async def test_a_letter_is_written_under_its_receiver_and_changed_in_place(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "the-siege", 2)
+        await you.press("right space")
+        assert you.says("‹ATTACK›")
+        await you.press("3 up up space")
+        assert (you.says("‹RETREAT›"), you.says("faints")) == (True, True), you.shown()
+        await you.press("x")
+        assert you.match.run.now.trace.moves == ()
+
+
+async def test_a_winning_attack_shows_no_outcome_until_it_is_run(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "swordfish", 3)
+        await you.press("right")
+        await you.press(digit_of(you, "Copy OPEN 1"))
+        assert (you.match.status, you.says("BATHING"), you.says("opened")) == ("playing", False, False)
+        await you.press("enter")
+        assert (you.match.status, you.says("BATHING")) == ("between", True)
+
+
+async def test_escape_alone_never_leaves_the_level(tmp_path):
+    async with player(tmp_path, start="the-urn") as you:
+        screen = you.screen
+        await you.press("escape*4")
+        assert you.screen is screen
+        await you.press("escape enter")
+        assert screen not in you.app.screen_stack
