@@ -1,4 +1,4 @@
-"""How fast the frame answers a key, and whether its animations keep their rate, on the main path."""
+"""How fast the board answers a key, and whether its animations keep their rate, on the main path."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -17,6 +17,8 @@ _LEVELS = {
     "borrowed-seals": (b"r", b"u"),
     "bad-sensor": (b"5", b"\x7f"),
     "post-office": (b"-", b"u"),
+    "swordfish": _TOGGLE,
+    "the-siege": _TOGGLE,
 }
 """Level -> a key that changes the first selection, and one that takes that back."""
 _PLAY = """

@@ -34,8 +34,8 @@ class BoardTable(Table):
     )
     overview: bool = Field(
         False,
-        description="Whether the level's stages get [the frame](../playing.md#the-board) wherever it can show "
-        "them: `dawn`, a `plan`, and the two armies. A traitor's stage among tents has it anyway.",
+        description="Whether the level's stages get [the board in columns](../playing.md#the-board) wherever "
+        "it can show them: `dawn`, a `plan`, and the two armies. A traitor's stage among tents has it anyway.",
     )
 
     def shows(self, panel: str, stage: int) -> bool:

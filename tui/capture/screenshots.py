@@ -298,7 +298,7 @@ def three_against_three() -> LevelSession:
     return match
 
 
-_THREE_LIES = (("", 2.0), ("space", 1.0), ("down space", 1.0), ("down space", 1.5), ("enter", 5.0))
+_THREE_LIES = (("", 2.0), ("space", 1.0), ("right space", 1.0), ("right space", 1.5), ("enter", 5.0))
 """The README's first picture: the keys to press, and how many seconds to show the resulting screen."""
 
 
@@ -352,16 +352,16 @@ _OPENING = (
     ("", 2.5),
     # A faint pays the rider twice. With the two lines swapped, it leaves him unpaid, and no orders can hold.
     ("enter", 3.5),
-    ("down s", 1.2),
+    ("s", 1.2),
     ("enter", 3.5),
-    ("i enter", 2.5),
+    ("i", 2.5),
     # The proof: one faint just before a coin, and one just after.
-    ("enter enter k 2", 3.0),
-    ("down down down down down k 3 enter", 4.5),
+    ("enter 1 < < <", 3.0),
+    ("down down down down 1 < < enter", 4.5),
     # Both entries go on a draft page, but a faint leaves half a draft, so the clerk tears it up on waking.
-    ("enter down space enter down space enter a down down down down enter", 2.0),
+    ("enter down space down space 5", 2.0),
     ("enter", 4.0),
-    ("right a end enter", 2.0),
+    ("end 6", 2.0),
     ("enter", 5.0),
 )
 """The animation in docs/playing.md: the keys to press, and how many seconds to show the resulting screen."""

@@ -203,7 +203,7 @@ _LISTS: tuple[Scope, ...] = (
 COMMANDS: tuple[Command, ...] = (
     # Orders: commands that change the game.
     Command("act", ("enter",), "submit", "Run the first action in the footer",
-            "Sends, decides or submits, as the footer says.",
+            "Runs, decides or submits, as the footer says.",
             "Orders", ("play", "orders"), "dispatch", rank=1),
     Command("cycle", ("space",), "change", "Change the selected value",
             "Changes the selected thing. If it has more than three options, they lie at the bottom.",

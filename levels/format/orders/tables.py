@@ -81,10 +81,9 @@ class CardTable(Table):
     only: Names = Field((), description="The events that it fits. Default: all that have the fields it reads.")
     does: Label = Field(
         "",
-        description="Its label in the chart if it changes a variable. It reads the values from before the "
-        "line.",
+        description="Its label in Messages if it changes a variable. It reads the values from before the line.",
     )
-    also_does: Label = Field("", description="Its label in the chart if no other line has one.")
+    also_does: Label = Field("", description="Its label in Messages if no other line has one.")
     term: Label = Field("", description="Its name in the code view.")
 
 
@@ -169,7 +168,7 @@ class OutcomeRowTable(Table):
 class OutcomeTable(Table):
     """`[night.table]`: sums up a run."""
 
-    columns: str = Field(description="Code for the values of `column`. If there are none, the chart is shown.")
+    columns: str = Field(description="Code for the values of `column`. If there are none, it is left out.")
     legend: Sentence | None = Field(None, description="Explains the marks, below the table of a result.")
     row: Annotated[tuple[OutcomeRowTable, ...], Field(min_length=1, max_length=8)] = Field(
         description="The rows, from the top."

@@ -19,7 +19,9 @@ def session_of(app):
 
 
 def is_opening(app):
-    assert session_of(app).step.position.tree.newest.number == 0
+    """Only the move that begins an attack has been made, if any."""
+    session = session_of(app)
+    assert len(session.run.picks) == 0 or session.run.now.phase == "attacking"
 
 
 def is_failure(app):

@@ -6,7 +6,6 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from tui.view._frame.generals.scene import FramedScene
 
 from levels.format.campaign import FIRST_LESSON
 from tests.earlier_levels import earlier_level
@@ -29,6 +28,7 @@ from tests.tui.snapshots.states import (
 )
 from tui.capture.screenshots import MemoryHome
 from tui.view import scenes as scene_package
+from tui.view._columns.scene import ColumnScene
 from tui.view.scenes.knobs import KnobScene, PlanView
 from tui.view.tasks.arguments import CaseScene, CaseView
 
@@ -44,7 +44,7 @@ class SceneShot(Shot):
 
     def _check_scene(self, app) -> None:
         scene = app.screen.board.scene
-        scene = scene.source if isinstance(scene, FramedScene) else scene
+        scene = scene.source() if isinstance(scene, ColumnScene) else scene
         assert type(scene.view if isinstance(scene, KnobScene | CaseScene) else scene).__name__ == self.scene
 
 
@@ -106,41 +106,42 @@ SHOTS = {
     **{f"scene-{name}-won": Shot(board(id, at, solved), size=LARGE) for name, (id, at, _) in SCENES.items()},
     "scene-RepairView-first": SceneShot(board("chain-of-worlds"), "i", "enter", scene="RepairView"),
     "scene-TowerView-first": SceneShot(board("crashed-or-slow"), "i", "enter", scene="TowerView"),
-    "scene-LastLetterView-first": SceneShot(board("shared-seals", 2), "i", "enter", scene="LastLetterView"),
-    "scene-ForgeryView-first": SceneShot(board("broken-wax", 2), "i", "enter", scene="ForgeryView"),
+    "scene-LastLetterView-first": SceneShot(board("shared-seals", 2), "enter", "i", scene="LastLetterView"),
+    "scene-ForgeryView-first": SceneShot(board("broken-wax", 2), "enter", "i", scene="ForgeryView"),
     "scene-DiaryView-first": SceneShot(board("broken-wax", 3), scene="DiaryView"),
     "scene-exam-first": SceneShot(board("exam-17"), scene="QuestionScene"),
     "scene-exam-result": SceneShot(board("exam-17", 1, solved), scene="MarksScene"),
     "scene-TwoWorlds-won": SceneShot(board("three-tents", 2, solved), scene="TwoWorlds"),
-    "scene-AttackView-first": SceneShot(board("dominoes", 3), "i", "enter", scene="AttackView"),
-    "scene-QuorumView-first": SceneShot(board("echo-ready", 2), "i", "enter", scene="QuorumView"),
-    "scene-PlannedVotes-first": SceneShot(board("the-fourth-general"), "i", "enter", scene="PlannedVotes"),
+    "scene-AttackView-first": SceneShot(board("dominoes", 3), "enter", "i", scene="AttackView"),
+    "scene-QuorumView-first": SceneShot(board("echo-ready", 2), "enter", "i", scene="QuorumView"),
+    "scene-PlannedVotes-first": SceneShot(board("the-fourth-general"), "enter", "i", scene="PlannedVotes"),
     "scene-NightOfBribes-first": SceneShot(board("retreat-to-be-safe", 2), scene="NightOfBribes"),
-    "frame-seals": Shot(board("broken-wax")),
-    "frame-seats": Shot(board("retreat-to-be-safe")),
-    "frame-traitor": Shot(board("your-own-lies"), "space"),
-    "frame-orders": Shot(board("your-own-lies"), "tab"),
-    "frame-columns": Shot(board("your-own-lies", 2, tried("my row of notes"))),
-    "frame-two-tables": Shot(board("your-own-lies", 2, solved)),
-    "frame-smallest": Shot(board("your-own-lies", 3), "space", size=SMALLEST, ascii=True),
-    "frame-menu": Shot(board("post-office", 2), "enter", "down", "space"),
+    "columns-seals": Shot(board("broken-wax")),
+    "columns-seats": Shot(board("retreat-to-be-safe")),
+    "columns-traitor": Shot(board("your-own-lies"), "space"),
+    "columns-table": Shot(board("your-own-lies", 2, tried("my row of notes"))),
+    "columns-two-counts": Shot(board("your-own-lies", 2, solved)),
+    "columns-smallest": Shot(board("your-own-lies", 3), "space", size=SMALLEST, ascii=True),
+    "columns-options": Shot(board("post-office", 2), "down", "space"),
+    "columns-free-play": Shot("a", "down"),
     "orders-won-large": SceneShot(board("pay-once", 1, solved), scene="OrdersScene", size=LARGE),
     "orders-cards": Shot(board("pay-once", 3, tried("run")), "a", "end"),
     "orders-running-line": Shot(board("pay-once", 1, tried("run")), "tab", "up"),
-    "orders-attack": Shot(board("pay-once", 4), "enter", "z", "z"),
-    "orders-broken": Shot(board("pay-once", 4), "enter", "down", "x", "enter"),
+    "orders-attack": Shot(board("the-siege", 2), "space", "3"),
+    "orders-copy": Shot(board("swordfish", 2), "2"),
+    "orders-broken": Shot(board("pay-once", 4), "down", "x", "enter"),
     "orders-repair-large": Shot(board("watchtowers", 2, tried("run")), size=LARGE),
     "orders-price": Shot(board("paymaster", 4, solved)),
     "orders-dare": Shot(board("pay-once", 1, tried("run")), "f"),
     "orders-code": Shot(board("pay-once", 3), "c", size=LARGE),
-    "orders-crowded": Shot(board("three-scribes", 2), "enter", "x", "down", "k", "end", "enter", "t"),
-    "orders-number": Shot(board("flight-computers", 3), "enter", "end", "space", "5", "3", "7"),
+    "orders-crowded": Shot(board("three-scribes", 2), "x", "enter"),
+    "orders-number": Shot(board("flight-computers", 3), "space", "1", "5", "3", "7"),
     "orders-two-worlds": Shot(board("the-urn", 4, solved)),
-    "orders-table": Shot(board("two-traitors", 1), "enter", "space", "right", "space", "down", "space"),
+    "orders-table": Shot(board("two-traitors", 1), "space", "right", "space", "down", "space"),
     "orders-votes": Shot(board("the-voting-urn", 3), "space", "enter"),
-    "orders-rounds": Shot(board("chain-of-seals", 3, tried("run")), "t", "up", "up", "up"),
+    "orders-rounds": Shot(board("chain-of-seals", 3, tried("run")), "tab", "up"),
     "orders-lease-large": Shot(board("granary-key", 2), size=LARGE),
-    "orders-smallest": Shot(board("pay-once", 4), "enter", "z", "z", "z", "z", size=SMALLEST, ascii=True),
+    "orders-smallest": Shot(board("pay-once", 4), "z", size=SMALLEST, ascii=True),
     "page-briefing": Shot(blank_page("treaty")),
     "page-language": Shot(blank_page("treaty"), "right"),
     "page-editor-large": Shot(blank_page("treaty", treaty.STARTER), size=LARGE),
@@ -173,7 +174,7 @@ SHOTS = {
         blank_page("chronicle", text_of_service("raft-right")), *states.CUT_OFF_LEADER, size=LARGE
     ),
     "page-live-attack": Shot(blank_page("chronicle", ""), states.overwritten_entry, "up", "up", "g"),
-    "page-puzzle": Shot(typed_puzzle("treaty-wrong-votes-then-writes"), "enter", "down", "k"),
+    "page-puzzle": Shot(typed_puzzle("treaty-wrong-votes-then-writes"), "down", "k"),
     "page-victory": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2"),
     "page-finale-away": Shot(blank_page("council", text_of("council-right-two-urns")), "f2", "enter"),
     "page-finale": Shot(blank_page("treaty", treaty.TWO_PHASE), "f2", "enter", "x"),
@@ -193,7 +194,7 @@ SHOTS = {
     "drawer-growth": Shot(board("the-price"), page("growth")),
     "first-level-chain": Shot(board("one-last-letter", 3), "enter"),
     "first-level-plan": SceneShot(board("one-last-letter", 4), "enter", scene="PlannedLetters", size=LARGE),
-    "first-level-claim": Shot(board("one-last-letter", 4), "i", "enter", "space", "enter"),
+    "first-level-claim": Shot(board("one-last-letter", 4), "enter", "i", "down", "enter"),
     "large-tents": Shot(LIES, size=LARGE),
     "large-paxos": Shot(states.sandbox("paxos"), "enter", "enter", size=LARGE),
     "large-campaign": Shot(size=LARGE),
@@ -212,8 +213,8 @@ SHOTS = {
     "screen-help": Shot(GATE, "?"),
     "screen-hint": Shot(board("last-word"), "h", "y"),
     "screen-describe": Shot(GATE, "d"),
-    "screen-claim": Shot(board("the-fourth-general"), "i"),
-    "screen-false-claim": Shot(board("retreat-to-be-safe"), "i", "enter"),
+    "screen-claim": Shot(board("crashed-or-slow"), "i"),
+    "screen-false-claim": Shot(board("retreat-to-be-safe"), "enter", "i"),
     "screen-settings": Shot("f4"),
     "screen-palette": Shot(GATE, "f5"),
     "screen-codex": Shot(states.codex("three-generals")),
@@ -256,7 +257,7 @@ ON_THE_RING = (
     *(f"drawer-{each}" for each in ("messages", "votes", "outcome")),
     "ascii-drawer",
 )
-"""These show a small army as the game shows one that is too large for the frame."""
+"""These show a small army as the game shows one that is too large for columns."""
 SLOW = ("orders-number", "page-finale-away", "page-puzzle", "page-run-large-cast", "scene-PokeScene-won")
 """It takes a long search to reach these screens, so `make soak` compares them."""
 

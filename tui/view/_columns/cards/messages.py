@@ -106,7 +106,11 @@ def _letter(telling: Telling, entry: Entry, journey: Journey) -> Message:
     is_open = (
         telling.is_open
         and entry.arrives
-        and (is_lie or fate in ("lost", "held") or bool(kinds & {"capture", "delay"} and not world.traitors))
+        and (
+            is_lie
+            or fate in ("lost", "held")
+            or bool(kinds & {"capture", "delay", "crash"} and not world.traitors)
+        )
     )
     letter = Letter(telling.columns[envelope.receiver], text, fate, deed, is_open=is_open)
     if envelope.sender == envelope.receiver:

@@ -1,4 +1,4 @@
-"""Chooses the steps that the chart of a long run keeps.
+"""Chooses the steps that Messages keeps of a long run.
 
 An explanation lists the steps that it rests on. Others are found by the letters that a text mentions, and by
 following causes back from there.
@@ -17,7 +17,7 @@ MAX_PINNED: Final = 3
 
 @lru_cache(maxsize=4)
 def essential_steps(run: Run, lesson: str) -> frozenset[int]:
-    """The steps that an overview chart must show.
+    """The steps that Messages must show.
 
     They are the steps that the explanation names, the faults, rare deeds, any violation, and a step for each
     kind of message in the text. Lost messages count as faults here only if there are at most `MAX_PINNED`.
@@ -175,7 +175,7 @@ def _words_in(run: Run, step: int) -> str:
 
 
 def _text(run: Run, lesson: str) -> str:
-    """The text that accompanies the chart: the consequence and its cause, or after a win, the lesson."""
+    """The text that accompanies the run: the consequence and its cause, or after a win, the lesson."""
     return f"{run.explanation.consequence} {lesson or run.explanation.cause}" if run.explanation else lesson
 
 
