@@ -7,7 +7,7 @@ from typing import Final
 from engine.checker.setup import Block, Line, Orders
 from levels.cards.edits import Edit, move_out
 from levels.format.orders.night import MAX_LINES
-from levels.key_text import KeyText
+from levels.key_text import KeyText, template
 from levels.tasks.orders import Action
 from tui.screens.cards._mode import OrdersMode
 from tui.view._columns.cards.orders import Card, blocks_in_order, cards_for, spare_cards
@@ -36,6 +36,8 @@ _NO_EDIT: Final = {
 class Editing(OrdersMode):
     _left_at: tuple[int, Place] | None = None
     """The stage, and the line that the cursor was on when the player last left the orders."""
+    _swapped: Line | None = None
+    """The line that space is taking out."""
 
     @property
     def _open_line(self) -> tuple[Block, int] | None:
@@ -109,6 +111,7 @@ class Editing(OrdersMode):
 
     def run(self, id: str) -> None:
         if edits := self._edits(id):
+            self._swapped = edits[0].line if edits[0].kind == "delete" and id == "cycle" else None
             self._make(*edits)
         else:
             self._refuse(_NO_EDIT[EDITS.get(id, "replace")])
@@ -161,7 +164,12 @@ class Editing(OrdersMode):
         """Keep the cursor on the line that was edited. The first run takes it to the line that is to blame."""
         if isinstance(action, Edit):
             self._select_line(action.block, action.target)
-        elif (line := self._last_line) and self._screen.takes_moves:
-            self._select(line)
+            if line := self._swapped:
+                self._swapped, card = None, self._scene.night.text(line)
+                self._screen.say(
+                    KeyText(f"“{template(card)}” is a spare card now. {{Undo}} brings it back."), "gold"
+                )
+        elif (place := self._last_line) and self._screen.takes_moves:
+            self._select(place)
         else:
             super()._follow(action)

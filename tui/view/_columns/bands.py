@@ -17,6 +17,7 @@ from tui.view._columns.description import (
 from tui.view._columns.rows import Laid, lay_out
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Spot
+from tui.view.panels.glyphs import spell
 from tui.view.panels.lines import Place, wrap
 from tui.view.scenes.sketch import Sketch
 
@@ -37,12 +38,13 @@ class Queue:
     def __init__(self, world: World, lanes: Lanes, cursor: Place | None) -> None:
         self._world, self._lanes, self._cursor = world, lanes, cursor
         self._lifelines = [x for at, x in lanes.xs.items() if not world.cast[at].is_scenery]
+        self._has_arrows = sum(not (e.is_scenery or e.is_spy) for e in world.cast) <= _MOST_FOR_ARROWS
         self._laid = [self._lay_out(each) for each in world.messages]
         rows = enumerate(world.messages)
         self._selected = next((at for at, each in rows if cursor in each.stops.values()), None)
 
     def _lay_out(self, message: Message, travelled: float = 1) -> Laid:
-        return lay_out(message, self._lanes, self._cursor, len(self._lifelines) <= _MOST_FOR_ARROWS, travelled)
+        return lay_out(message, self._lanes, self._cursor, self._has_arrows, travelled)
 
     def height(self, rank: int) -> int:
         """The lines of all rows of this rank or better."""
@@ -109,7 +111,8 @@ class Queue:
         world, right = self._world, sheet.width
         left = draw_title(sheet, y, ": ".join(filter(None, ("Messages", world.note))))
         hidden = [at for at, each in enumerate(world.messages) if at not in rows and each.rank != CAPTION]
-        groups = {f"{len(hidden)} left out": hidden}
+        key = spell(f"{{{world.more}}}", sheet.glyphs) if world.more else ""
+        groups = {f"{key}: {len(hidden)} more" if key else f"{len(hidden)} left out": hidden}
         if world.is_scrolling and self._selected is not None:
             above, below = [n for n in hidden[::-1] if n < min(rows)], [n for n in hidden if n > max(rows)]
             groups = {f"↓{len(below)}": below, f"↑{len(above)}": above}

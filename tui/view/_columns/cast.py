@@ -56,6 +56,7 @@ def lanes_of(cast: Sequence[Figure], width: int) -> Lanes:
     spare = width - sum(needs)
     # The outer figures stand near the edges, which leaves the room to the arrows between them.
     gap = min(_WIDEST_GAP // 2 if len(shown) > 2 else _WIDEST_GAP, spare // len(shown))
+    gap = gap or min(1, spare // max(1, len(shown) - 1))
     lefts = accumulate((each + gap for each in needs), initial=(spare - gap * (len(shown) - 1)) // 2)
     xs = {at: left + need // 2 for at, left, need in zip(shown, lefts, needs, strict=False)}
     return Lanes(xs, {at: need + gap for at, need in zip(shown, needs, strict=True)}, width)

@@ -44,7 +44,10 @@ UNKNOWN: Final = Cell("?", "muted bold")
 
 
 class Figure(NamedTuple):
-    """The head of a column. `notes` say what he holds. Scenery gets no letters, and may be left out."""
+    """The head of a column. `notes` say what he holds.
+
+    Scenery gets no letters, and may be left out. A spy gets none either, but reads those that pass him.
+    """
 
     name: str
     sprite: str
@@ -53,6 +56,7 @@ class Figure(NamedTuple):
     is_down: bool = False
     is_scenery: bool = False
     control: Cell | None = None
+    is_spy: bool = False
 
 
 class Letter(NamedTuple):
@@ -121,6 +125,7 @@ class World:
 
     Attributes:
         note: follows the title of Messages.
+        more: the command that leads to the rows that are left out, if there is one.
         is_scrolling: whether to show the rows around the cursor, instead of those of the best rank.
         cast_before: gives the cast as it is before a row's letters arrive, for the animation.
     """
@@ -130,6 +135,7 @@ class World:
     tables: tuple[Table, ...]
     caption: str = ""
     note: str = ""
+    more: str = ""
     is_scrolling: bool = False
     cast_before: Callable[[Message], Sequence[Figure]] | None = field(default=None, compare=False)
 

@@ -18,13 +18,14 @@ MARKS: Final[dict[Fate, str]] = {
     "ignored": "( )",
 }
 ACTS: Final = "●"
-_WORDS: Final[dict[Fate, str]] = {"read": "", "blank": "", "unsent": "never sent"}
+_WORDS: Final[dict[Fate, str]] = {"read": "", "waits": "", "blank": "", "unsent": "never sent"}
 """The word for a fate, where that is not its name."""
 _STOPPED: Final = ("lost", "held", "waits")
 """These letters are drawn short of their receivers."""
 _BY_ENEMY: Final = ("lost", "held", "late", "copy", "forged", "overheard")
 _SHORT_BY: Final = 4
 _LEAST_LINE: Final = 5
+_QUEUED: Final = f"{MARKS['waits']} queued"
 
 
 class Piece(NamedTuple):
@@ -60,7 +61,9 @@ def lay_out(
     if message.sender is None:
         return Laid(list(_event(message, lanes, cursor)))
     if has_arrows and len(message.letters) == 1 and (arrow := _arrow(message, lanes, cursor, travelled)):
-        return Laid(arrow, (f"{MARKS['waits']} waits",) if message.letters[0].fate == "waits" else ())
+        (letter,), is_short = message.letters, any(each.text == ACTS for each in arrow)
+        legend = (_QUEUED if letter.fate == "waits" else "", f"{ACTS} {letter.deed}" if is_short else "")
+        return Laid(arrow, tuple(filter(None, legend)))
     return _Spread(message, lanes, cursor, travelled).laid()
 
 
@@ -88,51 +91,59 @@ def _event(message: Message, lanes: Lanes, cursor: Place | None) -> Iterator[Pie
 
 
 def _arrow(message: Message, lanes: Lanes, cursor: Place | None, travelled: float) -> list[Piece]:
-    """An arrow from lifeline to lifeline, with the receiver's deed at its head; [] if the label is too long."""
+    """An arrow with its label, and below it what does not fit on it; [] if not even the letter's text does."""
     (letter,) = message.letters
     assert message.sender is not None
-    start, end = lanes.xs[message.sender], lanes.xs[letter.column]
-    way, fate = 1 if end > start else -1, letter.fate
-    said = ", ".join(filter(None, (f"{message.kind} {letter.text}".strip(), message.remark)))
+    text, word = f"{message.kind} {letter.text}".strip(), _word(letter.fate)
+    text = f"{letter.text} {message.kind}" if letter.fate == "blank" else text
+    short = f"{text}: {word}" if word else text
+    whole = short.replace(text, f"{text}, {message.remark}", 1) if message.remark else short
+    for label, rest in (
+        (whole, ""),
+        (short, message.remark),
+        (text, ", ".join(filter(None, (word, message.remark)))),
+    ):
+        if pieces := _shaft(message, label, lanes, cursor, travelled):
+            middle = (lanes.xs[message.sender] + lanes.xs[letter.column]) // 2
+            for line, part in enumerate(wrap(rest, lanes.width - 2) if rest and travelled == 1 else (), 1):
+                x = max(1, min(middle - cell_len(part) // 2, lanes.width - cell_len(part)))
+                pieces.append(Piece(x, line, part, "lie" if letter.fate in _BY_ENEMY else "muted"))
+            return pieces
+    return []
+
+
+def _shaft(message: Message, label: str, lanes: Lanes, cursor: Place | None, travelled: float) -> list[Piece]:
+    """A line from lifeline to lifeline, with the receiver's deed at its head; [] if the label is too long."""
+    (letter,) = message.letters
+    assert message.sender is not None
+    start, end, fate = lanes.xs[message.sender], lanes.xs[letter.column], letter.fate
+    way, has_arrived = 1 if end > start else -1, travelled == 1
     tone = "line" if fate == "unsent" else "lie" if fate in _BY_ENEMY else message.tone
-    style = {"unsent": "muted", "ignored": "muted"}.get(fate, "lie" if tone == "lie" else "plain")
-    word = "" if fate == "waits" and not letter.deed else _word(fate)
-    label, style = _labelled(letter, f"{said}: {word}" if word else said, style, cursor)
-    label = label if letter.is_open or (cursor and letter.at == cursor) else f" {label} "
-    for deed in (f"{ACTS} {letter.deed}", letter.deed, ACTS) if letter.deed else ("",):
+    style = "muted" if fate in ("unsent", "ignored") else "lie" if tone == "lie" else "plain"
+    shown, style = _labelled(letter, label, style, cursor)
+    label = f" {label} " if shown == label else shown
+    size = cell_len(label)
+    for deed in (f"{ACTS} {letter.deed}", ACTS) if letter.deed else ("",):
         left = lanes.left_of(letter.column, deed)
         head = end - way if not deed else left - 1 if way > 0 else left + cell_len(deed)
-        if (spare := (head - start) * way - 1 - cell_len(label)) >= 0:
+        if (spare := (head - start) * way - 1 - size) >= 0:
             break
     else:
         return []
     rest = min(_SHORT_BY, spare) if fate in _STOPPED else 0
-    head -= way * rest
-    head = start + way * round(cell_len(label) + 1 + (abs(head - start) - 1 - cell_len(label)) * travelled)
+    head = start + way * round(size + 1 + (spare - rest) * travelled)
     low, high = sorted((start, head))
-    tip = (
-        "·"
-        if fate == "unsent"
-        else MARKS[fate]
-        if fate in ("lost", "held") and travelled == 1
-        else "←→"[way > 0]
-    )
-    x = (
-        (low + high + 1 - cell_len(label) + 1) // 2
-        if travelled == 1
-        else high - cell_len(label)
-        if way > 0
-        else low + 1
-    )
+    tip = MARKS[fate] if fate in ("lost", "held") and has_arrived else "←→"[way > 0]
+    x = (low + high + 2 - size) // 2 if has_arrived else high - size if way > 0 else low + 1
     return [
-        Piece(low, 0, ("·" if fate == "unsent" else "─") * (high - low), tone),
+        Piece(low, 0, ("·" if fate in ("unsent", "blank") else "─") * (high - low), tone),
         Piece(
             head + 1 if way > 0 else head - rest, 0, MARKS["waits"] * rest if fate == "waits" else "", "line"
         ),
         Piece(start, 0, "├" if way > 0 else "┤", tone),
-        Piece(head, 0, tip, f"{tone} bold"),
-        Piece(max(low + 1, min(x, high - cell_len(label))), 0, label, style, letter.at),
-        *([Piece(left, 0, deed, "plain bold")] if deed and travelled == 1 else []),
+        Piece(head, 0, "·" if fate == "unsent" else tip, f"{tone} bold"),
+        Piece(max(low + 1, min(x, high - size)), 0, label, style, letter.at),
+        Piece(left, 0, deed if has_arrived else "", "plain bold"),
     ]
 
 
@@ -161,9 +172,6 @@ class _Spread:
             message.kind.isupper() and not message.at and all(map(self._is_whole, message.letters, whole))
         )
         texts = whole if is_whole else [each.text or message.kind for each in message.letters]
-        if len(texts) > 1:
-            pairs = zip(message.letters, texts, strict=True)
-            texts = [each.fate if each.fate == "overheard" else text for each, text in pairs]
         cells = list(map(self._cell, message.letters, texts))
         verb = self._verb("" if is_whole else message.kind)
         # Only the nearest letter on each side has a line. More would look as if each receiver passed it on.
@@ -216,8 +224,6 @@ class _Spread:
             text, style = text if letter.is_open else f"({text})", "muted"
         elif fate in ("lost", "held"):
             text, style = MARKS[fate] + text, "lie bold"
-        elif text == "overheard":
-            style = "lie"
         elif fate in ("blank", "unsent"):
             style = "gold" if letter.at else "muted"
         text, style = _labelled(letter, text, style, self._cursor)
@@ -236,7 +242,7 @@ class _Spread:
     def _annotate(self, taken: Sequence[tuple[int, int]]) -> tuple[str, ...]:
         """Write the words for the marks beside the row. Returns those that are left to the title."""
         message, letters = self._message, self._message.letters
-        fates = list(dict.fromkeys(e.fate for e in letters if e.fate != "overheard" or not letters[1:]))
+        fates = list(dict.fromkeys(each.fate for each in letters))
         words = {each: f"{MARKS.get(each, '')} {each}".strip() for each in fates}
         by_enemy = (
             each if each in ("lost", "held") and not letters[1:] else words[each]
@@ -245,7 +251,7 @@ class _Spread:
         )
         needed = ", ".join(filter(None, (*dict.fromkeys(self._cut), *by_enemy, message.remark)))
         deeds = list(dict.fromkeys(each.deed for each in letters if each.deed))
-        legend = [words[each] for each in fates if each in ("waits", "ignored")]
+        legend = [_QUEUED if e == "waits" else words[e] for e in fates if e in ("waits", "ignored")]
         if self._travelled < 1:
             return ()
         if needed and not self._beside(needed, taken):

@@ -120,7 +120,7 @@ SYMBOLS: Final[tuple[Symbol, ...]] = (
     Symbol("^", "when this happens", (Prose,), pattern=r"(?m) \^ *$"),
     Symbol("‹›", "the selection", (Scene,), shown="‹ ›", pattern="‹"),
     Symbol("[]", "you can change this", (Scene,), shown="[ ]", pattern=r"(?s)\[.*─ Outcome|─ Outcome.*\["),
-    Symbol("┄", "a letter that waits", (Scene,), pattern="┄ waits"),
+    Symbol("┄", "a letter that waits to be read", (Scene,), pattern="┄ queued"),
     Symbol("●", "he acts here; in Orders, this line ran", (Scene,), pattern="(?s)─ Messages.*●"),
     Symbol("!", "a forged letter; in Orders, the line to blame", (Scene,), pattern="! forged|│[› ]!"),
     Symbol("■", "a letter arrives", (Scene,), pattern=r"→[\[‹]?■|■[\]›]?←"),

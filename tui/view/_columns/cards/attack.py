@@ -7,7 +7,6 @@ from typing import Any, Final, NamedTuple
 from engine.checker.setup import SEALS, Letter
 from engine.checker.world.state import Cut, Envelope, Move
 from engine.checker.world.trace import Trace
-from engine.grammar import upper
 from levels.cards._attack_edits import with_lie, with_lie_moved, with_lie_replaced, with_tricks
 from levels.cards.journeys import Journey
 from levels.cards.lie_form import LieForm, Part
@@ -259,8 +258,8 @@ class _Options:
         yield self._replaced("Take it back", step, None, "remove")
 
     def _part_text(self, part: Part) -> str:
-        if part.key == SEALS and isinstance(chain := part.values[part.chosen], tuple):
-            return f"[{upper(self._wording.seals(chain))}]"
+        if part.key == SEALS:
+            return "Change its seals"
         texts = (f"[{each}]" if at == part.chosen else each for at, each in enumerate(part.texts))
         return f"{part.label}: {' '.join(texts)}"
 

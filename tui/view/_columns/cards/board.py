@@ -10,7 +10,7 @@ from levels.tasks.orders import OrdersState
 from tui.view._columns.cards.attack import changes_at
 from tui.view._columns.cards.entries import BLANKS, LETTERS, Entry, entries_of
 from tui.view._columns.cards.messages import Telling
-from tui.view._columns.cards.orders import orders_of, spare_cards
+from tui.view._columns.cards.orders import Card, orders_of, spare_cards
 from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
 from tui.view._columns.description import EVIDENCE, FEW_OPTIONS, Columns, Option, Tray, World
 from tui.view.panels.body import RenderContext
@@ -112,8 +112,9 @@ class CardsBoard(NamedTuple):
             pairs = zip(worlds, captions, strict=True)
             return tuple(replace(each, caption=text, tables=each.tables[-1:]) for each, text in pairs)
         is_reading = cursor is not None and cursor[1] != WRITING and not (self.is_attack and self.is_run)
+        more = {"writing": "next-panel", "won": "up"}.get(now.phase, "")
         note = "before your edit" if self.is_stale else ""
-        return (replace(worlds[0], note=note, is_scrolling=is_reading),)
+        return (replace(worlds[0], note=note, more=more, is_scrolling=is_reading),)
 
     def _progress(self, cursor: Place | None) -> Progress | None:
         """The block that the selected entry runs, or else that of a crash. Its lines are marked after a run."""
@@ -134,6 +135,12 @@ class CardsBoard(NamedTuple):
             handler = draw_handler(self.runs[0], self.runs[0].places[entry.step][0], room)
         return handler if 0 < len(handler.lines) <= room.height else draw_code(self.night.typed, room)
 
+    def _card_text(self, block: Block, card: Card) -> str:
+        """A setting of a card that the block has already changes that line."""
+        if card.is_setting and any(each.card == card.line.card for each in self.now.orders[block]):
+            return f"Change to [{self.night.cards[card.line.card].settings[card.line.setting]}]"
+        return self.night.text(card.line)
+
     def _tray(self, cursor: Place | None) -> Tray | None:
         if cursor is None or self.source:
             return None
@@ -148,7 +155,7 @@ class CardsBoard(NamedTuple):
             return Tray("These orders are fixed", ())
         lines, cards = len(self.now.orders[block]), spare_cards(self.night, self.now.orders, block)
         tools = {("line-up", "up"): at > 0, ("line-down", "down"): at + 1 < lines, ("remove", "remove"): lines}
-        options = tuple(Option(each.key or " ", self.night.text(each.line)) for each in cards)
+        options = tuple(Option(each.key or " ", self._card_text(block, each)) for each in cards)
         settings = self.night.cards[self.now.orders[block][at].card].settings if at < lines else ()
         others = [each for n, each in enumerate(settings) if n != self.now.orders[block][at].setting]
         note = f"{{cycle}} tries: {' / '.join(others)}" if 0 < len(others) < FEW_OPTIONS else ""

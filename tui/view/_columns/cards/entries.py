@@ -1,13 +1,15 @@
 """Lists what happens in a run of cards, in order: its letters, its timeouts and its crashes."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import Final, Literal, NamedTuple
 
 from engine.checker.setup import DAWN, START, Block
+from engine.checker.world.transitions import World
 from levels.cards.journeys import Journey
 from levels.cards.tricks import Trick, tricks
 from levels.format.orders.night import Night
+from tui.view._columns.cards.wording import wording_of
 from tui.view.scenes.orders.focus import copied_letters
 from tui.view.scenes.orders.run import Run
 
@@ -62,19 +64,52 @@ def entries_of(run: Run, is_attack: bool = False) -> tuple[Entry, ...]:
     found = list[Entry]()
     for step in range(len(run.trace.moves)):
         for entry in _of_step(run, step, is_attack, step in open_steps):
-            # What a process has sent before its crash comes before that crash, if it can.
-            is_earlier = found and found[-1].kind == "crash" and _was_sent_by(entry, found[-1])
-            found.insert(len(found) - bool(is_earlier), entry)
+            found.insert(_place_for(entry, found), entry)
     return tuple(found)
 
 
-def _was_sent_by(entry: Entry, crash: Entry) -> bool:
+def _place_for(entry: Entry, earlier: Sequence[Entry]) -> int:
+    """A letter comes before its sender's later crash, unless its receiver has done something since."""
+    for at in reversed(range(len(earlier))):
+        if earlier[at].process == entry.process or earlier[at].kind == "time":
+            break
+        if was_sent_before(entry, earlier[at]):
+            return at
+    return len(earlier)
+
+
+def was_sent_before(entry: Entry, crash: Entry) -> bool:
+    """Whether the second entry is a crash, and the first a letter that its victim had sent by then."""
     journey = entry.journey
-    return (
-        journey is not None
-        and journey.sent <= crash.step
-        and journey.envelope.sender == crash.process != entry.process
-    )
+    is_own = journey is not None and journey.envelope.sender == crash.process and journey.sent <= crash.step
+    return is_own and crash.kind == "crash"
+
+
+def spies_in(night: Night, world: World) -> set[int]:
+    """The traitors whose role has no orders, and who therefore only listen and lie."""
+    roles = {each.role for each in night.headings}
+    return {each for each in world.traitors if world.setup.cast[world.machine.names[each]] not in roles}
+
+
+def twin_of(run: Run, letter: Journey) -> Journey | None:
+    """The same letter to somebody loyal, if this one goes to a traitor."""
+    traitors = run.trace.world.traitors
+    same = (each for each in run.sent_in(letter.sent) if each.envelope.letter == letter.envelope.letter)
+    twins = (each for each in same if each.envelope.receiver not in traitors)
+    return next(twins, None) if letter.envelope.receiver in traitors else None
+
+
+def _is_implied(run: Run, letter: Journey, is_attack: bool) -> bool:
+    """Whether a traitor's copy of a letter needs no row. It has one if he uses it before its twin has a row."""
+    if (twin := twin_of(run, letter)) is None:
+        return False
+    if is_attack or letter.number not in copied_letters(run):
+        return True
+    spy, wording = letter.envelope.receiver, wording_of(run.night, run.trace.world)
+    own = (each for each in run.journeys if each.envelope.sender == spy and wording.is_copied(each.envelope))
+    uses = (each.sent for each in own if each.envelope.letter.kind == letter.envelope.letter.kind)
+    is_early = any(letter.sent < each < (twin.ended or 0) for each in uses)
+    return spy in spies_in(run.night, run.trace.world) and not is_early
 
 
 @lru_cache(maxsize=8)
@@ -110,12 +145,8 @@ def _of_step(run: Run, step: int, is_attack: bool, is_open: bool) -> Iterator[En
         is_open or not (reaction.event in (START, DAWN) or run.block(step) in idle_blocks(run.night))
     ):
         yield Entry(step, "event", reaction.process)
-    sent = run.sent_in(step)
-    # A spy gets a copy of every letter, which would double the queue. Only those that he uses are listed.
-    delivered = {each.envelope.letter for each in sent if each.envelope.receiver not in trace.world.traitors}
-    delivered -= {each.envelope.letter for each in sent if not is_attack and each.number in copied_letters(run)}
     for each in _unread(run).get(step, ()):
-        if not (each.envelope.receiver in trace.world.traitors and each.envelope.letter in delivered):
+        if not _is_implied(run, each, is_attack):
             yield Entry(step, "letter", each.envelope.receiver, each)
     if move.crash is not None and reaction:
         yield Entry(step, "crash", reaction.process)

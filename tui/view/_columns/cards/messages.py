@@ -8,7 +8,16 @@ from engine.checker.setup import RESTART, START, TIMER
 from levels.cards._tally import SILENCE, Tally
 from levels.cards.journeys import Journey
 from levels.cards.outcome_table import Box
-from tui.view._columns.cards.entries import BLANKS, LETTERS, Entry, entries_of, tricks_in
+from tui.view._columns.cards.entries import (
+    BLANKS,
+    LETTERS,
+    Entry,
+    entries_of,
+    spies_in,
+    tricks_in,
+    twin_of,
+    was_sent_before,
+)
 from tui.view._columns.cards.wording import wording_of
 from tui.view._columns.description import CAPTION, DETAIL, EVIDENCE, HELPFUL, Fate, Letter, Message
 from tui.view.scenes.orders.focus import copied_letters, essential_steps, helpful_steps, letters_under_way
@@ -47,7 +56,11 @@ def messages_of(telling: Telling, has_boxes: bool = False) -> tuple[Message, ...
             continue
         row = _letter(telling, entry, entry.journey) if entry.journey else _event(telling, entry)
         rank = ranks.of(entry)
-        if telling.lesson:  # A win has no verdict to prove, and its sprites matter more.
+        if any(was_sent_before(entry, each) for each in entries[:index]) and row.sender is not None:
+            row = row._replace(remark=", ".join(filter(None, (row.remark, "sent earlier"))))
+        if (
+            telling.lesson and not run.explanation
+        ):  # A win has no verdict to prove, and its sprites matter more.
             rank = HELPFUL if rank == EVIDENCE or row.letters[0].deed else DETAIL
         letters = tuple(each._replace(at=None if has_boxes else (index, LETTERS)) for each in row.letters)
         when = _round(run, entry) if world.setup.rounds else entry.step
@@ -101,7 +114,7 @@ def _letter(telling: Telling, entry: Entry, journey: Journey) -> Message:
     is_read = journey.ended == entry.step and not journey.captured
     fate, deed = _fate(telling, entry, journey), _deed(run, entry.step) if is_read and telling.is_run else ""
     if fate not in ("ignored", "read", "waits") and is_read and telling.is_run and _is_ignored(run, entry.step):
-        remark = ", ".join(filter(None, (remark, "ignored")))
+        remark = "; ".join(filter(None, ("ignored", remark)))
     kinds = {each.kind for each in tricks_in(run) if each.at == entry.step} if telling.is_open else set()
     is_open = (
         telling.is_open
@@ -137,8 +150,7 @@ def _fate(telling: Telling, entry: Entry, journey: Journey) -> Fate:
             return "copy" if wording.is_copied(envelope) else "forged"
     if journey.ended is not None and journey.held is not None:
         return "late"
-    role = world.setup.cast[world.machine.names[envelope.receiver]]
-    if envelope.receiver in world.traitors and all(each.role != role for each in run.night.headings):
+    if envelope.receiver in spies_in(run.night, world):
         return "overheard"
     if journey.is_pending or not telling.is_run:
         return "waits"
@@ -207,6 +219,8 @@ class _Ranks:
         self._run, self._helpful = run, set(helpful_steps(run, lesson)[0])
         self._essential = set(essential_steps(run, lesson))
         self._letters = letters_under_way(run, lesson) | set(copied_letters(run))
+        twins = (twin_of(run, run.journeys[each - 1]) for each in copied_letters(run))
+        self._letters |= {each.number for each in twins if each and spies_in(run.night, run.trace.world)}
         if run.explanation and (step := run.explanation.step) is not None:
             sent, decisive = run.sent_in(step), run.journey_ending(step)
             self._letters |= set({each.envelope.letter: each.number for each in sent[:_FEW][::-1]}.values())

@@ -11,6 +11,7 @@ from levels.cards._tally import Tally, tally
 from levels.cards.outcome_table import Cell as Summary
 from levels.cards.portraits import Portrait
 from levels.format.orders.night import Night
+from tui.view._columns.cards.entries import spies_in
 from tui.view._columns.cards.messages import Telling, add_row, messages_of, with_boxes, with_round_captions
 from tui.view._columns.cards.wording import loyal_run, wording_of
 from tui.view._columns.description import (
@@ -42,21 +43,33 @@ def tally_of(run: Run) -> Tally | None:
     return None
 
 
-def _seating(picture: Picture) -> list[int]:
-    """The index in `picture.people` of each column. Scenery stands between two people, and beside more."""
-    order = list(range(len(picture.people)))
-    return [0, *order[2:], 1] if picture.world.machine.processes == 2 else order
+def _seating(night: Night, picture: Picture) -> list[int]:
+    """The index in `picture.people` of each column.
+
+    A spy sits on the road, after the first person. Scenery stands between two people, and beside more.
+    """
+    people, spies = picture.people, _spies(night, picture)
+    first, *others = (at for at, each in enumerate(people) if each.process not in (None, *spies))
+    scenery = [at for at, each in enumerate(people) if each.process is None]
+    road = [at for at, each in enumerate(people) if each.process in spies]
+    return [first, *road, *(scenery + others if len(others) == 1 else others + scenery)]
 
 
-def _columns_of(picture: Picture) -> tuple[int, ...]:
+def _spies(night: Night, picture: Picture) -> list[str]:
+    return [picture.world.machine.names[each] for each in spies_in(night, picture.world)]
+
+
+def _columns_of(night: Night, picture: Picture) -> tuple[int, ...]:
     """Each process's column. The cast is in the author's order, but processes are numbered alphabetically."""
-    seated = [picture.people[at].process for at in _seating(picture)]
+    seated = [picture.people[at].process for at in _seating(night, picture)]
     return tuple(map(seated.index, picture.world.machine.names))
 
 
-def _cast(picture: Picture, is_mine: bool, notes: Sequence[tuple[str, ...]] = ()) -> tuple[Figure, ...]:
+def _cast(
+    night: Night, picture: Picture, is_mine: bool, notes: Sequence[tuple[str, ...]] = ()
+) -> tuple[Figure, ...]:
     cast, labels = [], renaming_for(picture.world.machine.names)
-    for at in _seating(picture):
+    for at in _seating(night, picture):
         person, sprite = picture.people[at], picture.sprites[at]
         tone = LOYAL if person.process not in picture.world.enemy.traitors else "gold" if is_mine else "lie"
         tone = {"general-attacks": "attack", "general-fallen": "attack", "general-retreats": "retreat"}.get(
@@ -64,7 +77,17 @@ def _cast(picture: Picture, is_mine: bool, notes: Sequence[tuple[str, ...]] = ()
         )
         is_down = person.process in (*picture.crashed, *picture.asleep)
         own = notes[at] if notes else ()
-        cast.append(Figure(renamed(person.name, labels), sprite, tone, own, is_down, person.process is None))
+        cast.append(
+            Figure(
+                renamed(person.name, labels),
+                sprite,
+                tone,
+                own,
+                is_down,
+                person.process is None,
+                is_spy=person.process in _spies(night, picture),
+            )
+        )
     return tuple(cast)
 
 
@@ -78,7 +101,7 @@ def _notes(night: Night, picture: Picture, person: Portrait) -> tuple[str, ...]:
 def opening_world(night: Night, orders: Orders, is_mine: bool) -> World:
     """The board before the first run: the letters that these orders send at the start wait in the queue."""
     picture, rows = first_picture(night), list[Message]()
-    columns, model = _columns_of(picture), Model(picture.world.setup, orders)
+    columns, model = _columns_of(night, picture), Model(picture.world.setup, orders)
     with suppress(CodeError):
         run = Run(night, loyal_run(model))
         starts = {at for at, each in enumerate(run.reactions) if each and each.event == START}
@@ -90,7 +113,7 @@ def opening_world(night: Night, orders: Orders, is_mine: bool) -> World:
     notes = [() if _is_tabled(night, each) else _notes(night, picture, each) for each in picture.people]
     outcome = _unknown_outcome(night, picture)
     votes = [Table("Votes", (*outcome.rows, TableRow({})))] if "Votes" in night.sections else []
-    return World(_cast(picture, is_mine, notes), tuple(rows), (*votes, outcome))
+    return World(_cast(night, picture, is_mine, notes), tuple(rows), (*votes, outcome))
 
 
 def _is_tabled(night: Night, person: Portrait) -> bool:
@@ -100,7 +123,7 @@ def _is_tabled(night: Night, person: Portrait) -> bool:
 
 def _unknown_outcome(night: Night, picture: Picture) -> Table:
     """A question mark for everybody who may have an outcome."""
-    setup, people = picture.world.setup, [picture.people[at] for at in _seating(picture)]
+    setup, people = picture.world.setup, [picture.people[at] for at in _seating(night, picture)]
     roles = (
         {each.role for each in night.open} if "Outcome" in night.sections else {e.role for e in night.figures}
     )
@@ -114,13 +137,13 @@ def _unknown_outcome(night: Night, picture: Picture) -> Table:
 
 
 def columns_in(run: Run) -> tuple[int, ...]:
-    return _columns_of(_picture_in(run, 0))
+    return _columns_of(run.night, _picture_in(run, 0))
 
 
 @lru_cache(maxsize=8)
 def run_world(telling: Telling) -> World:
     """A run with its end, if it has been run. Notes that have changed are its outcome, and the rest stay."""
-    run, found = telling.run, tally_of(telling.run)
+    run, night, found = telling.run, telling.run.night, tally_of(telling.run)
     first, last = _picture_in(run, 0), _picture_in(run, len(run.frames))
     has_boxes = telling.is_open and found is not None and bool(found.table.boxes)
     rows = with_boxes(telling, found) if found and has_boxes else messages_of(telling)
@@ -135,14 +158,15 @@ def run_world(telling: Telling) -> World:
     def cast_before(row: Message) -> tuple[Figure, ...]:
         step = 0 if run.trace.world.setup.rounds else min(row.arrives, len(run.reactions))
         picture = _picture_in(run, run.places[step - 1][0]) if step else first
-        return _cast(picture if len(picture.people) == len(first.people) else first, telling.is_mine)
+        return _cast(night, picture if len(picture.people) == len(first.people) else first, telling.is_mine)
 
-    cast = _cast(shown, telling.is_mine, kept)
+    cast = _cast(night, shown, telling.is_mine, kept)
     return World(cast, rows, tuple(_tables(telling, shown, changed)), cast_before=cast_before)
 
 
 def _tables(telling: Telling, picture: Picture, changed: Sequence[str]) -> Iterator[Table]:
-    found, seating, night = tally_of(telling.run), _seating(picture), telling.run.night
+    found, night = tally_of(telling.run), telling.run.night
+    seating = _seating(night, picture)
     names = [picture.people[at].name for at in seating]
     if found and (votes := list(_rows(found, "Votes", names))):
         yield Table("Votes", tuple(votes))
