@@ -36,6 +36,8 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
     left = _goal(goal, width - needed, glyphs) if goal else part(header.title, "plain bold")
     if width_of(you + left + spent + target) > width:
         target = brief
+    if dots and goal and width_of(you + bare + spent + target) + dots <= width:
+        left = _goal(goal, width - width_of(you + spent + target) - dots, glyphs)
     if width_of(you + left) + needed <= width:
         left = you + left
     clock, short_clock = (part(text and gap + text, "muted") for text in (header.clock, header.short_clock))

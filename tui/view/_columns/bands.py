@@ -22,7 +22,10 @@ from tui.view.panels.lines import Place, wrap
 from tui.view.scenes.sketch import Sketch
 
 _MOST_FOR_ARROWS: Final = 2
-"""Among more correspondents, even a single letter is written under its receiver, to line up with the others."""
+"""Among more correspondents, even a single letter is written under its receiver, to line up with the others.
+
+That does not hold beside a spy, whose letters are all single.
+"""
 
 
 def draw_title(sheet: Sketch, y: int, text: str, left: int = 0, right: int | None = None) -> int:
@@ -38,7 +41,7 @@ class Queue:
     def __init__(self, world: World, lanes: Lanes, cursor: Place | None) -> None:
         self._world, self._lanes, self._cursor = world, lanes, cursor
         self._lifelines = [x for at, x in lanes.xs.items() if not world.cast[at].is_scenery]
-        self._has_arrows = sum(not (e.is_scenery or e.is_spy) for e in world.cast) <= _MOST_FOR_ARROWS
+        self._has_arrows = len(self._lifelines) <= _MOST_FOR_ARROWS or any(each.is_spy for each in world.cast)
         self._laid = [self._lay_out(each) for each in world.messages]
         rows = enumerate(world.messages)
         self._selected = next((at for at, each in rows if cursor in each.stops.values()), None)

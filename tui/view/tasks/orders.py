@@ -21,6 +21,7 @@ from levels.key_text import KeyText, template
 from levels.phrases import amount, count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.tasks.orders import OrdersState, StandingOrders
+from tui.view._columns.cards.wording import without_initials
 from tui.view._columns.names import renaming_for
 from tui.view.board import Board, Panel
 from tui.view.boards import goal
@@ -122,13 +123,14 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
 def build_scene(snapshot: Snapshot, task: StandingOrders) -> OrdersScene:
     night, now = task.night, _with_draft(task, snapshot.run.now, snapshot.drafts.get(0, ""))
     run, twin, third, *_ = *_runs(night, now), None, None, None
+    cause = _with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now)
     return OrdersScene(
         night,
         now,
         run,
         headline=_headline(snapshot, task) if now.phase == "won" else "",
-        cause=_with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now),
-        story=_story(task, now, run),
+        cause=without_initials(cause, run),
+        story=without_initials(_story(task, now, run), run),
         covers=("orders", "run", "code"),
         twin=twin,
         third=third,

@@ -57,8 +57,11 @@ class CardsBoard(NamedTuple):
 
     @property
     def blamed(self) -> tuple[Block, int | None] | None:
-        """The block and line to blame, if any; None once the orders have changed, or during an attack."""
-        found = self.runs[0].explanation if self.runs and not (self.is_stale or self.is_attack) else None
+        """The block and line to blame, if any. Orders that have changed, hold or are under attack have none."""
+        holds = self.now.phase == "won" and not (self.night.attack_wins or self.night.impossible)
+        found = (
+            self.runs[0].explanation if self.runs and not (self.is_stale or self.is_attack or holds) else None
+        )
         return (found.block, found.line) if found and found.block else None
 
     def entry_at(self, cursor: Place | None) -> Entry | None:

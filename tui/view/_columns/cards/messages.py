@@ -58,9 +58,8 @@ def messages_of(telling: Telling, has_boxes: bool = False) -> tuple[Message, ...
         rank = ranks.of(entry)
         if any(was_sent_before(entry, each) for each in entries[:index]) and row.sender is not None:
             row = row._replace(remark=", ".join(filter(None, (row.remark, "sent earlier"))))
-        if (
-            telling.lesson and not run.explanation
-        ):  # A win has no verdict to prove, and its sprites matter more.
+        if telling.lesson and not (run.night.attack_wins or run.night.impossible):
+            # Orders that hold have no verdict to prove, and the sprites matter more.
             rank = HELPFUL if rank == EVIDENCE or row.letters[0].deed else DETAIL
         letters = tuple(each._replace(at=None if has_boxes else (index, LETTERS)) for each in row.letters)
         when = _round(run, entry) if world.setup.rounds else entry.step

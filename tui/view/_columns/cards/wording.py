@@ -14,6 +14,8 @@ from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
 from levels.cards.journeys import journeys_of, reactions_of
 from levels.format.orders.night import Night
+from levels.key_text import KeyText, template
+from tui.view.scenes.orders.run import Run
 
 _SENDER: Final = object()
 """Stands for a field that names the letter's sender, or has only his seal."""
@@ -93,6 +95,15 @@ class Wording:
         fields = (each for each in self._fields(envelope) if each[0] != SEALS)
         names = [value for field, value in fields if (kind, field, _SENDER) in self._usual]
         return names != [_SENDER] * len(names) if names else bool(writers) and envelope.sender not in writers
+
+
+def without_initials(text: str, run: Run | None) -> str:
+    """A text that calls a run's letters as the board does: "OPEN 1", and not "OPEN 1 (CS)"."""
+    for words in {run.words(each.envelope) for each in run.journeys} if run else ():
+        letter, _, initials = words.rpartition(" (")
+        if letter and initials.endswith(")") and words in text:
+            text = KeyText(template(text).replace(words, letter))
+    return text
 
 
 def loyal_run(world: World) -> Trace:
