@@ -105,7 +105,7 @@ class Keyboard:
         if held:
             self.explain(f"{shown(key)} was held down, so its repeats were ignored.")
         else:
-            self.explain(f"Ignored a second {shown(key)}, as it cannot be undone. Press it again to confirm.")
+            self.explain(f"Ignored a second {shown(key)}. Press it again to confirm.")
         return False
 
     def _accepts_click(self, event: events.MouseDown) -> bool:

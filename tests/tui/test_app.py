@@ -272,6 +272,7 @@ async def test_stray_keys_change_nothing(small_app: Make) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_enter_after_a_loss_goes_back_instead_of_to_the_next_level(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
@@ -427,6 +428,7 @@ async def test_every_bundled_theme_is_registered(small_app: Make, theme: str) ->
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_footer_shows_only_dialog_keys_while_a_dialog_is_open(small_app: Make) -> None:
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:

@@ -34,6 +34,7 @@ async def test_unknown_theme_falls_back_to_the_default(small_app: Make, theme: A
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_claim_accepts_only_digits_and_asks_again_if_rejected(
     small_app: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -72,6 +72,7 @@ async def test_the_board_shows_the_new_text(watch: Callable[[str], WatchingApp])
         assert app.screen.board.story.startswith("All that he needs")
 
 
+@pytest.mark.usefixtures("ring")
 async def test_errors_cover_the_board_until_the_file_is_fixed(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:
@@ -91,6 +92,7 @@ async def test_errors_cover_the_board_until_the_file_is_fixed(watch: Callable[[s
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_moves_that_are_no_longer_possible_are_counted(watch: Callable[[str], WatchingApp]) -> None:
     app = watch(LEVEL)
     async with app.run_test(size=SMALL) as pilot:

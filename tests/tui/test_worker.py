@@ -28,6 +28,7 @@ def may_play(monkeypatch: pytest.MonkeyPatch) -> Iterator[Event]:
     event.set()
 
 
+@pytest.mark.usefixtures("ring")
 async def test_a_burst_of_keys_reaches_the_dialog_that_a_move_opens(tmp_path: Path) -> None:
     async with player(tmp_path, pack=PACK, lesson=(), start="lies") as traitor:
         await traitor.begin()

@@ -78,9 +78,11 @@ class Keys:
         """Claim that the goal is impossible. A board in columns offers that once a run has failed."""
         you = self.you
         await you.settled()
-        if you.screen._in_columns and "i" not in you.footer:
+        await you.predict()
+        while you.screen._in_columns and "i" not in you.footer and you.match.status == "playing":
             await self.run()
             await you.settled()
+            await you.predict()
         await self.key("i")
         await you.settled()
         if isinstance(you.screen, Confirm):

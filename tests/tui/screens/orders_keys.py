@@ -8,6 +8,7 @@ from levels.cards._drafts import drafted
 from levels.cards.edits import Edit
 from levels.cards.lie_switches import switches
 from levels.tasks.orders import CLAIM, label_of
+from tui.screens.cards.lie_dialog import LieDialog
 from tui.view._columns.cards.attack import changes_at
 from tui.view._columns.cards.entries import BLANKS, LETTERS, entries_of
 from tui.view._columns.cards.orders import spare_cards
@@ -59,6 +60,7 @@ async def _edit(player, night, edit):
 
 
 async def _interfere(player, trick):
+    before = player.match.run.now.trace
     for at, index in _changes_for(player.screen.board.scene.run, trick):
         changes = changes_at(player.screen.board.scene.run, at)
         if len(changes) == 1 and changes[0].key:
@@ -67,36 +69,56 @@ async def _interfere(player, trick):
         await player.hands.select(at)
         await (player.hands.option(index) if changes[index].key else player.hands.tool(changes[index].command))
     await player.settled()
+    if isinstance(player.screen, LieDialog):
+        await _fill_in_form(player, before, trick)
     if player.match.drafts:  # A trick that wins waits for enter.
         await player.hands.run()
+
+
+async def _fill_in_form(player, before, trick):
+    """Only the optional levels have a part with too many values for the tray. The lie keeps its step."""
+    dialog, trace = player.screen, player.match.run.now.trace
+    wanted = _envelope(with_tricks(before, trick), trick.at)
+    [lie] = [e for e in dialog.form.lies if _envelope(e.applied_to(trace), e.at) == wanted][:1]
+    for row in count():
+        if row == len(dialog.parts):
+            break
+        part = dialog.parts[row]
+        right = (part.values.index(dialog.form.lies[lie].get(part.key)) - part.chosen) % len(part.values)
+        await player.strike(*["down"] * ((row - dialog.row) % len(dialog.parts)), *["right"] * right)
+    await player.press("enter")
+
+
+def _envelope(trace, step):
+    return trace.world.envelope(trace.world.lies(trace.states[step])[trace.moves[step].subject])
 
 
 def _changes_for(run, trick):
     """The options that lead to a trick, as cursor positions with indices. The closest lie is tried first."""
     wanted, order = with_tricks(run.trace, trick), count()
 
-    def envelope(trace, step):
-        move = trace.moves[step]
-        return trace.world.envelope(trace.world.lies(trace.states[step])[move.subject])
-
     def distance(trace, step):
         if trick.move.kind != "lie":
             return 0
-        one, other = envelope(trace, step).letter, envelope(wanted, trick.at).letter
+        one, other = _envelope(trace, step).letter, _envelope(wanted, trick.at).letter
         parts = zip((*one.values, trace.moves[step].crash), (*other.values, trick.move.crash), strict=False)
-        is_other = (one.kind, envelope(trace, step).receiver) != (
+        is_other = (one.kind, _envelope(trace, step).receiver) != (
             other.kind,
-            envelope(wanted, trick.at).receiver,
+            _envelope(wanted, trick.at).receiver,
         )
         return 9 * is_other + sum(a != b for a, b in parts) + abs(step - trick.at)
 
     places = [(at, LETTERS) for at, each in enumerate(entries_of(run, True)) if each.step >= trick.at]
-    places += [(envelope(wanted, trick.at).receiver, BLANKS)] if trick.move.kind == "lie" else []
+    places += [(_envelope(wanted, trick.at).receiver, BLANKS)] if trick.move.kind == "lie" else []
     queue, seen = [(0, next(order), run, places, [])], set()
     while queue:
         _, _, run, places, path = heappop(queue)
         for at in places:
             for index, change in enumerate(changes_at(run, at)):
+                if change.make is None:
+                    if path and entries_of(run, True)[at[0]].step == trick.at:
+                        return [*path, (at, index)]
+                    continue
                 trace, focus = change.make()
                 if trace.moves == wanted.moves:
                     return [*path, (at, index)]

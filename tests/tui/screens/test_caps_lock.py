@@ -11,7 +11,7 @@ from tui.screens.dialogs import BeginAgain
 
 async def test_r_and_enter_with_caps_lock_lose_no_work(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
-        await traitor.press("5 r")
+        await traitor.press("1 space")
         drafts = dict(traitor.match.drafts)
         await traitor.press("R")
         assert isinstance(traitor.screen, BeginAgain)
@@ -30,7 +30,7 @@ async def test_r_and_enter_with_caps_lock_lose_no_work(tmp_path: Path) -> None:
 @pytest.mark.soak
 async def test_u_with_caps_lock_is_distinguished_from_undo(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
-        await traitor.press("r U")
+        await traitor.press("1 space U")
         assert traitor.sentence == "There is nothing to redo; u undoes. Is Caps Lock on?"
 
 

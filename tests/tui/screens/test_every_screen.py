@@ -28,8 +28,9 @@ async def test_home_and_end_jump_to_the_ends_of_every_list(tmp_path: Path) -> No
         assert someone.screen.selected == someone.screen.ids[-1]
         await someone.press("escape")
 
-        await someone.play("seven-tents")
-        for key, cursor in (("end", max(someone.panel.choices)), ("home", min(someone.panel.choices))):
+        await someone.play("post-office")
+        lines = list(someone.panel.choices)
+        for key, cursor in (("end", lines[-1]), ("home", lines[0])):
             await someone.press(key)
             assert someone.panel.cursor == cursor
 

@@ -96,9 +96,9 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     async with player(tmp_path / "ada", (120, 36), start="paymaster") as ada:
-        assert "f" not in ada.footer
+        assert "dare" in ada.screen.inactive_commands()
         await ada.press("enter")
-        assert ada.footer["f"] == "dare a friend"
+        assert "dare" not in ada.screen.inactive_commands()
         await ada.press("f s enter")
         assert line_in(ada.shown(), BREAKIT) in Path("orders-for-a-friend.txt").read_text()
         await ada.press("enter x f")

@@ -13,6 +13,7 @@ from tui.view.game_board import board_of
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_game_resumes_with_its_drafts(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
         traitor.skip_stage()
@@ -51,6 +52,7 @@ async def test_game_resumes_with_its_drafts(tmp_path: Path) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_game_resumes_between_stages_after_a_loss_or_during_a_claim(tmp_path: Path) -> None:
     async with player(tmp_path) as city:
         await city.play("last-word")

@@ -51,6 +51,7 @@ async def test_the_last_word_is_won_through_a_pipe_as_on_the_screen(tmp_path: Pa
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_the_fourth_general_is_argued_through_a_pipe_as_on_the_screen(tmp_path: Path) -> None:
     async with player(tmp_path / "screen", start="the-fourth-general") as traitor:
         await win_stage(traitor)

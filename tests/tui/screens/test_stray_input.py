@@ -12,7 +12,6 @@ from textual import events
 
 from levels.session.session import Session
 from tests.earlier_levels import earlier_pack
-from tests.tui.screens.cards.test_standing_orders import FIRST_WIN
 from tests.tui.screens.generals.test_oracle import quick, until
 from tests.tui.screens.player import BriefingScreen, CampaignScreen, Player, PlayScreen, keys, player
 from tui.input.guard import AUTO_REPEAT, InputGuard
@@ -112,9 +111,13 @@ async def test_a_double_enter_places_no_bet(tmp_path: Path) -> None:
     async with typist(tmp_path, pack=earlier_pack("last-word"), lesson=()) as you:
         await you.type("enter", 5, 0.15)
         assert isinstance(you.screen, BriefingScreen)
-        assert you.sentence == "Ignored a second enter, as it cannot be undone. Press it again to confirm."
+        assert you.sentence == "Ignored a second enter. Press it again to confirm."
         await you.type("enter", 0.4)
         assert isinstance(you.screen, PlayScreen)
+
+
+FIRST_WIN = "down down x 3 4 1 end 1 2 enter"
+"""The keys that win the first stage of `post-office`."""
 
 
 @pytest.mark.soak
@@ -122,7 +125,7 @@ async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(worker, "HOLD_SECONDS", 0)
-    async with typist(tmp_path, start="paymaster") as you:
+    async with typist(tmp_path, start="post-office") as you:
         await you.type(FIRST_WIN)
         while any(you.app.waiting_keys()):
             await you.type("")
@@ -131,7 +134,7 @@ async def test_a_night_is_won_by_one_burst_however_slow_the_moves_are(
 
 @pytest.mark.soak
 async def test_enter_typed_during_the_winning_search_does_not_skip_the_lesson(tmp_path: Path) -> None:
-    async with typist(tmp_path, start="paymaster") as you:
+    async with typist(tmp_path, start="post-office") as you:
         await you.type(f"{FIRST_WIN} enter enter")
         while any(you.app.waiting_keys()):
             await you.type("")

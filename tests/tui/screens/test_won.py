@@ -45,7 +45,7 @@ async def test_level_is_won_with_the_keyboard_alone(id: str, tmp_path: Path) -> 
             assert someone.match.status in ("between", "won"), someone.shown()
             assert_shows(someone, someone.screen.result.ending.headline)
         assert someone.stars == 3, someone.result
-        assert_shows(someone, "V I C T O R Y ◆ ◆ ◆")
+        assert someone.says("V I C T O R Y ◆ ◆ ◆")
     assert someone.home.progress().stars(id) == 3
     assert someone.home.progress().unfinished == ()
 

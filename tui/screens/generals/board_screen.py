@@ -132,7 +132,9 @@ class BoardScreen(GameScreen):
         if isinstance(board.scene, InColumns) and not self._READ_ONLY:
             header = with_dots(header, self.match.step.position.visible_snapshot, view.glyphs)
             # A green goal would give the outcome away before the run.
-            goal = goal if goal is None or self._stage_over else replace(goal, holds=None, promises=())
+            if goal and not self._stage_over:
+                promises = tuple(replace(each, holds=None) for each in goal.promises)
+                goal = replace(goal, holds=None, promises=promises)
         # In a replay the title matters more: it says whose game this is.
         self.query_one(HeaderLine).show(header, None if self._READ_ONLY else goal)
         if view.glyphs is not self._glyphs:

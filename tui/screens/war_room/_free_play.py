@@ -11,6 +11,7 @@ from levels.war_room._free_play import TITLE, Dials, Value
 from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, bindings
 from tui.screens.base import GameScreen
+from tui.view._columns.description import FEW_OPTIONS
 from tui.view._columns.footer import footer_for
 from tui.view._columns.free_play import LABELS, board_of, story
 from tui.view._columns.layout import draw_board
@@ -130,10 +131,11 @@ class FreePlayScreen(GameScreen):
         if spot and spot.node is not None:
             name, values, _ = self._selected
             self._set(name, values[spot.node])
-        elif spot and spot.at[0] == self.cursor:
-            self.action_change()
         elif spot:
+            was_selected = spot.at[0] == self.cursor
             self._select(spot.at[0])
+            if was_selected or len(self._selected[1]) <= FEW_OPTIONS:
+                self.action_change()
 
     def do_open_situation(self) -> None:
         self.game._free_play = self.dials

@@ -228,6 +228,8 @@ class _Spread:
             style = "gold" if letter.at else "muted"
         text, style = _labelled(letter, text, style, self._cursor)
         x = lanes.left_of(letter.column, text)
+        if cell_len(text) > self._room[letter.column]:  # Its brackets need the margin.
+            x = max(0, min(lanes.xs[letter.column] - cell_len(text) // 2, lanes.width - cell_len(text)))
         if not self._message.letters[1:]:
             is_right, gap = letter.column > self._sender, _LEAST_LINE - 1
             x = (

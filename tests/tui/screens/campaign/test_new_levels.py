@@ -23,9 +23,9 @@ async def test_nothing_is_new_after_the_first_level(tmp_path: Path, start: str |
         await newcomer.press("" if start else "enter")
         await newcomer.press("x enter")
         await newcomer.onwards()
-        await newcomer.press("enter x enter")
+        await newcomer.press("down x enter")
         await newcomer.onwards()
-        await newcomer.press("enter enter x enter")
+        await newcomer.press("down down x enter")
         await newcomer.onwards()
         await win_stage(newcomer)
         assert newcomer.stars == 3
@@ -49,16 +49,15 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
     mark_shown(Home(tmp_path))
     async with player(tmp_path) as somebody:
         await somebody.play("dead-or-slow")
-        assert not somebody.says("held 0 of 1")
-        await somebody.press("enter")
-        assert somebody.says("held 0 of 1")
+        await somebody.press("space")
+        assert somebody.says("ASK: held")
         await somebody.press("escape enter")
         await somebody.play("one-last-letter")
         await somebody.press("x enter")
         await somebody.onwards()
-        await somebody.press("enter x enter")
+        await somebody.press("down x enter")
         await somebody.onwards()
-        await somebody.press("enter enter x enter")
+        await somebody.press("down down x enter")
         await somebody.onwards()
         await win_stage(somebody)
         await somebody.press("enter")
@@ -67,7 +66,7 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
         assert isinstance(somebody.screen, CampaignScreen)
         assert f"{shipped().level('dead-or-slow').title} is unfinished" in somebody.sentence
         await somebody.press("enter")
-        assert somebody.says("held 0 of 1")
+        assert somebody.says("ASK: held")
 
 
 @pytest.mark.soak

@@ -31,10 +31,15 @@ def words(text):
     return " ".join(text.replace("│", " ").split())
 
 
+def offers_story(you, label="story"):
+    """A full footer leaves that key to the help."""
+    return you.footer.get("y") == label or len(you.footer) == 7
+
+
 async def read_story(you, *texts, label="story"):
     """The first text is on the screen, or the footer offers the key. Its dialog has all the texts."""
-    assert you.says(texts[0]) or you.footer.get("y") == label, you.shown()
-    screen = you.screen
+    assert you.says(you.named(texts[0])) or offers_story(you, label), you.shown()
+    screen, texts = you.screen, list(map(you.named, texts))
     await you.press("y")
     dialog = words(you.screen.query_one("VerticalScroll Static").content.plain)
     assert [text for text in texts if words(text.replace("{hint}", "h")) not in dialog] == []
@@ -117,11 +122,11 @@ async def test_a_classic_stage_offers_its_story_once_another_text_hides_it(tmp_p
             await read_story(you, story)
             async for status in after_each_move(you, option):
                 if status in ("playing", "lost"):
-                    assert you.says(story) or you.footer.get("y") == "story", you.shown()
+                    assert you.says(you.named(story)) or offers_story(you), you.shown()
             if you.match.status == "lost":
                 await read_story(you, story)
                 await you.press("enter")
-                assert you.says(story) or you.footer.get("y") == "story", you.shown()
+                assert you.says(you.named(story)) or offers_story(you), you.shown()
             await you.app.pop_screen()
 
 

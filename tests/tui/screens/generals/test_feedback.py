@@ -22,9 +22,9 @@ FAILURES = {
         "enter",
     ),
     "the-order": "r enter",
-    "retreat-to-be-safe": "1 enter enter",
+    "retreat-to-be-safe": "enter",
     "who-lied": "space 2 space 3 space enter",
-    "secure": "enter enter",
+    "secure": "enter",
 }  # fmt: skip
 PLANS = {
     "twenty-envoys": "enter space right enter right enter",
@@ -59,10 +59,10 @@ async def test_a_failed_try_is_labelled_and_explained_above_the_rule(where: str,
         assert someone.says(board.rules) if has_rule else "Rule:" not in someone.shown()
 
 
-async def test_a_refused_move_says_why(tmp_path: Path) -> None:
+async def test_the_player_cannot_exceed_their_budget(tmp_path: Path) -> None:
     async with playing("instant", tmp_path) as someone:
-        await someone.press("z right z right z enter")
-        assert someone.sentence == "At most 2 of these can be delayed."
+        await someone.press("z right z right z")
+        assert someone.shown().count("║") == 1, "a delay too many replaces the earlier ones"
 
 
 @pytest.mark.sample(every=2)

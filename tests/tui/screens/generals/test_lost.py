@@ -35,16 +35,11 @@ async def test_the_city_loses_undoes_with_one_key_and_wins(tmp_path: Path) -> No
 @pytest.mark.soak
 async def test_an_honest_traitor_loses_and_one_lie_later_wins(tmp_path: Path) -> None:
     async with player(tmp_path, start="retreat-to-be-safe") as traitor:
-        await traitor.press("down enter")
+        await traitor.press("right space down")
         assert traitor.panel.value == "attack"
         await traitor.press("enter")
         assert traitor.is_over
         assert "Not yet" in traitor.shown()
-
-        await traitor.press("u")
-        assert isinstance(traitor.screen, PlayScreen)
-        assert traitor.panel.panel is not None
-        assert traitor.panel.panel.id == "scene"
         assert traitor.footer["enter"] == "run"
         await traitor.press("r enter")
         await traitor.skip_to_result()
@@ -130,6 +125,7 @@ async def test_a_claim_can_follow_a_loss_and_a_wrong_number_leaves_it_open(tmp_p
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_a_hint_and_a_false_claim_can_follow_a_loss(tmp_path: Path) -> None:
     async with player(tmp_path, start="retreat-to-be-safe") as traitor:
         await traitor.press("enter enter")

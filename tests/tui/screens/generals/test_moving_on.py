@@ -30,7 +30,7 @@ async def test_the_key_and_the_button_appear_after_a_right_case(tmp_path):
 @pytest.mark.soak
 async def test_moving_on_after_a_miss_does_not_bring_back_the_streak(tmp_path):
     async with player(tmp_path, (120, 36), start=LEVEL) as you:
-        await you.press("i enter")
+        await you.hands.claim()
         answer(you.match)
         you.match.dispatch()
         answer(you.match, right=False)

@@ -64,6 +64,7 @@ async def lean(player: Player, but: str = "") -> None:
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("number_claims")
+@pytest.mark.usefixtures("ring")
 async def test_stray_keys_at_every_step_of_a_claim(tmp_path: Path) -> None:
     async with player(tmp_path) as traitor:
         road = traitor.screen.road
@@ -138,6 +139,7 @@ async def every_key_in_play(player: Player, but: str) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_every_key_works_or_explains_why_not_as_traitor(tmp_path: Path) -> None:
     async with player(tmp_path, start="another-round") as traitor:
         await every_key_in_play(traitor, but="q")

@@ -73,6 +73,7 @@ async def test_game_against_an_oracle_resumes_where_it_left_off(tmp_path: Path) 
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_cancelled_stage_start_can_be_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async with player(tmp_path) as somebody:
         somebody.app.open_level(loads(EVENINGS, "beside.toml"))

@@ -31,6 +31,7 @@ from tui.screens import worker
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Missed, Notice
 from tui.screens.generals.play import WatchScreen
+from tui.view._columns.footer import NOT_SHOWN
 from tui.view.game_board import board_of
 
 UNKNOWN = Solution("unknown", "lies", None, Explanation("limit", "It was stopped."), 0)
@@ -114,6 +115,7 @@ async def at_the_tents(
 # Hints.
 
 
+@pytest.mark.usefixtures("ring")
 async def test_three_hints_are_shown_in_order(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         titles, said = [], []
@@ -124,7 +126,7 @@ async def test_three_hints_are_shown_in_order(tmp_path: Path) -> None:
             said.append(traitor.screen._lines[0])
             assert ("Ask again for a bigger hint." in traitor.screen._lines) == (len(titles) < 3)
             assert traitor.match.step.position.snapshot.forecast == (len(titles) > 1)
-            assert any("also shows the votes" in line for line in traitor.screen._lines) == (len(titles) == 2)
+            assert any("would end" in line for line in traitor.screen._lines) == (len(titles) == 2)
             await traitor.press("enter")
             assert isinstance(traitor.screen, PlayScreen)
         assert titles == ["Hint 1 of 3", "Hint 2 of 3", "Hint 3 of 3"]
@@ -176,6 +178,7 @@ async def test_first_oracle_query_warns_that_it_costs_a_star(tmp_path: Path) -> 
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_hint_after_a_wrong_tent_names_the_losing_move(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("enter")
@@ -191,6 +194,7 @@ async def test_hint_after_a_wrong_tent_names_the_losing_move(tmp_path: Path) -> 
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_oracle_line_can_be_toggled(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path, (120, 36)) as traitor:
         assert "winnable" not in traitor.shown()
@@ -225,6 +229,7 @@ async def test_oracle_line_is_visible_with_a_one_line_goal(tmp_path: Path) -> No
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("1 enter r")
@@ -254,6 +259,7 @@ async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Pat
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_missed_solution_can_be_watched_after_a_false_claim(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("i")
@@ -307,6 +313,7 @@ async def test_level_help_omits_war_room_keys(tmp_path: Path) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_watching_the_missed_solution_is_optional(tmp_path: Path) -> None:
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("i enter")
@@ -374,6 +381,7 @@ async def test_keys_work_while_the_oracle_is_searching(tmp_path: Path, slow: Slo
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_move_during_a_hint_search_is_applied_and_the_hint_is_for_the_new_position(
     tmp_path: Path, slow: Slow
 ) -> None:
@@ -391,6 +399,7 @@ async def test_move_during_a_hint_search_is_applied_and_the_hint_is_for_the_new_
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_oracle_line_updates_in_the_background_for_the_latest_position(
     tmp_path: Path, slow: Slow
 ) -> None:
@@ -415,10 +424,10 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await traitor.press("enter")
-        await quick(traitor, "i")
+        await quick(traitor, "i enter")
         await until(traitor, "Checking your claim")
         assert traitor.match.false_claims == 0
         here = traitor.chosen
@@ -430,6 +439,7 @@ async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_pat
         assert traitor.match.false_claims == 1
 
 
+@pytest.mark.usefixtures("ring")
 async def test_cancelled_claim_costs_nothing(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "i enter")
@@ -442,6 +452,7 @@ async def test_cancelled_claim_costs_nothing(tmp_path: Path, slow: Slow) -> None
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("number_claims")
+@pytest.mark.usefixtures("ring")
 async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "i 1 enter")
@@ -455,6 +466,7 @@ async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow) -
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_a_loss_is_shown_at_once_and_undo_waits_for_the_review(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "1 enter enter u")
@@ -571,3 +583,13 @@ async def test_escape_cancels_the_oracle_agent_and_the_dispatch(tmp_path: Path, 
         await traitor.press("enter")
         assert match.over
         assert match.run.now.decisions[1] == "attack"
+
+
+async def test_in_columns_the_last_hint_names_a_change_in_any_round_and_a_false_claim_is_free(tmp_path):
+    async with at_the_tents(tmp_path) as traitor:
+        await traitor.press("enter i")
+        assert (traitor.sentence, traitor.match.false_claims) == (NOT_SHOWN, 0)
+        await traitor.press("1 space h y enter h")
+        assert any("also shows the votes" in line for line in traitor.screen._lines)
+        await traitor.press("enter h")
+        assert "RETREAT" in traitor.screen._lines[0] or "nothing" in traitor.screen._lines[0]

@@ -36,7 +36,7 @@ async def test_a_lost_game_is_replayed_from_the_campaign(tmp_path: Path) -> None
         await city.play("one-last-letter")
         await city.press("x enter")
         await city.onwards()
-        await city.press("enter escape")
+        await city.press("escape")
         assert "r" not in city.footer
         await city.press("r")
         # That play is still open, and the oracle would help to win it.

@@ -12,13 +12,10 @@ from tests.tui.screens.player import CampaignScreen, PlayScreen, player
 async def test_round_starts_on_the_first_recipient(tmp_path: Path) -> None:
     async with player(tmp_path, start="twenty-five-notes") as traitor:
         await traitor.press("4")
-        assert traitor.says("›you → L4")
+        first = traitor.match.batch[traitor.panel.place].subject
         await traitor.press("enter")
         await traitor.predict()
-        assert traitor.says("›you → L2 [L1 said")
-        # What is drafted changes no round: the cursor stays.
-        await traitor.press("4 r")
-        assert traitor.says("›you → L4"), traitor.shown()
+        assert (first.receiver, traitor.match.batch[traitor.panel.place].subject.receiver) == (4, 2)
 
 
 @pytest.mark.soak

@@ -48,7 +48,7 @@ async def test_selection_drafts_and_focus_survive_every_size(tmp_path: Path) -> 
 @pytest.mark.soak
 async def test_dialog_survives_a_resize(tmp_path: Path) -> None:
     async with player(tmp_path, start="the-fourth-general") as traitor:
-        await traitor.press("down i")
+        await traitor.press("?")
         for width, height in SIZES:
             await traitor.resize(width, height)
         await traitor.press("escape")

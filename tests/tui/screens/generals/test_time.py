@@ -20,7 +20,7 @@ async def test_undo_and_redo_go_all_the_way_back_and_forward(tmp_path: Path) -> 
     async with player(tmp_path, start="shared-seals") as traitor:
         await traitor.press("u")
         assert traitor.sentence == "There is nothing to undo."
-        await traitor.press("r enter enter")
+        await traitor.press("r enter")
         there = board_of(traitor.match)
         await traitor.press("u*6")
         assert traitor.match.run.picks == ()
@@ -95,6 +95,7 @@ async def test_the_war_room_forecasts_from_the_start(tmp_path: Path) -> None:
         assert traitor.shown().count("3 ATTACK") == 2
 
 
+@pytest.mark.usefixtures("ring")
 async def test_old_branches_are_reachable_by_keyboard_in_the_timeline(tmp_path: Path) -> None:
     async with player(tmp_path, start="shared-seals") as traitor:
         await traitor.press("enter")

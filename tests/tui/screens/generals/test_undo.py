@@ -48,7 +48,8 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
     if session.status not in ("playing", "lost"):
         return
     await someone.settled()
-    while "undo" in someone.screen.board.moves:
+    orders = someone.screen._orders
+    while "undo" in someone.screen.board.moves and not (orders and orders._is_at_start):
         before, board, rejected = screen_text(someone), seen(session), session.step.position.rejected
         drafts = dict(session.drafts)
         await someone.press("u")
@@ -97,7 +98,7 @@ async def test_arrows_and_moves_can_be_undone_in_every_stage(id, tmp_path):
 async def test_undoing_a_selection_is_reported(stage, tmp_path):
     async with player(tmp_path) as someone:
         await someone.app.push_screen(PlayScreen(opened(*stage)))
-        await someone.press("space space")
+        await someone.press("right space" if stage[0] == "the-fourth-general" else "space space")
         title = someone.match.step.position.node.title
         await someone.press("u")
         assert someone.says(f"Undone: {someone.named(title)}.")

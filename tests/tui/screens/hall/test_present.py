@@ -209,14 +209,14 @@ async def test_the_hall_watches_the_enemy_attack_and_votes_on_a_line(tmp_path: P
         await show(lecturer, "paymaster")
         lecturer.screen.animator.manual = True
         await lecturer.press("enter*5")
-        assert "Running…" in lecturer.shown()
+        assert lecturer.screen.animator.running
         # The first key only ends the animation.
         await lecturer.press("enter")
         assert "off rider 1." in lecturer.shown()
         lecturer.screen.animator.manual = False
         await lecturer.press("down")
-        assert lecturer.says("›Anna → clerk PAY 1 lost")
-        assert "add a line" not in lecturer.shown()
+        assert lecturer.says("PAY 1: lost")
+        assert "Spare cards" not in lecturer.shown()
         await lecturer.press("enter*5")
         assert "Where does" in lecturer.shown()
         await lecturer.press("7 enter*4")

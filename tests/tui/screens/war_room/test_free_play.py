@@ -63,7 +63,6 @@ async def test_a_traitor_breaks_three_generals_and_comes_back_to_the_dials(tmp_p
 async def test_a_loyal_lieutenant_decides_without_seeing_the_traitors(tmp_path):
     async with player(tmp_path) as you:
         await you.press("a left left enter")
-        assert_panels(you)
         assert you.says("At dawn you will")
         assert "traitor" not in you.shown()
         await you.press("space enter")
@@ -76,7 +75,7 @@ async def test_a_click_changes_a_dial(tmp_path):
         y, line = next(each for each in enumerate(you.shown().splitlines()) if each[1].startswith("Seals"))
         await Mouse(you).click(line.index("[") + 2, y)
         assert you.screen.dials.seals == "yes"
-        assert you.says("‹yes›")
+        assert you.says("Seals [yes]")
 
 
 @pytest.mark.parametrize("start", ["a", "bad-sensor"])

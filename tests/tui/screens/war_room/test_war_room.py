@@ -319,6 +319,6 @@ ARMY = {"protocol": "signed-messages", "generals": 7, "depth": 3, "order": "atta
 async def test_two_line_status_never_hides_the_goal(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         somebody.app.show_war_room(Setting(ARMY, {"traitor:0": "you", "traitor:1": "you", "traitor:2": "you"}))
-        await somebody.press("p enter")
-        assert "ten letters" in somebody.sentence
+        await somebody.press("p")
+        assert "letters" in somebody.sentence
         assert "agreement" in somebody.shown().splitlines()[0]

@@ -65,6 +65,7 @@ async def test_a_large_army_is_set_up_without_its_tables(
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("ring")
 async def test_large_army_computes_its_letters_in_the_background(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -100,7 +100,8 @@ class _Options:
             return [*self._parts(step), *self._crash(step)], list(self._lie_tools(step))
         fates = list(self._fates(step, journey)) if journey else []
         tools = list(self._reorderings(step, journey)) if journey else []
-        return [*fates, *self._crash(step), *self._timings(step, journey)], tools
+        holds = list(self._long_hold(step, journey)) if journey else []
+        return [*fates, *self._crash(step), *holds, *self._timings(step, journey)], tools
 
     # The letters of the loyal.
 
@@ -124,6 +125,13 @@ class _Options:
         if enemy.asynchronous:
             undo = self._trick("Take back this copy", plain, Focus(changed)) if letter.is_copy else None
             yield undo or self._trick("Copy it, to arrive twice", self._at(step, "copy")[:1], focus)
+
+    def _long_hold(self, step: int, letter: Journey) -> Iterator[Change | None]:
+        """A letter that others could overtake can also be held, where that is the only way to outlast them."""
+        if self._run.night.typed and letter.held is None and self._enemy.asynchronous and self._delay(step):
+            yield self._trick(
+                "Hold it back for longer", self._at(step, "hold")[:1], Focus(step, letter=letter.number)
+            )
 
     def _others_first(self, step: int) -> list[Trick]:
         made = self._trace.moves[step]
