@@ -209,7 +209,7 @@ class Player:
             spot
             for spot in view._drawing.spots
             if spot.node == node
-            and (node is not None or spot.at == at or choices[spot.at].place == place)
+            and (node is not None or (spot.at == at if at else choices[spot.at].place == place))
             and (not sets or sets in (spot.sets, choices[spot.at].sets))
         )
         x, y = view.content_region.offset

@@ -277,7 +277,7 @@ def test_an_impatient_second_press_does_nothing_final_on_a_slow_screen() -> None
 @pytest.mark.soak
 async def test_every_screen_explains_an_unused_key(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
-        for way in ("", "?", "escape f4", "escape c", "escape w", "s", "escape*2 enter", "enter", "enter d"):
+        for way in ("", "?", "escape f4", "escape c", "escape w", "s", "escape*2 enter", "enter", "enter ?"):
             await you.press(f"{way} f9")
             assert "F9 does nothing here." in you.shown(), way
         await you.press("down")

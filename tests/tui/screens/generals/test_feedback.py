@@ -62,7 +62,7 @@ async def test_a_failed_try_is_labelled_and_explained_above_the_rule(where: str,
 async def test_the_player_cannot_exceed_their_budget(tmp_path: Path) -> None:
     async with playing("instant", tmp_path) as someone:
         await someone.press("z right z right z")
-        assert someone.shown().count("║") == 1, "a delay too many replaces the earlier ones"
+        assert someone.shown().count("║ATTACK") == 1, "a delay too many replaces the earlier ones"
 
 
 @pytest.mark.sample(every=2)

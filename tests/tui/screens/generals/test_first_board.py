@@ -84,7 +84,9 @@ async def check_offered_keys(you):
             if any(letter.key == hidden for letter in board.letters) and id in screen.inactive_commands():
                 await you.strike(hidden)
                 assert screen.board is board, f"{hidden} acts, but is not offered"
-        verdicts = ["enter"] if screen._in_columns else []  # A verdict looks like a refusal.
+        verdicts = (
+            ["enter"] if board.scene and board.scene.HAS_OVERVIEW else []
+        )  # A verdict looks like a refusal.
         offered = [key for key, _ in screen.footer_keys() if key not in (*SKIPPED, *verdicts)]
         if not offered:
             continue

@@ -6,7 +6,6 @@ import pytest
 
 from tests.tui.screens.player import Player, PlayScreen, player
 from tui.screens.campaign.level_list import Road
-from tui.view.game_board import board_of
 
 
 async def click_through_cases(you: Player) -> None:
@@ -44,18 +43,16 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         await traitor.settled()
         assert isinstance(traitor.screen, PlayScreen)
 
-        await traitor.click("scene", place=0, sets="L1")
-        assert traitor.match.drafts == {0: "L1"}
-        await traitor.click_key("enter")
-        assert board_of(traitor.match).header.seat == "you: L1, traitor"
+        await traitor.click("scene", at=(0, 1))
+        letter = max(traitor.panel.choices)
 
-        # A click on the selected tent changes its letter.
-        await traitor.click("scene", place=0)
-        assert traitor.match.drafts == {0: "retreat"}
+        # A click on a letter changes it.
+        await traitor.click("scene", at=letter)
+        assert "RETREAT›" in traitor.shown()
         await traitor.resize(100, 24)
         await traitor.click_key("u")
-        assert traitor.match.drafts == {}
-        await traitor.click("scene", place=0)
+        assert "RETREAT›" not in traitor.shown()
+        await traitor.click("scene", at=letter)
         await traitor.click_key("enter")
         assert traitor.match.status == "between"
         while traitor.match.status == "between":

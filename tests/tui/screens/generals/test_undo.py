@@ -93,15 +93,33 @@ async def test_arrows_and_moves_can_be_undone_in_every_stage(id, tmp_path):
             await someone.app.pop_screen()
 
 
-@pytest.mark.sample(every=2)
-@pytest.mark.parametrize("stage", [("the-fourth-general", 1), ("hold-the-line", 1)])
-async def test_undoing_a_selection_is_reported(stage, tmp_path):
+async def test_undoing_a_selection_is_reported(tmp_path):
     async with player(tmp_path) as someone:
-        await someone.app.push_screen(PlayScreen(opened(*stage)))
-        await someone.press("right space" if stage[0] == "the-fourth-general" else "space space")
+        await someone.app.push_screen(PlayScreen(opened("hold-the-line", 1)))
+        await someone.press("space space")
         title = someone.match.step.position.node.title
         await someone.press("u")
         assert someone.says(f"Undone: {someone.named(title)}.")
+
+
+async def test_a_change_of_seat_is_undone_in_one_step(tmp_path):
+    async with player(tmp_path) as someone:
+        await someone.app.push_screen(PlayScreen(opened("the-fourth-general", 1)))
+        await someone.press("right")
+        before = screen_text(someone).replace("‹", "[").replace("›", "]")
+        await someone.press("space")
+        assert screen_text(someone).replace("‹", "[").replace("›", "]") != before
+        await someone.press("u")
+        assert screen_text(someone).replace("‹", "[").replace("›", "]") == before
+
+
+async def test_a_letter_that_is_overtaken_within_a_round_changes_its_row(tmp_path):
+    async with player(tmp_path) as someone:
+        await someone.app.push_screen(PlayScreen(opened("night-watch", 2)))
+        await someone.settled()
+        assert someone.shown().index("‹wolves›") < someone.shown().index("sheep]")
+        await someone.press("1")
+        assert someone.shown().index("‹wolves›") > someone.shown().index("sheep]")
 
 
 async def test_letting_several_letters_through_is_undone_and_redone_in_one_step(tmp_path):

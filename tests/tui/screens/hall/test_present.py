@@ -212,7 +212,8 @@ async def test_the_hall_watches_the_enemy_attack_and_votes_on_a_line(tmp_path: P
         assert lecturer.screen.animator.running
         # The first key only ends the animation.
         await lecturer.press("enter")
-        assert "off rider 1." in lecturer.shown()
+        assert not lecturer.screen.animator.running
+        assert "no coin" in lecturer.shown()
         lecturer.screen.animator.manual = False
         await lecturer.press("down")
         assert lecturer.says("PAY 1: lost")
@@ -220,6 +221,7 @@ async def test_the_hall_watches_the_enemy_attack_and_votes_on_a_line(tmp_path: P
         await lecturer.press("enter*5")
         assert "Where does" in lecturer.shown()
         await lecturer.press("7 enter*4")
-        assert "Rider 1 has" in lecturer.shown()
+        assert "─ Outcome" in lecturer.shown()
         await lecturer.press("enter")
+        assert "Rider 1 has" in lecturer.screen.show.page.lines[0]
         assert (lecturer.screen.show.page.big, lecturer.screen.show.page.deed) == ("7", "lost")

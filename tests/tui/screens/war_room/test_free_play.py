@@ -63,7 +63,8 @@ async def test_a_traitor_breaks_three_generals_and_comes_back_to_the_dials(tmp_p
 async def test_a_loyal_lieutenant_decides_without_seeing_the_traitors(tmp_path):
     async with player(tmp_path) as you:
         await you.press("a left left enter")
-        assert you.says("At dawn you will")
+        assert you.says("Geta decides. Choose, then press enter.")
+        assert "‹ATTACK›" in you.shown()
         assert "traitor" not in you.shown()
         await you.press("space enter")
         assert you.says("traitor")

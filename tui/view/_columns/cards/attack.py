@@ -143,7 +143,17 @@ class _Options:
         ]
 
     def _delay(self, step: int) -> list[Trick]:
-        return next_delay(self._others_first(step), self._trace)[:1]
+        return next_delay([each for each in self._others_first(step) if self._is_noticed(each)], self._trace)[
+            :1
+        ]
+
+    def _is_noticed(self, trick: Trick) -> bool:
+        """Within a round, the order of two letters matters only if they have the same receiver."""
+        trace, made = self._trace, self._trace.moves[trick.at]
+        if not trace.world.setup.rounds or {made.kind, trick.move.kind} != {"deliver"}:
+            return True
+        one, other = (trace.world.envelope(trace.states[trick.at].road[e.subject]) for e in (made, trick.move))
+        return one.receiver == other.receiver
 
     def _reorderings(self, step: int, letter: Journey) -> Iterator[Change]:
         trace, focus = self._trace, Focus(step, letter=letter.number)
@@ -152,6 +162,7 @@ class _Options:
             e
             for e in earlier
             if trace.world.envelope(trace.states[e.at].road[e.move.subject]) == letter.envelope
+            and self._is_noticed(e)
         ]
         later = [each for each in self._delay(step) if each.move.kind == "deliver"]
         tools = self._trick("sooner", own[:1], focus, EARLIER), self._trick("later", later, focus, LATER)

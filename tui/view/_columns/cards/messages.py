@@ -84,7 +84,10 @@ def _round(run: Run, entry: Entry) -> int:
 
 
 def add_row(rows: list[Message], row: Message, has_rounds: bool) -> None:
-    """Join a letter to the last row if they are alike, or with rounds to any such row of its round."""
+    """Join a letter to the last row if they are alike, or with rounds to any such row of its round.
+
+    It never passes another letter to its receiver, so each column is in the order of reading.
+    """
     for at in reversed(range(len(rows))):
         other = rows[at]
         if has_rounds and other.arrives > row.arrives:
@@ -101,7 +104,7 @@ def add_row(rows: list[Message], row: Message, has_rounds: bool) -> None:
         if is_alike and is_free:
             rows[at] = other._replace(letters=(*other.letters, *row.letters), rank=min(other.rank, row.rank))
             return
-        if not has_rounds:
+        if not has_rounds or (row.sender is not None and other.sender is not None and not is_free):
             break
     rows.insert(sum(each.arrives <= row.arrives for each in rows) if has_rounds else len(rows), row)
 

@@ -244,5 +244,5 @@ def status(sight: Visibility) -> str:
     if kinds == {"crash"}:
         return KeyText("Choose who crashes and who gets his last letters, then press {act}.")
     if len(batch) == 1:
-        return brief(KeyText(f"{choice_heading(batch[0].subject.text)} Choose, then press {{act}}."))
+        return brief(KeyText(f"{format_sentence(batch[0].subject.text)} Choose, then press {{act}}."))
     return KeyText("Make your choices, then press {act}.")
