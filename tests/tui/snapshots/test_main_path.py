@@ -21,14 +21,14 @@ def session_of(app):
 def is_opening(app):
     """Only the move that begins an attack has been made, if any."""
     session = session_of(app)
-    assert len(session.run.picks) == 0 or session.run.now.phase == "attacking"
+    assert session.step.position.node.parent is None or session.run.now.phase == "attacking"
 
 
 def is_failure(app):
     session = session_of(app)
     assert session.status in ("playing", "lost")
     shown = Player(app, None).shown()
-    assert any(words in shown for words in ("Not yet", "was wrong")), shown
+    assert any(words in shown for words in ("Not yet", "was wrong", "marched alone")), shown
 
 
 def is_win(app):
