@@ -35,12 +35,13 @@ class Pair(Body):
     def draw(self, room: RenderContext) -> Drawing:
         """Mark equal lines with `=`, highlight the first difference, and dim what the viewer cannot see."""
         width, glyphs = room.width, room.glyphs
-        middle = max(5, cell_len(self.viewer) + 2)
+        viewer = spell(self.viewer, glyphs)
+        middle = max(5, cell_len(viewer) + 2)
         middle = min(middle, max(3, width // 4))
         natural = max((cell_len(text) for seen in self.lines for text in (seen.left, seen.right)), default=0)
         natural = max(natural, cell_len(self.left), cell_len(self.right))
         half = max(4, min(natural, (width - middle) // 2))
-        viewer = fit(self.viewer, middle - 2, glyphs)
+        viewer = fit(viewer, middle - 2, glyphs)
         head = _line(ComparisonLine(self.left, self.right, same=False), half, middle, viewer, "gold", glyphs)
         rule: InkLine = ((glyphs.rule * half + " " * middle + glyphs.rule * half, "line"),)
         table = [*head, rule]

@@ -12,7 +12,7 @@ from tui.view._columns.cards.entries import BLANKS, LETTERS, Entry, entries_of
 from tui.view._columns.cards.messages import Telling
 from tui.view._columns.cards.orders import Card, orders_of, spare_cards
 from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
-from tui.view._columns.description import EVIDENCE, FEW_OPTIONS, Columns, Option, Tray, World
+from tui.view._columns.description import EVIDENCE, FEW_OPTIONS, Columns, Option, Tray, World, outcome_table
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import Place
@@ -112,8 +112,9 @@ class CardsBoard(NamedTuple):
         worlds = list(map(run_world, tellings))
         if len(worlds) > 1:
             captions = (each.explanation.consequence if each.explanation else "" for each in self.runs)
-            pairs = zip(worlds, captions, strict=True)
-            return tuple(replace(each, caption=text, tables=each.tables[-1:]) for each, text in pairs)
+            ends = (outcome_table(each.tables[-1].rows[-1].cells) for each in worlds)
+            parts = zip(worlds, captions, ends, strict=True)
+            return tuple(replace(each, caption=text, tables=(end,)) for each, text, end in parts)
         is_reading = cursor is not None and cursor[1] != WRITING and not (self.is_attack and self.is_run)
         more = {"writing": "next-panel", "won": "up"}.get(now.phase, "")
         note = "before your edit" if self.is_stale else ""

@@ -73,7 +73,8 @@ def messages_of(telling: Telling, has_boxes: bool = False) -> tuple[Message, ...
         _silences(telling) if world.setup.rounds and not (world.enemy.repeats or telling.is_open) else ()
     ):
         add_row(rows, row, has_rounds=True)
-    return *rows, *(_blanks(telling) if telling.is_open and not has_boxes else ())
+    last = max((each.arrives for each in rows), default=1)
+    return *rows, *(_blanks(telling, last) if telling.is_open and not has_boxes else ())
 
 
 def _round(run: Run, entry: Entry) -> int:
@@ -200,8 +201,8 @@ def _silences(telling: Telling) -> Iterator[Message]:
             yield Message(columns[sender], kind, (letter,), tone=tone, sent=when - 1, arrives=when)
 
 
-def _blanks(telling: Telling) -> Iterator[Message]:
-    """The empty row in which a traitor writes."""
+def _blanks(telling: Telling, last: int) -> Iterator[Message]:
+    """The empty row in which a traitor writes. With rounds, it is in the `last` one that has a row."""
     trace = telling.run.trace
     lies = (each for each in tricks_in(telling.run) if each.move.kind == "lie")
     envelopes = {trace.world.envelope(trace.world.lies(trace.states[at])[move.subject]) for at, move in lies}
@@ -211,7 +212,8 @@ def _blanks(telling: Telling) -> Iterator[Message]:
             Letter(telling.columns[to], "+", "blank", at=(to, BLANKS), is_open=True) for to in receivers
         )
         sender = telling.columns[min(each.sender for each in envelopes)]
-        yield Message(sender, "write", letters, tone="gold", arrives=len(trace.moves) + 1)
+        when = last if trace.world.setup.rounds else len(trace.moves) + 1
+        yield Message(sender, "write", letters, tone="gold", arrives=when)
 
 
 class _Ranks:
