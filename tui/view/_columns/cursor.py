@@ -29,7 +29,8 @@ def neighbour(board: Columns, cursor: Place, dx: int, dy: int, entry: Place | No
     if cursor in lines:
         if dy and 0 <= (at := lines.index(cursor) + dy) < len(lines):
             return lines[at]
-        return entry or rows[-1][min(rows[-1])] if rows and (dx, dy) == out_of_orders else None
+        nearest = max if dx else min
+        return entry or rows[-1][nearest(rows[-1])] if rows and (dx, dy) == out_of_orders else None
     for y, row in enumerate(rows):
         for column in (each for each, place in row.items() if place == cursor):
             ahead = {e: at for e, at in row.items() if (e - column) * dx > 0}
