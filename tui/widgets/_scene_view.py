@@ -8,6 +8,7 @@ from rich.segment import Segment
 from textual.strip import Strip
 
 from tui.look.theme import ink_for
+from tui.view._columns.description import SELECT_ONLY
 from tui.view.board import Panel
 from tui.view.panels.body import Body, RenderContext, drawn
 from tui.view.panels.drawing import Drawing
@@ -81,6 +82,10 @@ class SceneView(PanelView):
         super()._set_panel(panel)
         if self.scene and self.scene.HAS_OVERVIEW and cursor in self._choices:
             self._cursor = cursor
+
+    def _has_in_view(self, place: Place) -> bool:
+        """Whether a position is drawn in full, and not only as part of something folded."""
+        return any(each.sets != SELECT_ONLY for each in self._drawing.spots_of(place))
 
     def _first(self) -> Place:
         return (self.scene and self.scene.start()) or super()._first()

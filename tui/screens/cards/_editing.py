@@ -84,7 +84,7 @@ class Editing(OrdersMode):
         return {id for id in (*EDITS, "cycle") if self._edits(id)}
 
     def act(self) -> None:
-        """Enter runs the orders, which is the action None. Only the first run moves the cursor."""
+        """Enter runs the orders, which is the action None."""
         self._left_at = None
         if self._screen.match.run.picks:
             self._note_line()
@@ -161,7 +161,10 @@ class Editing(OrdersMode):
         self._select(place_of(self._scene.night, block, min(at, last)))
 
     def _follow(self, action: Action) -> None:
-        """Keep the cursor on the line that was edited. The first run takes it to the line that is to blame."""
+        """Keep the cursor on the line that was edited. A run takes it to the line that is to blame.
+
+        After the first run, that happens only if the two lines do not fit on the screen together.
+        """
         if isinstance(action, Edit):
             self._select_line(action.block, action.target)
             if line := self._swapped:
@@ -171,5 +174,7 @@ class Editing(OrdersMode):
                 )
         elif (place := self._last_line) and self._screen.takes_moves:
             self._select(place)
+            if self._board.blamed and not self._view.stage._has_in_view(self._scene.first_line):
+                self._select(self._scene.first_line)
         else:
             super()._follow(action)

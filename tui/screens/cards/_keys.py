@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from engine.cached import cache_by_identity
-from engine.checker.world.trace import Trace
+from engine.checker.world.trace import Trace, play
 from engine.grammar import upper
 from levels.cards.explain.diagnosis import explain
 from levels.cards.text.writing import save, saved_text
@@ -304,7 +304,7 @@ def _as_tried(board: Board) -> Board:
     assert isinstance(scene, OrdersScene)
     assert scene.now.trace is not None
     verdict = explain(scene.night, scene.now.trace).cause or "The orders hold against that."
-    if not (scene.now.trace.tricks or scene.boxes):
+    if not scene.boxes and scene.now.trace.moves == play(scene.now.trace.world).moves:
         what = "[+], and write a letter" if scene.now.trace.world.traitors else "a letter, and change it"
         verdict = KeyText(f"Nothing goes wrong by itself. Select {what} with {{cycle}}.")
     tried = replace(scene, _was_tried=True, story=verdict)
