@@ -268,7 +268,7 @@ async def test_the_lecturer_leads_a_phone_through_a_game(tmp_path, unpainted):
                 patch.setattr("tui.input.guard.AUTO_REPEAT", 0)
                 patch.setattr("tui.keyboard.AUTO_REPEAT", 0)
                 await lecturer.strike("pagedown", "pagedown")
-            assert lecturer.sentence.endswith("as it cannot be undone. Press it again to confirm.")
+            assert lecturer.sentence.endswith("a second pagedown. Press it again to confirm.")
             app.keyboard.guard = None
             for phase in ("order", "relay", "decide"):
                 await lecturer.strike("enter", "enter")
