@@ -98,6 +98,7 @@ def _notes(night: Night, picture: Picture, person: Portrait) -> tuple[str, ...]:
     return tuple(each for each in person.notes if each != timer_note(night))
 
 
+@lru_cache(maxsize=32)
 def opening_world(night: Night, orders: Orders, is_mine: bool) -> World:
     """The board before the first run: the letters that these orders send at the start wait in the queue."""
     picture, rows = first_picture(night), list[Message]()
