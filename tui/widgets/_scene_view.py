@@ -83,7 +83,7 @@ class SceneView(PanelView):
         if self.scene and self.scene.HAS_OVERVIEW and cursor in self._choices:
             self._cursor = cursor
 
-    def _has_in_view(self, place: Place) -> bool:
+    def has_in_view(self, place: Place) -> bool:
         """Whether a position is drawn in full, and not only as part of something folded."""
         return any(each.sets != SELECT_ONLY for each in self._drawing.spots_of(place))
 

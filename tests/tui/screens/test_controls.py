@@ -64,8 +64,8 @@ async def test_a_click_on_a_key_of_a_dialog_presses_it(tmp_path):
         assert you.screen is screen
 
 
-async def test_the_board_shows_a_letter_reaching_the_spy_before_he_copies_it(tmp_path):
+async def test_the_board_shows_a_letter_passing_the_spy_before_he_copies_it(tmp_path):
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(at_stage("swordfish", 2)))
         await you.press("2 enter")
-        assert you.shown().index("overheard") < you.shown().index("= copy"), you.shown()
+        assert you.shown().index("OPEN, sealed") < you.shown().index("OPEN: copy"), you.shown()

@@ -174,7 +174,7 @@ class Editing(OrdersMode):
                 )
         elif (place := self._last_line) and self._screen.takes_moves:
             self._select(place)
-            if self._board.blamed and not self._view.stage._has_in_view(self._scene.first_line):
+            if self._board.blamed and not self._view.stage.has_in_view(self._scene.first_line):
                 self._select(self._scene.first_line)
         else:
             super()._follow(action)

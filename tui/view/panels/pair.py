@@ -36,7 +36,7 @@ class Pair(Body):
         """Mark equal lines with `=`, highlight the first difference, and dim what the viewer cannot see."""
         width, glyphs = room.width, room.glyphs
         viewer = spell(self.viewer, glyphs)
-        middle = max(5, cell_len(viewer) + 2)
+        middle = max(5, cell_len(viewer) + 3)
         middle = min(middle, max(3, width // 4))
         natural = max((cell_len(text) for seen in self.lines for text in (seen.left, seen.right)), default=0)
         natural = max(natural, cell_len(self.left), cell_len(self.right))

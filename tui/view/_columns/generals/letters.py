@@ -158,10 +158,7 @@ def _of_round(
             sorted((e for e in messages if e.lie), key=lambda e: (e.sender, e.receiver)), lambda e: e.sender
         ):
             counts = ((to, len(list(own))) for to, own in groupby(lies, lambda each: each.receiver))
-            letters = tuple(
-                Letter(to, quantity(count, "lie") if len(sight.processes) < 10 else str(count))
-                for to, count in counts
-            )
+            letters = tuple(Letter(to, quantity(count, "lie")) for to, count in counts)
             yield Message(
                 sender,
                 f"round {number}",
