@@ -10,7 +10,9 @@ from levels.cards.explain.diagnosis import diagnose
 from levels.cards.tricks import longer_hold, tricks
 from levels.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in
+from tests.tui.screens.hands import Keys
 from tests.tui.screens.player import player
+from tui.view._columns.cards.entries import LETTERS
 
 FILE = files("levels") / "campaign/04-the-silent-general/night-watch.toml"
 CALM, ARCHER, EXPERT, FOG, WINTER, FUNERAL = nights_in(source_of(FILE.read_bytes(), FILE.name))
@@ -37,25 +39,27 @@ def test_only_holding_a_letter_to_anna_buries_her_and_each_miss_gets_a_comment()
 
 
 @pytest.mark.soak
-async def test_a_trick_shows_the_end_of_the_run_and_a_held_letter_outwaits_every_hourglass(tmp_path):
+async def test_a_held_letter_outwaits_every_hourglass(tmp_path):
     async with player(tmp_path) as you:
         await you.play("night-watch")
         for _ in range(5):
             you.skip_stage()
+        await you.settled()
+        await hold(you, 0, 1)
         await you.press("enter")
-        await hold(you, "Anna → Bruno NEWS")
-        assert you.says("As it stands:")
+        assert you.says("Not yet")
         assert "HUNTS" in you.shown()
-        above = you.shown().partition("›Anna → Bruno")[0]
-        assert all(f"{name}'s hourglass runs out." in above for name in ("Anna", "Bruno", "Carla"))
-        await hold(you, "Carla → Anna NEWS")
+        entries = you.board.stage.scene._board.entries
+        arrival = max(at for at, e in enumerate(entries) if e.journey and e.journey.held is not None)
+        assert {e.process for e in entries[3:arrival] if e.kind == "event"} == {0, 1, 2}
+        assert all(each.kind == "letter" for each in entries[arrival:])
+        await hold(you, 2, 0)
         await you.press("enter")
         assert you.match.run.now.phase == "won", you.shown()
 
 
-async def hold(you, letter):
-    for _ in range(20):
-        if you.says(f"›{letter}"):
-            return await you.press("z")
-        await you.press("up")
-    raise AssertionError(you.shown())
+async def hold(you, sender, receiver):
+    letters = enumerate(each.journey for each in you.board.stage.scene._board.entries)
+    at = next(at for at, each in letters if each and each.envelope[:2] == (sender, receiver))
+    await Keys(you).select((at, LETTERS))
+    await you.press("z")

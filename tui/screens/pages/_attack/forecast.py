@@ -111,7 +111,9 @@ class ForecastScreen(AttackBoard):
     def _header(self, width: int, _: int) -> list[InkLine]:
         (traitor,), title = self.now.setup.enemy.traitors, self.page.file.title
         lies, best = sum(e.verb == "lie" for e in self._end.decisions), self._table.par - self.now.setup.rounds
-        header = Header("", "", title, "", spent=f"lies {lies}", par=f"best {best}", role=traitor, traitor=False)
+        header = Header(
+            "", "", title, "", spent=f"lies {lies}", par=f"best {best}", role=traitor, traitor=False
+        )
         return [draw_header(header, width, self.game.glyphs, Goal(self._table.goal, None, ""))]
 
     def status(self) -> str:
