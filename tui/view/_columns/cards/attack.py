@@ -20,7 +20,7 @@ from tui.view.scenes.orders.run import Run
 MOST_VALUES: Final = 9
 """A part of a letter with more values than this is set in a form, where a number can be typed."""
 EARLIER, LATER = "line-up", "line-down"
-_COPY, _FROM, _TO, _KIND = "Copy", "From", "To", "Letter"
+_COPY, _TO, _KIND = "Copy", "To", "Letter"
 
 
 class Focus(NamedTuple):
@@ -143,9 +143,8 @@ class _Options:
         ]
 
     def _delay(self, step: int) -> list[Trick]:
-        return next_delay([each for each in self._others_first(step) if self._is_noticed(each)], self._trace)[
-            :1
-        ]
+        others = [each for each in self._others_first(step) if self._is_noticed(each)]
+        return next_delay(others, self._trace)[:1]
 
     def _is_noticed(self, trick: Trick) -> bool:
         """Within a round, the order of two letters matters only if they have the same receiver."""

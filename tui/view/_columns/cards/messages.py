@@ -35,6 +35,7 @@ class Telling(NamedTuple):
         is_mine: whether the player is the enemy.
         is_open: whether they can change the attack now.
         is_run: whether it has been run. If not, its letters wait, and nobody has acted on them.
+        lesson: the text below a stage that is won; otherwise "".
     """
 
     run: Run
