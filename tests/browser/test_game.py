@@ -94,7 +94,7 @@ def test_assignment_exam_oracle_and_war_room(
     tab.press("v", "The oracle is off")
 
     tab.drop(course / "signed.toml")
-    tab.sees("Sealed orders held")
+    tab.sees("the sealed orders that each holds")
     tab.press("Escape", "War room")
     tab.press("ArrowDown", "How many rounds")
     tab.page.keyboard.press("ArrowLeft")
