@@ -13,7 +13,7 @@ _TOGGLE = b" ", b"u"
 _LEVELS = {
     "one-last-letter": _TOGGLE,
     "the-voting-urn": (b"-", b"u"),
-    "your-own-lies": _TOGGLE,
+    "own-medicine": _TOGGLE,
     "borrowed-seals": (b"r", b"u"),
     "bad-sensor": (b"5", b"\x7f"),
     "post-office": (b"-", b"u"),

@@ -3,7 +3,14 @@
 from random import Random
 
 from engine.oracle.question import SearchLimits
-from levels.certification.guessing import MAX_DRAWS, MAX_TURNS, _random_drafts, stage_start, submit
+from levels.certification.guessing import (
+    MAX_DRAWS,
+    MAX_TURNS,
+    _random_drafts,
+    closest_share,
+    stage_start,
+    submit,
+)
 from levels.session import moves
 from levels.session.level_game import LevelGame
 from levels.session.play import play
@@ -21,6 +28,8 @@ def best_guess(
     """
     start, stage = stage_start(game, number, limits), game.level.stages[number]
     if stage.claim is not None and stage.goal.expect == "impossible":
+        if stage.claim.shown:
+            return Score((*start.score.spent, None)) if closest_share(start) * failures >= 1 else None
         if stage.claim.play is None:  # The player counts up from 0.
             return (
                 Score((*start.score.spent, None))

@@ -11,6 +11,7 @@ from levels.session.play import play
 from levels.session.position import Position
 from levels.session.stars import Score
 from levels.stage.task import Task
+from levels.tasks.plan import Plan
 
 MAX_TURNS: Final = 200
 MAX_DRAWS: Final = 20
@@ -46,11 +47,20 @@ def random_win_rate(game: LevelGame, number: int, games: int, limits: SearchLimi
     start = stage_start(game, number, limits)
     claim = game.level.stages[number].claim
     if claim is not None and game.level.stages[number].goal.expect == "impossible":
+        if claim.shown:
+            return closest_share(start)
         if claim.play is None:
             return (game.workings.number(number, claim) < DIGITS) / DIGITS
         start = play(start, moves.Claim(), limits, answers=False).position
     known: dict[Hashable, Position | None] = {}
     return sum(_random_try(start, Random(seed), known, limits) for seed in range(games)) / games
+
+
+def closest_share(start: Position) -> float:
+    """The share of a stage's plans after which a claim with `shown` is accepted."""
+    task = start.turns.model
+    assert isinstance(task, Plan)
+    return sum(task.outcome(picks).is_closest for _, picks in task.settings) / max(1, len(task.settings))
 
 
 def _random_try(

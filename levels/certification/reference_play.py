@@ -46,6 +46,8 @@ def follow(match: LevelSession) -> None:
 
 def _stage(session: LevelSession, reference: Reference) -> None:
     if reference.claim is not None:
+        if session.tables.claim and session.tables.claim.shown:
+            _dispatch(session, _by_task(session, reference, 0))
         session.play(moves.Claim())
         if reference.number is not None:
             session.play(moves.Argue(reference.number))
@@ -63,10 +65,14 @@ def _stage(session: LevelSession, reference: Reference) -> None:
     while session.status == "playing":
         if session.level.has_nights and dispatched > _MAX_DISPATCHES:
             raise Refused("the stage offers no move that leads to its goal.")
-        for place, label in answers(session, reference, dispatched).items():
-            session.commit(play(session.step.position, moves.Draft(place, label), answers=False))
-        session.play(moves.Dispatch())
+        _dispatch(session, answers(session, reference, dispatched))
         dispatched += 1
+
+
+def _dispatch(session: LevelSession, drafts: Mapping[int, str]) -> None:
+    for place, label in drafts.items():
+        session.commit(play(session.step.position, moves.Draft(place, label), answers=False))
+    session.play(moves.Dispatch())
 
 
 def _by_task(session: LevelSession, reference: Reference, dispatched: int) -> Mapping[int, str]:

@@ -6,6 +6,7 @@ from levels.advice import claims
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.stage.task import Task
+from levels.tasks.plan import Plan
 
 MAX_PICKS = 256
 MAX_LABEL_LENGTH = 64
@@ -17,7 +18,12 @@ def reference_of(playing: PlayableStage, solution: Solution) -> list[str]:
     stage = playing.stage
     if solution.verdict == "impossible" and stage.claim is not None:
         number = [f"number = {claims.answer(playing, stage.claim)}"] if stage.claim.asks else []
-        return ['claim = "impossible"', *number]
+        task = playing.model
+        plan = (
+            task.closest(e for _, e in task.settings) if stage.claim.shown and isinstance(task, Plan) else None
+        )
+        picks = [f"picks = {json.dumps(task.setting(plan).labels)}"] if plan and isinstance(task, Plan) else []
+        return ['claim = "impossible"', *number, *picks]
     if solution.run is None:
         return []
     taken = [

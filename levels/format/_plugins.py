@@ -6,7 +6,11 @@ from importlib import import_module
 from pkgutil import iter_modules
 from typing import Final
 
-_PRIVATE: Final = {"levels.tasks._rows", "levels.tasks.judges._stories", "levels.tasks.arguments._chains"}
+_PRIVATE: Final = {
+    "levels.tasks._rows",
+    "levels.tasks.arguments._chains",
+    *(f"levels.tasks.judges._{each}" for each in ("lookalike", "stories", "tents", "worlds")),
+}
 """Modules that are not part of the Python API. Level files name them without the underscore."""
 
 

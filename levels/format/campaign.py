@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 FOLDER: Final = Path(__file__).parents[1] / "campaign"
 
-FIRST_LESSON: Final[tuple[str, ...]] = ("one-last-letter", "one-of-three", "the-voting-urn", "your-own-lies")
+FIRST_LESSON: Final[tuple[str, ...]] = ("one-last-letter", "three-worlds", "the-voting-urn", "own-medicine")
 """The IDs of the levels of the first lesson. The main path begins with them."""
 
 SCRIPTED_LESSON: Final = ("last-word", "chain-of-worlds", "three-tents", "the-fourth-general", "seal-and-wax")

@@ -385,8 +385,10 @@ class Level:
 
     @property
     def set_nights(self) -> tuple[int, ...]:
-        """The numbers of the first and last night, if a pack has left any out; otherwise ()."""
-        is_part = self.first_stage or len(self.stages) < len(self.data.get("night", ()))
+        """The numbers of the first and last stage, if a pack or an encore has left any out; otherwise ()."""
+        is_part = self.first_stage or len(self.stages) < len(
+            self.data.get("night") or self.data.get("stage", ())
+        )
         return (self.first_stage + 1, len(self.stages)) if is_part else ()
 
     @property

@@ -4,7 +4,7 @@ from typing import Any, Final, Literal
 
 from pydantic import Field, model_validator
 
-from levels.format.field_types import Label, Prose, Table
+from levels.format.field_types import Label, Order, Process, Prose, Table
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem, report
 
@@ -71,6 +71,20 @@ class Knob(Table):
         return tuple(str(number) for number in range(self.from_, self.to + 1))
 
 
+class FixedWorld(Table):
+    """`[task.world]`: the run that the player imitates. It is the stage's scenario, with other traitors."""
+
+    victim: Process = Field(description="The lieutenant who must see the same in both worlds.")
+    traitors: tuple[Process, ...] = Field((), max_length=4, description="The traitors of this world.")
+    order: Order | None = Field(None, description="The commander's order. Default: that of the scenario.")
+    lies: tuple[tuple[Process, Process], ...] = Field(
+        (), max_length=16, description="Pairs of a traitor and a lieutenant to whom he sends the other order."
+    )
+    title: tuple[Label, Label] = Field(
+        ("the fixed world", "your world"), description="A few words each, for this world and the player's."
+    )
+
+
 class PlanTask(TaskTables):
     """`[task]` with kind = "plan"."""
 
@@ -95,5 +109,8 @@ class PlanTask(TaskTables):
     strict: bool = Field(False, description="Whether a refused plan costs the second star.")
     worlds: tuple[dict[str, Any], ...] = Field(
         (), max_length=20, description="Variants of the scenario. The plan must work in all of them."
+    )
+    world: FixedWorld | None = Field(
+        None, description="For the judge `lookalike`: [the fixed world](#two-worlds)."
     )
     knob: tuple[Knob, ...] = Field((), max_length=40, description="The settings that the player can change.")

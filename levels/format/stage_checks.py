@@ -206,7 +206,10 @@ def _claim(stage: "StageTables") -> Iterator[Problem]:
     claim = stage.claim
     if claim is None:
         return
-    if (claim.play is None) == (claim.asks is None):
+    if claim.shown:
+        if claim.play or claim.asks or stage.task is None or stage.task.kind != "plan":
+            yield Problem(("shown",), "“shown” needs a plan, and a claim without “play” or “asks”", key=True)
+    elif (claim.play is None) == (claim.asks is None):
         yield Problem((), "a claim needs either “play”, for cases on the picture, or “asks”, for a number")
     elif claim.play is None:
         yield from _number_claim(stage, claim)
@@ -264,9 +267,10 @@ def _reference(stage: "StageTables") -> Iterator[Problem]:
         return
     if reference.claim is not None and stage.claim is None:
         yield Problem(("claim",), "the player cannot make a claim: a [claim] table is missing", key=True)
-    if stage.claim is not None and stage.claim.play is not None:
+    if stage.claim is not None and (stage.claim.play is not None or stage.claim.shown):
         if reference.number is not None:
-            yield Problem(("number",), "a claim with “play” has no number: remove it", key=True)
+            kind = "shown" if stage.claim.shown else "play"
+            yield Problem(("number",), f"a claim with “{kind}” has no number: remove it", key=True)
     elif (reference.claim is None) != (reference.number is None):
         missing = "number" if reference.number is None else "claim"
         yield Problem((), f"“claim” and “number” must be used together: “{missing}” is missing")

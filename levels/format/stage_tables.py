@@ -146,6 +146,12 @@ class Claim(Table):
         "message (`sure`); or what the judges `letters` (`fault`) and `watch` (`apart`) count. A "
         "number is easy to guess.",
     )
+    shown: bool = Field(
+        False,
+        description="Instead of `play` or `asks`, accept the claim once the player has run a plan that comes "
+        "as close as any can. The judges `lookalike`, `stories` and `worlds` know such plans. Give one in the "
+        "reference's `picks`.",
+    )
     about: Path = Field((0,), description="The path of the vote; [0], the default, is the commander's order.")
     inside: Process | None = Field(None, description="The general whose votes are counted, for “sure-votes”.")
     saying: Order | None = Field(None, description="Count only the votes for this order.")

@@ -27,7 +27,7 @@ def before_encore(pack: Pack, level: Level) -> Level:
 def encore_nights(pack: Pack, played: Level) -> int:
     """The number of nights that are left after the part of a level that was played."""
     is_first_part = played.set_nights == (1, pack.nights_to_win(played.id))
-    return len(played.data["night"]) - len(played.stages) if is_first_part else 0
+    return len(pack.level(played.id).stages) - len(played.stages) if is_first_part else 0
 
 
 def skip_to_encore(session: LevelSession, pack: Pack, home: Home) -> None:

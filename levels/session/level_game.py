@@ -9,6 +9,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
 from engine.run import Run
 from levels.advice import claims
+from levels.advice._claim_texts import NOT_SHOWN
 from levels.advice._spoilers import gives_move
 from levels.format.level import Level
 from levels.format.stage_checks import YOU
@@ -184,6 +185,8 @@ class LevelGame(Game):
                 after = _predictions.answer(position, None)
             case moves.Withdraw() | moves.Argue() if position.status != "arguing":
                 raise Refused("You have not claimed anything.")
+            case moves.Claim() if position._tables.claim and position._tables.claim.shown:
+                after = self._claim_as_shown(position, limits)
             case moves.Claim() if not position.question:
                 with position.turns.limited(limits):
                     after = self._refuted(position, limits) or self._deal_cases(position, limits)
@@ -278,6 +281,13 @@ class LevelGame(Game):
             return position.updated(score=replace(score, spent=(*score.spent, None)), feedback="")
         score = replace(score, wrong_numbers=score.wrong_numbers + 1)
         return position.updated(score=score, feedback=f"Not {number}. Count again: {position.question}")
+
+    def _claim_as_shown(self, position: Position, limits: SearchLimits) -> Position:
+        task, score = position.turns.model, position.score
+        if not (isinstance(task, Task) and task.may_claim(position.run.now)):
+            raise Refused(NOT_SHOWN)
+        won = position.updated(score=replace(score, spent=(*score.spent, None)), feedback="")
+        return self._refuted(position, limits) or won
 
     def _refuted(self, position: Position, limits: SearchLimits) -> Position | None:
         """The position after a claim that the oracle does not confirm; None if the goal is impossible."""

@@ -67,7 +67,8 @@ def open_match(
         # The lecturer may grade with an older release, which refuses newer rules.
         header = replace(header, rules=max(stage.oldest_rules for stage in level.stages))
     if level.counts_lines:
-        header = replace(header, rules=CARD_RULES, nights=level.set_nights)
+        header = replace(header, rules=CARD_RULES)
+    header = replace(header, nights=level.set_nights)
     if level.is_page and level.dealer and _proof_rule(level) != "to win":
         # An older `grade` would not accept a tested win. This makes it refuse the attempt, and say why.
         header = replace(header, rules=CARD_RULES)
@@ -230,7 +231,7 @@ def level_for_transcript(header: Header, level: Level) -> Level:
     if header.nights:
         from levels.format.orders.stages import with_nights
 
-        if not form.has_nights or header.nights[1] > len(form.stages):
+        if (header.nights[0] > 1 and not form.has_nights) or header.nights[1] > len(form.stages):
             raise Refused(OTHER_NIGHTS)
         form = with_nights(form, *header.nights)
     form = form.with_rules(header.rules).with_deal(header.deal)

@@ -324,6 +324,10 @@ class Task(Transitions[C]):
             "winnable", measure, par, because, found.states, end, told=lambda: line_of(turns, start, end)
         )
 
+    def may_claim(self, now: C) -> bool:
+        """For a claim with `shown`: whether one of the player's tries has shown why the goal is impossible."""
+        return False
+
     def claim_answer(self, asks: str) -> int:
         """The correct number for a claim. `asks` is one of `claims`."""
         raise ValueError(f"this task does not support claims about “{asks}”")

@@ -1,6 +1,7 @@
 """Finds the cheapest plan that works by trying each in turn, and gives it as a solution or a hint."""
 
 from dataclasses import replace
+from operator import ne
 from typing import TYPE_CHECKING
 
 from engine.grammar import upper
@@ -62,6 +63,27 @@ def _nearest(task: "Plan", best: tuple[int, ...], current: tuple[int, ...]) -> t
     return best
 
 
+def _changes(task: "Plan", current: tuple[int, ...], wanted: tuple[int, ...]) -> list[Change]:
+    return [
+        Change(place, label, f"{upper(task.knobs[place].title)}: {shown(label)}.")
+        for place, label in task._labels(wanted).items()
+        if wanted[place] != current[place]
+    ]
+
+
+def closest_hint(task: "Plan", current: tuple[int, ...], tier: Tier) -> Hint | None:
+    """The way to the nearest plan that shows why none works; None if there is no such plan."""
+    plans = sorted((picks for _, picks in task.settings), key=lambda each: sum(map(ne, each, current)))
+    if (wanted := task.closest(plans)) is None:
+        return None
+    changes = _changes(task, current, wanted)
+    if tier == 2 and changes:
+        return Hint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
+    return replace(
+        move_hint(changes, "Nothing comes closer than this. Run it, and see why it fails."), tier=tier
+    )
+
+
 def plan_hint(task: "Plan", current: tuple[int, ...], tier: Tier, *, judged: bool = False) -> Hint:
     """`judged` means that the player has seen the verdict on the `current` plan."""
     best = task.best()[0]
@@ -74,11 +96,7 @@ def plan_hint(task: "Plan", current: tuple[int, ...], tier: Tier, *, judged: boo
         return Hint(tier, f"{ways} Claim it." if tier == 3 and task.stage.claim else ways)
     if not (task.terms.price or task.judge_.slow):
         best = _nearest(task, best, current)
-    changes = [
-        Change(place, label, f"{upper(task.knobs[place].title)}: {shown(label)}.")
-        for place, label in task._labels(best).items()
-        if best[place] != current[place]
-    ]
+    changes = _changes(task, current, best)
     if tier == 2 and changes:
         return Hint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
     # The cursor may have left the answer to a single question.

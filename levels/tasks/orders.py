@@ -25,6 +25,7 @@ from engine.owner import Owner
 from engine.run import Run
 from levels.cards._drafts import Toggle, drafted, first_draft, starts_drafted, toggles
 from levels.cards._moments import moment
+from levels.cards._worlds import giveaway
 from levels.cards.edits import Edit, edit_towards, edits, next_edit
 from levels.cards.explain.diagnosis import explain
 from levels.cards.outcome_table import box_towards
@@ -184,6 +185,8 @@ class StandingOrders(Task[OrdersState]):
         return self._after_attack(now, trace)
 
     def _after_attack(self, now: OrdersState, trace: Trace) -> OrdersState:
+        if giveaway(self.night, trace):
+            return OrdersState("attacking", now.orders, trace, "held")
         if self.night.attack_wins:
             return OrdersState("won", now.orders, trace)
         return self._failed(now, trace, "broken")
@@ -286,6 +289,9 @@ class StandingOrders(Task[OrdersState]):
         night = self.night
         if night.par and now.trace:
             return Judgement(True, _against_par(now.trace.tricks, night.par))
+        if night.world:
+            victim = night.name(night.world.victim)
+            return Judgement(True, f"{victim} sees the same in both worlds, so he does the same in both")
         if not self._wins(now.orders):
             broken = ("you are right: " if night.claim else "") + "any orders would fail here"
             return Judgement(True, "your attack works" if night.attack_wins else broken)
@@ -303,7 +309,9 @@ class StandingOrders(Task[OrdersState]):
         if now.error:
             return f"These orders cannot be judged, because of a mistake in the level: {now.error}."
         if now.news == "held" and now.trace:
-            cause = explain(self.night, now.trace).cause or "The orders hold."
+            cause = (
+                giveaway(self.night, now.trace) or explain(self.night, now.trace).cause or "The orders hold."
+            )
             return f"{cause} Can any attack work?" if self.suggests_claim(now) else cause
         if now.news == "untouched" and self.night.futile:
             return "That is no betrayal: you have not changed anything yet."
@@ -319,7 +327,7 @@ class StandingOrders(Task[OrdersState]):
 
     def _best(self, now: OrdersState) -> Action:
         """The next move towards the enemy's simplest attack, or towards the author's solution."""
-        if now.phase == "attacking" and now.trace and now.trace.failure:
+        if self._attack_works(now):
             return None
         if now.phase == "attacking" and now.trace and (attack := self.verdicts(now.orders).attack):
             box = box_towards(self.night, attack, now.trace)
@@ -330,6 +338,10 @@ class StandingOrders(Task[OrdersState]):
             lies_first = sorted(tricks(trace), key=lambda each: each.kind != "lie")
             return next((each for each in lies_first if not _is_untouched(each.applied_to(trace))), None)
         return edit_towards(self.night, now.orders, self._aim(now)) if now.phase == "writing" else None
+
+    def _attack_works(self, now: OrdersState) -> bool:
+        trace = now.trace if now.phase == "attacking" else None
+        return bool(trace and trace.failure and not giveaway(self.night, trace))
 
     def _aim(self, now: OrdersState) -> Orders:
         """The solution. In an impossible night, it is the next design that fails in a new way."""
@@ -346,6 +358,8 @@ class StandingOrders(Task[OrdersState]):
     def _is_stuck(self, now: OrdersState) -> bool:
         """Whether running the orders that `_best` has led to brings the win no nearer."""
         verdict = self.verdicts(now.orders)
+        if verdict.attack and giveaway(self.night, verdict.attack):
+            return True
         if self.night.futile and now.news == "untouched":
             return self._best(now) is None
         if now.phase != "writing" or verdict.holds:
@@ -394,7 +408,7 @@ class StandingOrders(Task[OrdersState]):
             return Hint(tier, "You are done.", free=True)
         if now.phase == "invited":
             return _run_hint(tier, f"Press {{act}} to watch a quiet run. Then play {self.night.words.enemy}.")
-        if now.phase == "attacking" and now.trace and now.trace.failure:
+        if self._attack_works(now):
             return _run_hint(tier, "These letters work. Press {act} to send them.")
         if self.may_claim(now):
             claim = "no attack can work" if self.night.futile else "no orders can hold"

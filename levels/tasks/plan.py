@@ -4,7 +4,7 @@ The level defines the knobs, and a judge (`levels.tasks.judges`) decides whether
 or is over budget is rejected with a reason, and costs nothing.
 """
 
-from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import product
 from math import prod
@@ -33,7 +33,7 @@ from levels.stage.solution import Solution
 from levels.stage.task import AudienceResult, Hint, Judgement, PendingJudgement, Rejection, Repaired, Task, Tier
 from levels.stage.turns import Turns
 from levels.tasks._plan_knobs import initial_option, setting_of
-from levels.tasks._plan_solver import cheapest_plan, plan_hint, solution
+from levels.tasks._plan_solver import cheapest_plan, closest_hint, plan_hint, solution
 from levels.tasks.judges import Judge, Outcome, Setting, judge_class, judges
 
 MAX_SETTINGS: Final = 100_000
@@ -97,6 +97,9 @@ class Plan(Task[PlanState]):
         if bool(task.knob) == judge_class(task.judge).fixed:
             what = "brings its own knobs" if task.knob else "needs at least one [[task.knob]]"
             yield Problem(("task", "judge"), f"the judge “{task.judge}” {what}")
+        if task.world and task.judge != "lookalike":
+            yield Problem(("task", "world"), 'a fixed world needs judge = "lookalike"', key=True)
+        yield from judge_class(task.judge).table_problems(stage)
         count = prod(len(knob.labels) for knob in task.knob)
         if count > MAX_SETTINGS:
             yield Problem(
@@ -357,20 +360,28 @@ class Plan(Task[PlanState]):
     def _labels(self, picks: tuple[int, ...]) -> dict[int, str]:
         return {place: self.labels[place][pick] for place, pick in enumerate(picks)}
 
+    def closest(self, plans: Iterable[tuple[int, ...]]) -> tuple[int, ...] | None:
+        """The first of these plans that shows why none works."""
+        return next((each for each in plans if self.outcome(each).is_closest), None)
+
+    def may_claim(self, now: PlanState) -> bool:
+        return self.closest(now.handed) is not None
+
     def claim_answer(self, asks: str) -> int:
         return self.judge_.claim_answer(asks)
 
     def hint(self, run: Run[PlanState], drafts: Mapping[int, str], tier: Tier) -> Hint:
         current = self.picks_of(drafts, run.now)
+        must_show = self.stage.claim is not None and self.stage.claim.shown and not self.may_claim(run.now)
+        if tier > 1 and must_show and self.best()[0] is None and (hint := closest_hint(self, current, tier)):
+            return hint
         return plan_hint(self, current, tier, judged=current in run.now.handed or self.previews(False))
 
     def hint_error(self, turns: Turns, run: Run[PlanState], hint: Hint) -> str:
         if not hint.text:
             return "is empty"
         best = self.best()[0]
-        right = hint.place < 0 or (
-            best is not None and self.knobs[hint.place].labels[best[hint.place]] == hint.label
-        )
+        right = hint.place < 0 or best is None or self.knobs[hint.place].labels[best[hint.place]] == hint.label
         return "" if right else "is not part of the cheapest plan"
 
     # The reference solution.

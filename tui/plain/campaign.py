@@ -91,7 +91,7 @@ def _play(
         if is_attack_enough:
             record_attack(home, match)
     nights = encore_nights(pack, level) if level and result == "won" and not game.scripted else 0
-    if level and nights and game.number("What next?", ["go on", f"encore: {quantity(nights, 'more night')}"]):
+    if level and nights and game.number("What next?", ["go on", f"encore: {quantity(nights, 'more stage')}"]):
         whole = matches.open_match(pack.level(level.id), student=home.student, home=home, chapter=match.chapter)
         skip_to_encore(whole, pack, home)
         game.play(whole, begun=True)

@@ -80,7 +80,7 @@ def _writes_to_self(codes: Iterable[Code]) -> bool:
 
 def _goals_of(night: Night) -> set[str]:
     """Whatever a diagnosis can be asked to explain in a night."""
-    goals = {goal.id for goal in (*night.setups[0].goals, *night.shows)}
+    goals = {goal.id for goal in night.all_goals}
     return {*goals, JAM, IDLE, *([NEAR_MISS] if night.attack else [])}
 
 

@@ -126,7 +126,7 @@ class _Reader:
                 for s in night.setups
                 for code in s.targets.values()
             )
-            for goal in (*night.setups[0].goals, *night.shows):
+            for goal in night.all_goals:
                 items[goal.id] = self.meaning(goal.each.body[0], outside) if goal.each else None
                 codes = (goal.each, goal.fails, *_parts(night.consequences[goal.id]))
                 yield from ((code, {**outside, "it": items[goal.id]}) for code in codes if code)

@@ -101,6 +101,14 @@ class Typed(NamedTuple):
     program: Program
 
 
+class FixedWorld(NamedTuple):
+    """See `WorldTable`. The only goal of the `setups` is the one that picks the run."""
+
+    victim: str
+    setups: tuple[Setup, ...]
+    title: tuple[str, str]
+
+
 Pattern = Mapping[Block, tuple[frozenset[Line], ...]]
 """Block -> for each line that a condition names, the lines that match it."""
 
@@ -154,6 +162,7 @@ class Night:
         table: sums up a run, in place of its chart.
         level_has_claim: whether any `impossible` night of the level has `claim`.
         sections: the title that each row of the `table` is under; empty if it has no sections.
+        world: the run in which a victim sees what the player's attack has to show him too.
     """
 
     number: int
@@ -192,6 +201,7 @@ class Night:
     table: Outcome | None = None
     level_has_claim: bool = False
     sections: tuple[str, ...] = ()
+    world: FixedWorld | None = None
 
     @property
     def futile(self) -> bool:
@@ -202,6 +212,11 @@ class Night:
     def all_setups(self) -> tuple[Setup, ...]:
         """The `setups`, and those of their narrow enemies."""
         return *self.setups, *(each.narrowed(narrow) for each in self.setups for narrow in each.narrow)
+
+    @property
+    def all_goals(self) -> tuple[Goal, ...]:
+        """The goals that apply, and those that only choose a run to show."""
+        return *self.setups[0].goals, *self.shows, *(self.world.setups[0].goals if self.world else ())
 
     def offered(self, block: Block) -> tuple[Line, ...]:
         """The lines that the player may write in a block."""

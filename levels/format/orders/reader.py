@@ -16,6 +16,7 @@ from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import (
     MAX_LINES,
     Card,
+    FixedWorld,
     Lesson,
     Night,
     Par,
@@ -113,6 +114,26 @@ class _Reader:
             codes[next(iter(card.blocks)).role] += card.code
         return {role: {name for code in own for name in code.reads} for role, own in codes.items()}
 
+    def _world(
+        self, night: NightTable, calm: Setup, paths: Mapping[str, Path], path: Path, cards: Mapping[str, Card]
+    ) -> FixedWorld | None:
+        if (table := night.world) is None:
+            return None
+        if not night.attack_wins or night.claim or not night.faults:
+            refuse(path, "a fixed world needs “faults” and attack_wins = true, in a night without “claim”")
+        defined = self._defined
+        goal = defined.goal(known(table.goal, self._file.goals, "goal", (*path, "goal")))
+        situations = Situations(
+            replace(calm, goals=(goal,), prompt=False),
+            night.model_copy(update={"faults": table.faults}),
+            {**paths, "faults": (*path, "faults")},
+            defined.people,
+            defined.constants,
+            self._reads(cards),
+        )
+        victim = known(table.victim, calm.cast, "process", (*path, "victim"))
+        return FixedWorld(victim, situations.setups(), table.title)
+
     def nights(self) -> Iterator[Night]:
         file, defined = self._file, self._defined
         cards = {id_: defined.card(table, ("cards", id_)) for id_, table in file.cards.items()}
@@ -196,6 +217,7 @@ class _Reader:
                 new=frozenset(table.new if last else ()),
                 given=given,
                 keep=table.keep,
+                world=self._world(table, calm, paths, (*path, "world"), cards),
                 table=defined.outcome(table.table, (*path, "table")) if table.table else inherited,
                 setups=setups,
                 earlier=last.setups if last else (),

@@ -65,12 +65,15 @@ def nights_of(level: Level) -> tuple[Night, ...]:
 
 
 def with_nights(level: Level, first: int, last: int) -> Level:
-    """Nights `first` to `last` of a level. The player starts with the author's orders for the night before."""
+    """Nights `first` to `last` of a level. The player starts with the author's orders for the night before.
+
+    A level without nights can only lose its last stages.
+    """
     if level.set_nights == (first, last):
         return level
     stages, nights, text = list(level.stages[:last]), nights_of(level), level.text
-    if last < len(nights):
-        text = text.model_copy(update={"won": nights[last - 1].lesson})
+    if last < len(level.stages) and (ending := stages[-1].text) and ending.won:
+        text = text.model_copy(update={"won": ending.won})
     if first > 1:
         night = nights[first - 1]
         story = f"You start at night {first}, with ready-made orders. {night.story}"

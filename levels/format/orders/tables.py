@@ -338,6 +338,17 @@ class LessonTable(Table):
         return self
 
 
+class WorldTable(Table):
+    """`[night.world]`: the run that the player's attack has to imitate."""
+
+    victim: Name = Field(description="The process that must see the same in both worlds.")
+    faults: FaultsTable = Field(description="The fault model of the fixed world.")
+    goal: Id = Field(description="The fixed world is the simplest run in which this goal fails.")
+    title: tuple[Label, Label] = Field(
+        ("the fixed world", "your world"), description="A few words each, for this world and the player's."
+    )
+
+
 class NightTable(Table):
     """`[[night]]`: one stage. A key whose default is None keeps its value from the night before."""
 
@@ -378,6 +389,9 @@ class NightTable(Table):
     shows: Annotated[Ids, Field(max_length=3)] = Field(
         (),
         description="Goals that winning orders may still fail. The win shows such a run, or the ends of all.",
+    )
+    world: WorldTable | None = Field(
+        None, description="With `attack_wins`: [a fixed world](#two-worlds), which the attack must imitate."
     )
     table: OutcomeTable | None = Field(None, description="A [table](#tables) that sums up tonight's runs.")
     same_table: bool = Field(
@@ -494,8 +508,9 @@ class OrdersFile(Head):
     def gameplay(self) -> dict[str, Any]:
         """What affects play, for the play digest: no texts, pictures, diagnoses or solutions."""
         card = {"role": True, "code": True, "only": True, "settings": True}
-        night = dict.fromkeys(NightTable.model_fields.keys() - _NOT_PLAYED, True)
+        night: dict[str, Any] = dict.fromkeys(NightTable.model_fields.keys() - _NOT_PLAYED, True)
         case = CaseTable.model_fields.keys() - _NOT_PLAYED
+        night |= {"world": WorldTable.model_fields.keys() - _NOT_PLAYED | {"goal"}}
         include: Any = {
             "letters": True,
             "to_self": True,

@@ -1,7 +1,7 @@
 """The judges of plans, one per module. Each module defines `JUDGE`, a subclass of `Judge`."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import KW_ONLY, dataclass, field
 from importlib import import_module
 from typing import Any, ClassVar
@@ -9,8 +9,9 @@ from typing import Any, ClassVar
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
 from levels.format import _plugins
-from levels.format.level import Stage
+from levels.format.level import Stage, StageTables
 from levels.format.plan_tables import Knob, PlanTask
+from levels.io.problems import Problem
 from levels.phrases import upper
 
 
@@ -47,6 +48,7 @@ class Outcome:
         deed: what the voters for this plan did, for the lecture hall, as in "left the pass open". "" reports
             only right or wrong.
         details: what the judge found, as data for its view.
+        is_closest: whether it fails only for the reason that makes the goal impossible. See `Claim.shown`.
     """
 
     holds: bool | None
@@ -56,6 +58,7 @@ class Outcome:
     verdict: str = ""
     deed: str = ""
     details: object = field(default=None, compare=False, repr=False)
+    is_closest: bool = False
 
 
 class Judge(ABC):
@@ -80,6 +83,11 @@ class Judge(ABC):
     def __init__(self, stage: Stage, task: PlanTask) -> None:
         self.stage = stage
         self.task = task
+
+    @classmethod
+    def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
+        """Why this judge cannot judge a stage. Paths are relative to the stage."""
+        yield from ()
 
     @abstractmethod
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:

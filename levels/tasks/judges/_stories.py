@@ -1,8 +1,10 @@
 """Judges what traitors tell each lieutenant: it must break the army, with the fewest loyal generals sent home.
 
-Needs `oral-messages` with traitors, and up to 12 pairs of a traitor and a loyal lieutenant.
+Needs `oral-messages` with traitors, and up to 12 pairs of a traitor and a loyal lieutenant. `enemy.home` limits
+how many can be sent home.
 """
 
+from collections.abc import Iterator
 from typing import Any, Final
 
 from engine.cached import cached_property
@@ -14,8 +16,10 @@ from engine.orders import ORDERS
 from engine.properties import find_property
 from engine.run import Run
 from levels.format.build_model import build
-from levels.format.plan_tables import Knob, KnobChoice
+from levels.format.level import StageTables
+from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
+from levels.io.problems import Problem
 from levels.phrases import number_word
 from levels.tasks._stories import loyal_lieutenants, run_with_stories, story_links
 from levels.tasks.judges import Judge, Outcome, Setting
@@ -31,9 +35,16 @@ class StoryJudge(Judge):
     listed = False
     verdicts = {True: "it works", False: "not yet", None: "not known"}
 
+    @classmethod
+    def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
+        assert isinstance(stage.task, PlanTask)
+        if type(home := stage.task.enemy.get("home", 0)) is not int or home < 0:
+            yield Problem(("task", "enemy", "home"), "“home” must be a number of generals, such as 0")
+
     def knobs(self) -> tuple[Knob, ...]:
         scenario = self.stage.scenario
         names, most = scenario.machine.names, max(1, len(loyal_lieutenants(scenario)) - 1)
+        most = min(most, self.task.enemy.get("home", most))
         home = Knob.model_validate({"title": "loyal generals sent home", "sets": "home", "from": 0, "to": most})
         truth_first = sorted(ORDERS, key=lambda order: order != scenario.order)
         orders = tuple(KnobChoice(label=order) for order in truth_first)
@@ -44,21 +55,27 @@ class StoryJudge(Judge):
         return "break the largest army that can be broken"
 
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
-        scenario, home = self.stage.scenario, setting.other["home"]
+        scenario, home = self.stage.scenario, int(setting.labels[0])
         if scenario.protocol != "oral-messages" or not 0 < len(story_links(scenario)) <= _MAX_LINKS:
             raise ValueError(f"it needs oral-messages, with 1 to {_MAX_LINKS} links from traitors to the loyal")
         army = f"army of {number_word(scenario.processes - home)}"
         run = self.baseline_run(setting) if self._is_breakable[home] else None
         if run is None or find_property(run.protocol, "consistency").judge(run.protocol, run.now).holds:
-            return Outcome(False, f"The {army} holds.", deed="failed")
+            return Outcome(False, f"The {army} holds.", deed="failed", is_closest=self._all_lie(setting))
         if any(self._is_breakable[:home]):
             why = f"The {army} breaks, but so can a larger one. Call somebody back."
             return Outcome(False, why, run=run, deed="sent too many home")
         return Outcome(True, f"The {army} breaks.", run=run, deed="did it")
 
+    def _all_lie(self, setting: Setting) -> bool:
+        """Whether some lieutenant hears nothing but lies from the traitors."""
+        scenario = self.stage.scenario
+        told = zip(story_links(scenario), setting.labels[1:], strict=True)
+        return bool({*loyal_lieutenants(scenario)} - {to for (_, to), order in told if order == scenario.order})
+
     def baseline_run(self, setting: Setting) -> Run[Any]:
         """The run of the smaller army, with the traitors' stories."""
-        home = setting.other["home"]
+        home = int(setting.labels[0])
         seats = {old: new for new, old in enumerate(self._present(home))}
         told = zip(story_links(self.stage.scenario), setting.labels[1:], strict=True)
         stories = {(seats[a], seats[b]): order for (a, b), order in told if b in seats}

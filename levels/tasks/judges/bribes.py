@@ -41,6 +41,11 @@ class Bribes(Judge):
                 ):
                     return Outcome(False, f"{dropped}, but everybody still obeys.")
                 return Outcome(False, "Nobody lies, and everybody obeys.")
+            if setting.scenario["protocol"] == "signed-messages" and 0 not in enemy.seats:
+                commander = self.stage.scenario.machine.names[0]
+                return Outcome(
+                    False, f"An order needs {commander}'s seal first, and he is loyal. So all obey him."
+                )
             verb = "agree" if 0 in enemy.seats else "obey"
             return Outcome(False, f"Whatever lies you pay for, the loyal lieutenants all {verb}.")
         return Outcome(True, found.because.text, run=found.attack.run)

@@ -10,6 +10,8 @@ from textual.content import Content
 from engine.cached import cache_by_identity
 from engine.checker.world.trace import Trace, play
 from engine.grammar import upper
+from levels.advice._claim_texts import NOT_SHOWN, TOO_EARLY
+from levels.cards._worlds import giveaway
 from levels.cards.explain.diagnosis import explain
 from levels.cards.text.writing import save, saved_text
 from levels.io.errors import LevelErrors
@@ -28,7 +30,6 @@ from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
 from tui.screens.worker import Wait
-from tui.view._columns.footer import NOT_SHOWN, TOO_EARLY
 from tui.view.board import Board
 from tui.view.panels.glyphs import spell
 from tui.view.panels.prose import Prose
@@ -303,8 +304,9 @@ def _as_tried(board: Board) -> Board:
     scene = board.scene
     assert isinstance(scene, OrdersScene)
     assert scene.now.trace is not None
-    verdict = explain(scene.night, scene.now.trace).cause or "The orders hold against that."
-    if not scene.boxes and scene.now.trace.moves == play(scene.now.trace.world).moves:
+    verdict = giveaway(scene.night, scene.now.trace) or explain(scene.night, scene.now.trace).cause
+    verdict = verdict or "The orders hold against that."
+    if not (scene.boxes or scene.night.world) and scene.now.trace.moves == play(scene.now.trace.world).moves:
         what = "[+], and write a letter" if scene.now.trace.world.traitors else "a letter, and change it"
         verdict = KeyText(f"Nothing goes wrong by itself. Select {what} with {{cycle}}.")
     tried = replace(scene, _was_tried=True, story=verdict)

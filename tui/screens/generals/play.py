@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from textual import events, on
 
 from engine.cached import cached_property
+from levels.advice._claim_texts import TOO_EARLY
 from levels.advice.claims import CLAIM_TERMS
 from levels.session import moves
 from levels.session._answers import answers_of
@@ -29,7 +30,6 @@ from tui.screens.generals.board_screen import BoardScreen
 from tui.screens.generals.watch import WatchScreen
 from tui.screens.worker import QUICK, Wait
 from tui.view._columns.description import DIGITS
-from tui.view._columns.footer import TOO_EARLY
 from tui.view._columns.scene import ColumnScene
 from tui.view.board import Board, KeyAction
 from tui.view.ending import NOT_YET

@@ -43,6 +43,7 @@ class Queue:
         self._lifelines = [x for at, x in lanes.xs.items() if not world.cast[at].is_scenery]
         self._has_arrows = len(self._lifelines) <= _MOST_FOR_ARROWS or any(each.is_spy for each in world.cast)
         self._laid = [self._lay_out(each) for each in world.messages]
+        self.heights = [each.height for each in self._laid]
         rows = enumerate(world.messages)
         self._selected = next((at for at, each in rows if cursor in each.stops.values()), None)
 
@@ -51,8 +52,14 @@ class Queue:
 
     def height(self, rank: int) -> int:
         """The lines of all rows of this rank or better."""
-        rows = zip(self._world.messages, self._laid, strict=True)
-        return sum(laid.height for message, laid in rows if message.rank <= rank)
+        rows = zip(self._world.messages, self.heights, strict=True)
+        return sum(height for message, height in rows if message.rank <= rank)
+
+    def share_heights(self, other: "Queue") -> None:
+        """Worlds with equally many rows draw them on the same lines, and scroll together."""
+        if len(self.heights) == len(other.heights):
+            self.heights = list(map(max, self.heights, other.heights))
+            self._selected = other._selected if self._selected is None else self._selected
 
     def _fitting(self, lines: int) -> list[int]:
         """The rows to show: those around the cursor, or else the best, and of equally good ones the latest."""
@@ -66,7 +73,7 @@ class Queue:
             order = sorted(range(len(messages)), key=lambda n: (n != at, messages[n].rank, -n))
         shown = list[int]()
         for index in (each for each in order if messages[each].rank != CAPTION):
-            if (lines := lines - self._laid[index].height) < 0 and shown:
+            if (lines := lines - self.heights[index]) < 0 and shown:
                 break
             shown.append(index)
         return sorted(shown)
@@ -77,7 +84,7 @@ class Queue:
         rows = {at: self._laid[at] for at in shown}
         # Where there is room, an empty line follows each row, unless that is a caption.
         gaps = {at: int(bool(messages[at].letters) or messages[at].sender is None) for at in shown}
-        spare = lines - sum(each.height for each in rows.values()) - sum(gaps.values())
+        spare = lines - sum(self.heights[at] for at in shown) - sum(gaps.values())
         moving = [at for at in shown if messages[at].letters]
         beat, travelled = divmod((1 if playhead is None else playhead) * len(moving), 1)
         current = moving[int(beat)] if beat < len(moving) else None
@@ -92,7 +99,7 @@ class Queue:
                 (sheet.write if is_plain else sheet.stamp)(x, y + line, text, style)
                 if place:
                     sheet.spots.append(Spot(place, y + line, x, cell_len(text)))
-            y += laid.height + (gaps[at] if spare >= -1 else 0)
+            y += self.heights[at] + (gaps[at] if spare >= -1 else 0)
         self._draw_title(sheet, top, rows)
         return None if current is None else messages[current]
 
@@ -107,7 +114,7 @@ class Queue:
             each._replace(fate="waits", deed="") for each in message.letters if each.fate != "blank"
         )
         laid = self._lay_out(message._replace(letters=waiting)) if waiting else Laid([])
-        return Laid([each for each in laid.pieces if each.line < self._laid[at].height])
+        return Laid([each for each in laid.pieces if each.line < self.heights[at]])
 
     def _draw_title(self, sheet: Sketch, y: int, rows: dict[int, Laid]) -> None:
         """The title counts the rows that are left out. A click on the count brings them in."""
@@ -143,9 +150,17 @@ class Tables:
     def height(self) -> int:
         return sum(1 + len(each) for each in self._lines)
 
+    def share_heights(self, other: "Tables") -> None:
+        for own, others in zip(self._lines, other._lines, strict=False):
+            own += [TableRow({})] * (len(others) - len(own))
+
     def _lines_of(self, row: TableRow) -> list[TableRow]:
+        if row.items:
+            return self._flowed(row.items)
         lanes, cells = self._lanes, {at: cell for at, cell in row.cells.items() if cell.text}
         room = lanes.room(row.cells)
+        if not all(self._fits(cell, room[at]) for at, cell in cells.items() if at in room):
+            cells = {at: cell._replace(text=cell.brief or cell.text) for at, cell in cells.items()}
         room = {at: width for at, width in room.items() if at not in cells or self._fits(cells[at], width)}
         texts = {
             at: [cells[at].text] if cells[at].at else self._wrapped(cells[at].text, room[at])
@@ -169,6 +184,17 @@ class Tables:
         lines += (TableRow({}, each) for each in wrap(", ".join(others), lanes.width - 1) if each)
         return lines or [TableRow({})]
 
+    def _flowed(self, items: Sequence[Cell]) -> list[TableRow]:
+        lines = [list[Cell]()]
+        for item in items:
+            if (
+                lines[-1]
+                and sum(cell_len(each.text) + 2 for each in (*lines[-1], item)) > self._lanes.width + 1
+            ):
+                lines.append([])
+            lines[-1].append(item)
+        return [TableRow({}, items=tuple(each)) for each in lines]
+
     def _fits(self, cell: Cell, width: int) -> bool:
         """Whether no word of a cell would have to be broken."""
         words = (shortened(each, self._lanes, 3) for each in cell.text.split())
@@ -182,11 +208,15 @@ class Tables:
 
     def draw(self, sheet: Sketch, y: int, hides_results: bool) -> None:
         for table, lines in zip(self._world.tables, self._lines, strict=True):
-            draw_title(sheet, y, table.title)
-            for down, line in enumerate(
-                self._unknown(table) if hides_results and table.is_result else lines, y + 1
-            ):
+            is_hidden = hides_results and table.is_result
+            draw_title(sheet, y, table.title + ("" if is_hidden or not table.verdict else f": {table.verdict}"))
+            for down, line in enumerate(self._unknown(table) if is_hidden else lines, y + 1):
                 sheet.write(1, down, line.label, "muted")
+                x = 1
+                for item in line.items:
+                    sheet.write(x - 2, down, ", " if x > 1 else "", "muted")
+                    sheet.write(x, down, item.text, item.style)
+                    x += cell_len(item.text) + 2
                 for column, cell in line.cells.items():
                     draw_cell(sheet, self._lanes, column, down, cell)
             y += 1 + len(lines)

@@ -5,7 +5,7 @@ from itertools import accumulate, pairwise
 from typing import Final, NamedTuple
 
 from tui.view._columns import pixels
-from tui.view._columns.description import Cell, Figure
+from tui.view._columns.description import Cell, Figure, Roof
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Spot
 from tui.view.panels.lines import tone_of, wrap
@@ -15,7 +15,7 @@ COLUMN_WIDTH: Final = 9
 """The least width that shows a whole general, and "[RETREAT]"."""
 HEADS: Final = 2
 """The lines of a sprite that is cut down to its head."""
-_MARGIN: Final = 1
+ROOF_HEIGHT: Final = 3
 _WIDEST_GAP: Final = 46
 """The most cells between two figures. A longer arrow is hard to follow."""
 
@@ -31,20 +31,27 @@ class Lanes(NamedTuple):
     def narrowest(self) -> int:
         return min(self.widths.values())
 
+    @property
+    def margin(self) -> int:
+        """Narrow columns use the board up to its edges."""
+        return int(self.narrowest >= COLUMN_WIDTH)
+
     def room(self, columns: Iterable[int]) -> dict[int, int]:
         """How wide a text can be in each of these columns, if the others are empty."""
         own = sorted(each for each in columns if each in self.xs)
-        found = dict.fromkeys(own, self.width - 2 * _MARGIN)
+        found = dict.fromkeys(own, self.width - 2 * self.margin)
         for left, right in pairwise(own):
             gap = self.xs[right] - self.xs[left] - 1
             # A text that meets the edge of the board is pushed towards its neighbour.
-            found[left] = min(found[left], gap, self.xs[left] - _MARGIN + (gap + 1) // 2)
-            found[right] = min(gap, self.width - _MARGIN - self.xs[right] + gap // 2)
+            found[left] = min(found[left], gap, self.xs[left] - self.margin + (gap + 1) // 2)
+            found[right] = min(gap, self.width - self.margin - self.xs[right] + gap // 2)
         return {each: max(1, width) for each, width in found.items()}
 
     def left_of(self, column: int, text: str) -> int:
         """Where a text begins that is centred in a column, but stays on the board."""
-        return max(_MARGIN, min(self.xs[column] - cell_len(text) // 2, self.width - _MARGIN - cell_len(text)))
+        return max(
+            self.margin, min(self.xs[column] - cell_len(text) // 2, self.width - self.margin - cell_len(text))
+        )
 
 
 def lanes_of(cast: Sequence[Figure], width: int) -> Lanes:
@@ -102,6 +109,17 @@ def draw_cast(sheet: Sketch, cast: Sequence[Figure], lanes: Lanes, top: int, tal
             sheet.spots += (Spot(figure.control.at, up, x - width // 2, width) for up in range(top, y + 1))
         for down, line in enumerate(notes.get(at, ()), y + 1 + any(each.control for each in cast)):
             sheet.write(lanes.left_of(at, line), down, line, "muted")
+
+
+def draw_roof(sheet: Sketch, roof: Roof, lanes: Lanes, bottom: int) -> None:
+    """Draw a roof that ends above the line `bottom`, and is as wide as its columns."""
+    first, last = roof.columns[0], roof.columns[-1]
+    left, right = lanes.xs[first] - lanes.widths[first] // 2 + 1, lanes.xs[last] + (lanes.widths[last] - 1) // 2
+    sheet.centre((left + right) // 2, bottom - ROOF_HEIGHT, roof.title, "muted", right - left + 1)
+    for up, inset in enumerate((0, (right - left) // 3), 1):
+        slope = max(1, (right - left) // 6)
+        line = "▄" * slope + "█" * (right - left - 2 * (inset + slope)) + "▄" * slope
+        sheet.stamp(left + inset, bottom - up, line, "line")
 
 
 def shortened(text: str, lanes: Lanes, extra: int = 0) -> str:

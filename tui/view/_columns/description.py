@@ -33,11 +33,15 @@ Fate = Literal[
 
 
 class Cell(NamedTuple):
-    """A text in a column. With a cursor position `at`, the player can change it. Lines are a list."""
+    """A text in a column. With a cursor position `at`, the player can change it. Lines are a list.
+
+    A row of cells that do not all fit shows their `brief` texts, where they have any.
+    """
 
     text: str
     style: str = "plain"
     at: Place | None = None
+    brief: str = ""
 
 
 UNKNOWN: Final = Cell("?", "muted bold")
@@ -105,18 +109,30 @@ class Message(NamedTuple):
 
 
 class TableRow(NamedTuple):
-    """Cells by column. The `label` stands at their left, or else above them."""
+    """Cells by column. The `label` stands at their left, or else above them.
+
+    `items` are a list that belongs to no column, and is written across them.
+    """
 
     cells: Mapping[int, Cell]
     label: str = ""
+    items: tuple[Cell, ...] = ()
 
 
 class Table(NamedTuple):
-    """A band below Messages. A `result` stays hidden while the run is animated."""
+    """A band below Messages. A `result` stays hidden while the run is animated, with its `verdict`."""
 
     title: str
     rows: tuple[TableRow, ...]
     is_result: bool = True
+    verdict: str = ""
+
+
+class Roof(NamedTuple):
+    """A tent above some columns."""
+
+    columns: range
+    title: str
 
 
 @dataclass(frozen=True)
@@ -137,6 +153,7 @@ class World:
     note: str = ""
     more: str = ""
     is_scrolling: bool = False
+    roofs: tuple[Roof, ...] = ()
     cast_before: Callable[[Message], Sequence[Figure]] | None = field(default=None, compare=False)
 
 

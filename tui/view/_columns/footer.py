@@ -1,11 +1,8 @@
-"""The footer of a board in columns, and its answers to the claim that a goal is impossible."""
+"""The footer of a board in columns."""
 
 from collections.abc import Collection, Mapping
 from typing import Final, Protocol
 
-TOO_EARLY: Final = "Run it first. After a failure, you may call it impossible."
-NOT_SHOWN: Final = "Your runs do not show that it is impossible. Keep trying."
-"""The answer to a claim that is false or premature, which gives neither away."""
 _LABELS: Final = {
     "act": "run",
     "up": "move",

@@ -2,11 +2,21 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import permutations
 from typing import Final
 
 from tui.view._columns import pixels
 from tui.view._columns.bands import Queue, Tables
-from tui.view._columns.cast import COLUMN_WIDTH, HEADS, can_double, draw_cast, label_height, lanes_of
+from tui.view._columns.cast import (
+    COLUMN_WIDTH,
+    HEADS,
+    ROOF_HEIGHT,
+    can_double,
+    draw_cast,
+    draw_roof,
+    label_height,
+    lanes_of,
+)
 from tui.view._columns.description import CAPTION, DETAIL, EVIDENCE, HELPFUL, Columns, Figure, World
 from tui.view._columns.sidebar import draw_below, draw_beside
 from tui.view.panels.body import RenderContext
@@ -59,6 +69,9 @@ def _draw_worlds(board: Columns, room: RenderContext) -> Drawing:
     """Worlds that stand side by side have their bands on the same lines."""
     width = (room.width + 1) // len(board.worlds) - 1
     parts = [_Measured(each, replace(room, width=width)) for each in board.worlds]
+    for one, other in permutations(parts, 2):
+        one.queue.share_heights(other.queue)
+        one.tables.share_heights(other.tables)
     caption, labels, tables = (max(each) for each in zip(*(part.heights for part in parts), strict=True))
     free = room.height - caption - labels - 1 - tables
     tall = min(part.sprite_height(free) for part in parts)
@@ -77,9 +90,14 @@ class _Measured:
 
     def __init__(self, world: World, room: RenderContext) -> None:
         self._world, self._room, self._lanes = world, room, lanes_of(world.cast, room.width)
-        self.queue, self._tables = Queue(world, self._lanes, room.cursor), Tables(world, self._lanes)
+        self.queue, self.tables = Queue(world, self._lanes, room.cursor), Tables(world, self._lanes)
         self._caption = wrap(world.caption, room.width - 1) if world.caption else []
-        self.heights = len(self._caption), label_height(world.cast, self._lanes), self._tables.height
+
+    @property
+    def heights(self) -> tuple[int, int, int]:
+        """The lines above the sprites, below them, and below Messages."""
+        above = len(self._caption) + (ROOF_HEIGHT if self._world.roofs else 0)
+        return above, label_height(self._world.cast, self._lanes), self.tables.height
 
     def sprite_height(self, free: int) -> int:
         """How many of the `free` lines the sprites get. They shrink to heads before evidence is cut."""
@@ -99,6 +117,8 @@ class _Measured:
         sheet, world = Sketch(self._room, height), self._world
         for y, line in enumerate(self._caption):
             sheet.centre(sheet.width // 2, y, line, "plain bold")
+        for roof in world.roofs:
+            draw_roof(sheet, roof, self._lanes, top)
         y = top + tall + labels
         moving = self.queue.draw(sheet, y, lines, None if playhead is None else playhead / _TRAVEL)
         cast: Sequence[Figure] = world.cast
@@ -110,7 +130,7 @@ class _Measured:
         elif playhead is not None:
             cast = [each._replace(sprite=_BEFORE_BATTLE.get(each.sprite, each.sprite)) for each in cast]
         draw_cast(sheet, cast, self._lanes, top, tall)
-        self._tables.draw(sheet, y + 1 + lines, hides_results=playhead is not None)
+        self.tables.draw(sheet, y + 1 + lines, hides_results=playhead is not None)
         return sheet.drawing()
 
 

@@ -64,8 +64,10 @@ class Draft:
         assert isinstance(snapshot.model, Plan)
         task, now = snapshot.model, snapshot.run.now
         picks = task.picks_of(snapshot.drafts if snapshot.batch else {}, now)
+        shown = task.closest(now.handed[::-1]) if snapshot.claimed else None
+        picks = shown or picks
         self.snapshot, self.task, self.setting = snapshot, task, task.setting(picks)
-        self.picks, self.submitted = picks, picks in now.handed[-1:]
+        self.picks, self.submitted = picks, bool(shown) or picks in now.handed[-1:]
         self.outcome = task.outcome(picks) if self.submitted or task.previews(snapshot.forecast) else None
         self.dials = tuple(map(self._dial, range(len(picks))))
 

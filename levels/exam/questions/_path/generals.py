@@ -62,7 +62,7 @@ def default(draw: SeededRandom) -> Question:
         "Which requirement fails tonight?",
         (QuestionPart(options, right),),
         why,
-        "one-of-three",
+        "three-worlds",
         exhibit=Statements(facts),
         facts=Cast("C", ("L1", "L2"), ("L2" if traitor else "C",)),
     )
@@ -99,7 +99,7 @@ def table(draw: SeededRandom) -> Question:
         f"Column L{liar} has {column.attacks} of 6 for ATTACK{', a tie' if column.tie else ''}, "
         f"so {final.attacks} of "
         "the 7 columns say ATTACK.",
-        "your-own-lies",
+        "own-medicine",
         exhibit=DataTable(
             tuple((f"L{row} got", *(cell(row, about) for about in _SEVEN)) for row in _SEVEN),
             ("from", *(f"L{p}" for p in _SEVEN)),
@@ -124,7 +124,7 @@ def army(draw: SeededRandom) -> Question:
         ),
         f"It takes 3d + 1 = {n} generals and d + 1 = {d + 1} rounds, and in round 2 each of {n - 1} "
         f"lieutenants writes to {n - 2} others.",
-        "your-own-lies",
+        "own-medicine",
         exhibit=Statements(
             (
                 f"Up to {d} generals are traitors.",

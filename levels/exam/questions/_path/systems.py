@@ -22,12 +22,12 @@ _CHECKS: Final = (
 
 _INCIDENTS: Final = (
     ("A shop sends each order once, and asks for no receipt. One never arrives.", "one-last-letter"),
-    ("A page makes 200 tiny calls, one after another. From overseas, it takes a minute.", "dead-or-slow"),
-    ("Every server forwards all that it hears to all the others. The links fill up.", "your-own-lies"),
+    ("A page makes 200 tiny calls, one after another. From overseas, it takes a minute.", "long-lunch"),
+    ("Every server forwards all that it hears to all the others. The links fill up.", "endless"),
     ("An app sends its password as plain text. A stranger in the café logs in with it.", "swordfish"),
     ("An app expects one server at a fixed address. A second is added, and the first moves.", "swordfish"),
     ("Another team restarts your server on its own schedule, and never tells you.", "swordfish"),
-    ("Hourly backups to another continent work perfectly. Then the invoice comes.", "your-own-lies"),
+    ("Hourly backups to another continent work perfectly. Then the invoice comes.", "free"),
     ("One machine sends the number 1. Another reads the same two bytes as 256.", "post-office"),
 )
 """An incident for each of `FALLACIES`, and the level in which that fallacy comes up."""
@@ -53,7 +53,7 @@ def flp(draw: SeededRandom) -> Question:
         ),
         f"Silence proves a crash only in {bounded}, after {limit} seconds; FLP is about deterministic "
         f"protocols with no limit on delays, as in {unbounded}.",
-        "dead-or-slow",
+        "long-lunch",
         exhibit=Statements(tuple(sorted(facts.values()))),
         facts=Cast("you", ("North", "South")),
     )
@@ -75,7 +75,7 @@ def signatures(draw: SeededRandom) -> Question:
         "They can use each other's seals, but every other chain needs a loyal general's."
         if possible
         else "A valid chain begins with C's seal, and the loyal C never sealed RETREAT.",
-        "borrowed-seals" if possible else "sealing-wax",
+        "borrowed-seals" if possible else "the-forgery",
         exhibit=Statements(
             (f"The traitors are {join_names(traitors)}.", "Loyal generals have sealed only ATTACK.")
         ),

@@ -6,6 +6,7 @@ import pytest
 from textual import events
 
 from engine.checker.setup import Block, Line
+from levels.advice._claim_texts import NOT_SHOWN, TOO_EARLY
 from levels.cards.verdicts import verdicts_of
 from levels.certification.reference_play import _by_task
 from levels.format.orders.night import Night
@@ -20,7 +21,6 @@ from tests.tui.screens.orders_keys import make_move
 from tests.tui.screens.player import player
 from tests.tui.screens.reference_keys import win_stage
 from tui.screens.generals.play import PlayScreen
-from tui.view._columns.footer import NOT_SHOWN, TOO_EARLY
 from tui.view.scenes.orders.listing import place_of
 
 CLERK = Block("server", "PAY")

@@ -20,6 +20,7 @@ import engine.oracle.agent
 import levels.session.level_cache
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits
 from engine.run import Run
+from levels.advice._claim_texts import NOT_SHOWN
 from levels.advice.solver import solve
 from levels.format.campaign import shipped
 from levels.session.viewing import Viewing
@@ -31,7 +32,6 @@ from tui.screens import worker
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Missed, Notice
 from tui.screens.generals.play import WatchScreen
-from tui.view._columns.footer import NOT_SHOWN
 from tui.view.game_board import board_of
 
 UNKNOWN = Solution("unknown", "lies", None, Explanation("limit", "It was stopped."), 0)

@@ -1,14 +1,17 @@
 """The footer, the tray, the tab key and the claim of a board in columns."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 
 from engine.oracle.question import SearchLimits
+from levels.advice._claim_texts import NOT_SHOWN
 from levels.session import moves
+from levels.session.move_rules import Refused
 from levels.session.play import play
 from tui.screens.worker import Wait
 from tui.view._columns.description import DIGITS
-from tui.view._columns.footer import NOT_SHOWN, footer_for
+from tui.view._columns.footer import footer_for
 from tui.view._columns.layout import has_spare_room
 from tui.view._columns.scene import ColumnScene, description_of
 from tui.view._columns.sidebar import TOOLS
@@ -113,10 +116,10 @@ def claim_for_free(screen: "PlayScreen") -> None:
     position = screen.match.step.position
 
     def is_true(limits: SearchLimits) -> bool:
-        return (
-            not position.refusal("claim")
-            and play(position, moves.Claim(), limits).position.claimant is not None
-        )
+        with suppress(Refused):
+            after = play(position, moves.Claim(), limits).position
+            return after.claimant is not None or after.score.spent != position.score.spent
+        return False
 
     def answer(holds: bool) -> None:
         if holds:

@@ -9,6 +9,7 @@ from textual.binding import Binding
 from engine.checker._by_hand.decisions import Decision
 from engine.checker._by_hand.position import Position
 from engine.checker._by_hand.rules import readers
+from levels.advice._claim_texts import NOT_SHOWN, TOO_EARLY
 from levels.format.page._attack import MAX_LIE
 from levels.page._attack.forecast import lies_in, played_out, with_lies
 from levels.page._attack.options import Item
@@ -18,7 +19,7 @@ from tui.screens.animator import Animator
 from tui.screens.pages._attack.board import AttackBoard
 from tui.screens.pages._attack.play import AttackPlay, saved_attack
 from tui.view._columns.description import SELECT_ONLY
-from tui.view._columns.footer import NOT_SHOWN, TOO_EARLY, footer_for
+from tui.view._columns.footer import footer_for
 from tui.view._columns.forecast import ForecastView
 from tui.view._columns.layout import has_spare_room
 from tui.view.board import Header

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from engine.checker.setup import Block
+from levels.cards._worlds import fixed_run, seen
 from levels.format.orders.night import Night
 from levels.tasks.orders import OrdersState
 from tui.view._columns.cards.attack import changes_at
@@ -13,6 +14,7 @@ from tui.view._columns.cards.messages import Telling
 from tui.view._columns.cards.orders import Card, orders_of, spare_cards
 from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
 from tui.view._columns.description import EVIDENCE, FEW_OPTIONS, Columns, Option, Tray, World, outcome_table
+from tui.view._columns.worlds import compared
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
 from tui.view.panels.lines import Place
@@ -91,7 +93,7 @@ class CardsBoard(NamedTuple):
         night, phase = self.night, self.now.phase
         orders = self.runs[0].trace.world.orders if self.runs and phase == "won" else self.now.orders
         listing = Listing(night, orders, phase == "writing", self._progress(cursor), self.blamed)
-        is_needed = phase == "writing" or (self.is_attack and not self.has_boxes)
+        is_needed = phase == "writing" or (self.is_attack and not (self.has_boxes or night.world))
         attack = self.runs[0] if self.is_attack else None
         return Columns(
             self._worlds(cursor),
@@ -115,10 +117,24 @@ class CardsBoard(NamedTuple):
             ends = (outcome_table(each.tables[-1].rows[-1].cells) for each in worlds)
             parts = zip(worlds, captions, ends, strict=True)
             return tuple(replace(each, caption=text, tables=(end,)) for each, text, end in parts)
+        if night.world and (fixed := fixed_run(night, self.runs[0].trace.world.orders)):
+            return self._beside(Run(night, fixed), worlds[0])
         is_reading = cursor is not None and cursor[1] != WRITING and not (self.is_attack and self.is_run)
         more = {"writing": "next-panel", "won": "up"}.get(now.phase, "")
         note = "before your edit" if self.is_stale else ""
         return (replace(worlds[0], note=note, more=more, is_scrolling=is_reading),)
+
+    def _beside(self, fixed: Run, own: World) -> tuple[World, ...]:
+        """The fixed world, and the player's. Each has only the columns of its processes."""
+        night = self.night
+        assert night.world is not None
+        first = run_world(Telling(fixed, columns_in(fixed)))
+        rows = (row._replace(letters=tuple(e._replace(at=None) for e in row.letters)) for row in first.messages)
+        views = [seen(night, each.trace) for each in (fixed, self.runs[0])]
+        worlds = [
+            replace(each, is_scrolling=self.is_attack) for each in (replace(first, messages=tuple(rows)), own)
+        ]
+        return compared(worlds, night.world.title, night.name(night.world.victim), views)
 
     def _progress(self, cursor: Place | None) -> Progress | None:
         """The block that the selected entry runs, or else that of a crash. Its lines are marked after a run."""
@@ -150,6 +166,8 @@ class CardsBoard(NamedTuple):
             return None
         if self.is_attack and (changes := changes_at(self.runs[0], cursor)):
             options = tuple(Option(each.key, each.text) for each in changes if each.key)
+            if self.night.world and not changes[1:]:
+                return None  # Two worlds need the room, and space takes the only option.
             title = f"To {self.runs[0].name(cursor[0])}" if cursor[1] == BLANKS else "Options"
             return Tray(title, options, tuple((each.command, each.text) for each in changes if not each.key))
         if self.now.phase != "writing" or cursor[1] != WRITING:

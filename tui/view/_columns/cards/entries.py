@@ -42,7 +42,7 @@ def tricks_in(run: Run) -> tuple[Trick, ...]:
 def idle_blocks(night: Night) -> frozenset[Block]:
     """The fixed blocks that send nothing, and change nothing that a card or a goal reads."""
     codes = {id: card.code for id, card in night.cards.items()}
-    goals = [each.fails for each in (*night.setups[0].goals, *night.shows)]
+    goals = [each.fails for each in night.all_goals]
 
     def is_idle(card: str) -> bool:
         own = {getattr(node, "id", None) for code in codes[card] for node in code.nodes}

@@ -62,14 +62,20 @@ def _deed(sight: Visibility, process: int, is_run: bool) -> Cell:
         return (
             Cell("you", "gold bold")
             if process in sight.seats
-            else Cell("traitor" if is_army(machine) else "faulty", "lie bold")
+            else Cell(
+                "traitor" if is_army(machine) else "faulty",
+                "lie bold",
+                brief="liar" if len(sight.processes) > 10 else "",
+            )
         )
     if machine.names[process] == "C" and sight.has_commander:
         return Cell("loyal", "muted") if is_run else Cell("")
     if not is_run:
         return UNKNOWN
     if order in ORDERS:
-        return Cell(f"{order}s", f"{order} bold")
+        return Cell(
+            f"{order}s", f"{order} bold", brief=order if len(sight.processes) <= 10 else order[0].upper()
+        )
     return Cell(
         machine.decision_text(sight.ahead.now.decisions[process])
         if order

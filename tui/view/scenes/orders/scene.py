@@ -97,7 +97,7 @@ class OrdersScene(InColumns, Scene):
         board = self._describe(None)
         places = (
             *order_stops(board),
-            *(at for row in band_stops(replace(board, worlds=board.worlds[:1])) for at in row.values()),
+            *(at for row in band_stops(board) for at in row.values()),
         )
         return {at: _OPEN if self._has_one_option(at) else _SETTLED for at in places if not self.twin}
 
@@ -129,7 +129,7 @@ class OrdersScene(InColumns, Scene):
     @property
     def steps_in_rows(self) -> bool:
         """Whether a row has several letters, so that left and right go by steps."""
-        return any(len(each.stops) > 1 for each in self._describe(None).worlds[0].messages)
+        return any(len(each.stops) > 1 for each in self._describe(None).worlds[-1].messages)
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         return neighbour(self._describe(None), cursor, dx, dy, self._board.decisive_row)

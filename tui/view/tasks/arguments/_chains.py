@@ -17,7 +17,7 @@ class ChainView(SketchedView[LongChain]):
         case, y = self.case, sketch.height - 2
         taken = None if self.verdict == "open" else min(self.marks)
         marches = (None, None) if taken is None else case.marches(taken)
-        notes = (f"needs letter {letter}" for letter in case.awaited)
+        notes = (f"needs {each}" for each in case.needs)
         valley.paint(sketch, y - 1, tuple(map(Camp, case.names, notes, marches)), self.progress, "you")
         for at, x in sketch.spread(len(case.letters), 12).items():
             self.target(sketch, x, y, at, str(case.letters[at]))
@@ -27,8 +27,9 @@ class ChainView(SketchedView[LongChain]):
                 sketch.centre(x, y + 1, *(("captured", "lie") if at == taken else ("never sent", "muted")))
 
     def facts(self) -> list[str]:
-        needs = zip(self.case.names, self.case.awaited, strict=True)
-        return [f"{name} marches if he gets letter {letter}." for name, letter in needs]
+        needs = zip(self.case.names, self.case.needs, strict=True)
+        senders = f"{self.case.names[0]} sends the odd letters."
+        return [senders, *(f"{name} marches if he gets {what}." for name, what in needs)]
 
 
 VIEW = ChainView

@@ -22,7 +22,7 @@ def build(snapshot: Snapshot, task: Cases) -> ColumnScene | None:
             gate.letter_row(1 - number % 2, case.targets[at], fate, number, None if now.solved else (at, 0))
         )
         switches[at, 0] = controls.switch(case.targets[at], 0, case.targets[at])
-    needs = [f"marches if he gets letter {each}" for each in case.awaited]
+    needs = [f"needs {each}" for each in case.needs]
     return ColumnScene(
         Columns((gate.world_of(case.names, needs, rows, case.marches(taken) if is_run else None, True),)),
         {} if now.solved else switches,

@@ -8,10 +8,13 @@ from engine.run import Run
 from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.dawn import Dawn, DawnState
+from levels.tasks.judges._lookalike import seen
 from tui.view._columns.description import Cell, Columns, World
 from tui.view._columns.generals import army, decision
-from tui.view._columns.names import name_of, renaming_for
+from tui.view._columns.generals.worlds import small_world
+from tui.view._columns.names import name_of, renamed, renaming_for
 from tui.view._columns.scene import ColumnScene
+from tui.view._columns.worlds import compared
 from tui.view.boards.visibility import dealt_run_visibility
 
 
@@ -46,10 +49,16 @@ def _scene(snapshot: Snapshot, task: Dawn, now: DawnState) -> ColumnScene:
         return replace(asked, content=Columns(worlds), is_run=True, story=f"{cause} {again}")
     if not snapshot.batch and not task.safe and len(task.met(now)) > 1:
         first = next(at for at, each in enumerate(now.decided) if each != order)
-        worlds, headline = (
-            (_captioned(snapshot, task, first), _captioned(snapshot, task, -1)),
-            "Either decision can be wrong.",
-        )
+        nights = [_captioned(snapshot, task, each) for each in (first, -1)]
+        views = [
+            [
+                renamed(e, renaming_for(sight.model.machine.names))
+                for e in seen(_run(task, now, each), task.general)
+            ]
+            for each in (first, -1)
+        ]
+        worlds = compared(nights, ("", ""), name_of(sight.name(task.general)), views)
+        headline = "Either decision can be wrong."
     return replace(
         asked, content=Columns(worlds), is_run=True, headline="" if snapshot.batch else headline, cause=cause
     )
@@ -64,6 +73,6 @@ def _captioned(snapshot: Snapshot, task: Dawn, night: int) -> World:
     now = snapshot.run.now
     sight = decision.revealed(snapshot, _run(task, now, night), task.general, now.decided[night])
     traitors = [name_of(sight.name(each)) for each in army.known_traitors(sight)]
-    world = decision.at_dawn(sight)
+    world = small_world(sight, True)
     caption = with_verb(traitors, "is the traitor", "are the traitors") if traitors else "Nobody lies"
-    return replace(world, cast=world.cast[:-1], caption=caption, cast_before=None)
+    return replace(world, caption=caption)

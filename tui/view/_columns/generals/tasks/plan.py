@@ -10,11 +10,12 @@ from engine.machine import Machine
 from engine.orders import ATTACK
 from levels.phrases import amount, number_word, shown
 from levels.stage.snapshot import Snapshot
+from levels.tasks._three_worlds import evenly, three_worlds
 from levels.tasks.judges.oracle import plan_of
 from levels.tasks.plan import Plan
 from tui.view._columns.description import Cell, Columns, Figure, Letter, Message, Table, TableRow, World
-from tui.view._columns.generals import army, controls, gate, letters, votes
-from tui.view._columns.generals.tasks import stories
+from tui.view._columns.generals import army, controls, gate, letters, votes, worlds
+from tui.view._columns.generals.tasks import proofs, stories
 from tui.view._columns.names import name_of, renaming_for
 from tui.view._columns.scene import ColumnScene
 from tui.view.boards.visibility import Visibility, full_visibility
@@ -25,23 +26,44 @@ _MOST_LETTERS: Final = 12
 
 def build(snapshot: Snapshot, task: Plan) -> ColumnScene | None:
     draft, judge = Draft(snapshot), task.terms.judge
-    if judge not in ("oracle", "bribes", "stories"):
-        return None
-    try:
-        machine: Any = None if judge == "stories" else plan_of(draft.setting).machine
-    except ValueError:
-        return None
-    if machine is None:
-        scene = stories.build(draft)
-    elif machine.id in army.PROTOCOLS:
-        scene = _of_army(draft, machine)
-    else:
-        is_gate = judge == "oracle" and machine.id == "messengers" and set(draft.setting.enemy) == {"captures"}
-        scene = _of_letters(draft, machine) if is_gate and 0 < len(machine.order) <= _MOST_LETTERS else None
+    scene = proofs.build(draft) or (_of_setting(draft) if judge in ("oracle", "bribes", "stories") else None)
     told = draft.fields()
+    if scene and snapshot.claimed and task.stage.claim and task.stage.claim.shown:
+        return replace(scene, cause="")
     return scene and replace(
         scene, headline=told["headline"], cause=told["cause"] and (scene.cause or told["cause"])
     )
+
+
+def _of_setting(draft: Draft) -> ColumnScene | None:
+    if (judge := draft.task.terms.judge) == "stories":
+        return stories.build(draft)
+    try:
+        machine: Any = plan_of(draft.setting).machine
+    except ValueError:
+        return None
+    if machine.id in army.PROTOCOLS:
+        return _in_three_tents(draft, machine) or _of_army(draft, machine)
+    is_gate = judge == "oracle" and machine.id == "messengers" and set(draft.setting.enemy) == {"captures"}
+    return _of_letters(draft, machine) if is_gate and 0 < len(machine.order) <= _MOST_LETTERS else None
+
+
+def _in_three_tents(draft: Draft, machine: Machine) -> ColumnScene | None:
+    """A plan that has failed, if its army is small enough for the proof of the three worlds."""
+    enemy, size = draft.setting.enemy, machine.processes
+    is_small = (
+        machine.id == "oral-messages" and set(enemy) == {"traitors"} and 3 < size <= 3 * enemy["traitors"]
+    )
+    if not (is_small and draft.failed and draft.judged) or draft.setting.network:
+        return None
+    scenario, traitors = draft.task.stage.scenario.with_keys(draft.setting.scenario), enemy["traitors"]
+    found, (orders, dials) = three_worlds(scenario, evenly(size), traitors), controls.of_plan(draft.dials)
+    cause = (
+        f"Your {number_word(size)} fit into three tents of {number_word(traitors)} or fewer, so any tent can "
+        f"be bribed. They are the three generals again, and no number of rounds can save them."
+    )
+    board = Columns(worlds.three(draft.snapshot, found, True), orders, side="below")
+    return ColumnScene(board, dials, is_run=True, cause=cause, _labels=renaming_for(machine.names))
 
 
 def _of_letters(draft: Draft, machine: Any) -> ColumnScene:

@@ -6,7 +6,7 @@ from typing import Final
 from engine.ballot import Ballot
 from levels.phrases import shown
 from levels.tasks._stories import loyal_lieutenants, story_links
-from tui.view._columns.description import Columns, Letter, Message, Table, World
+from tui.view._columns.description import Cell, Columns, Letter, Message, Table, TableRow, World
 from tui.view._columns.generals import army, controls, letters, votes
 from tui.view._columns.names import name_of, renaming_for
 from tui.view._columns.scene import ColumnScene
@@ -26,7 +26,7 @@ def build(draft: Draft) -> ColumnScene | None:
     sight = replace(full_visibility(draft.snapshot, run), seats=tuple(run.now.traitors))
     scenario, (home, *stories), is_run = draft.task.stage.scenario, draft.dials, draft.submitted
     present, by_link = [p for p in sight.loyal if p], dict(zip(story_links(scenario), stories, strict=True))
-    orders, dials = controls.of_plan([home])
+    orders, dials = controls.of_plan([home]) if home.options[1:] else ((), {})
     rows, blocks, readers = dict(dials), dict[Place, tuple[int, ...]](), dict[Place, int]()
     messages = list(
         letters.rows_of(sight, (each for each in sight.visible_messages if each.round == 1), is_run)
@@ -54,7 +54,9 @@ def build(draft: Draft) -> ColumnScene | None:
     closest = min(present, key=lambda p: (sight.decided[p] == sight.decided[0], -len(sight.lies_to.get(p, ()))))
 
     def world(general: int) -> World:
-        lines = *votes.report_rows(sight, general), votes.majority_row(sight, general, "majority")
+        counts = {at: Cell(votes.tally(e), "plain bold") for at, e in votes.columns_of(sight, general).items()}
+        majority = votes.majority_row(sight, general, "majority")
+        lines = *votes.report_rows(sight, general), TableRow(counts, "A to R"), majority
         table = Table(
             f"Votes: {name_of(sight.name(general))}'s table, with the notes that each says he got", lines
         )
