@@ -25,6 +25,7 @@ from tui.platform import jobs_block_input, run_job
 from tui.preferences import Preferences
 from tui.screens import too_small
 from tui.screens.campaign.screen import CampaignScreen
+from tui.view.campaign._navigation import retirement
 from tui.view.campaign.cards import chapter_name
 from tui.view.campaign.tracks import choose_track
 
@@ -223,7 +224,15 @@ class StrategikonApp(Preferences, OrderedInput):
 
         # Setting up a task, such as an exam or a plan, may need the oracle.
         slow = level.uses_oracle or any(stage.task for stage in level.stages)
-        show = self.show_board if level.intro else lambda match: self.show_screen(BriefingScreen(match))
+
+        def show(match: "LevelSession") -> None:
+            if level.intro:
+                self.show_board(match)
+            else:
+                self.show_screen(BriefingScreen(match))
+            if notice := retirement(self.pack, level.id):
+                self.call_after_refresh(lambda: self.notices.show(self.screen, notice, "gold", timed=False))
+
         load_game(self, make, show, slow=slow)
 
     def open_exam(self, id: str = "", anew: bool = False) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from types import MappingProxyType
 from typing import Final
 
 from levels.player_data.progress import Progress
@@ -19,10 +20,15 @@ def attacks_setting(stars: Mapping[str, int]) -> str:
     return " ".join(f"{id}:{number}" for id, number in stars.items())
 
 
-def on_path(progress: Progress) -> Progress:
-    """The progress as the main path counts it: a page is won by its attack, and has nothing to resume."""
-    if not progress._attacks:
-        return progress
-    stars = {id: max(number, progress.stars(id)) for id, number in progress._attacks.items()}
-    left = tuple(each for each in progress.unfinished if each.level_id not in stars)
-    return replace(progress, unfinished=left, _stars={**progress._stars, **stars}, _attacks={})
+def on_path(progress: Progress, successors: Mapping[str, str] = MappingProxyType({})) -> Progress:
+    """The progress as the main path counts it. A page is won by its attack, and has nothing to resume.
+
+    A level also has the stars of the retired ones that `successors` maps to it.
+    """
+    stars = dict(progress._stars)
+    earned = (*progress._attacks.items(), *((new, progress.stars(old)) for old, new in successors.items()))
+    for id, number in (each for each in earned if each[1]):
+        stars[id] = max(number, stars.get(id, 0))
+    left = tuple(each for each in progress.unfinished if each.level_id not in progress._attacks)
+    is_same = stars == progress._stars and not progress._attacks
+    return progress if is_same else replace(progress, unfinished=left, _stars=stars, _attacks={})

@@ -3,9 +3,11 @@
 Needs `oral-messages` of depth 2, with up to 10 generals. A traitor's row repeats his note throughout.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final, Literal, Self
+
+from pydantic import Field
 
 from engine.ballot import Ballot
 from engine.cached import cached_property
@@ -15,35 +17,47 @@ from engine.orders import ORDERS
 from engine.owner import Owner
 from engine.run import Run
 from levels.format.level import Stage, StageTables
+from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.io.problems import Problem
 from levels.phrases import number_word, shown, upper
+from levels.stage.move_hint import Change, move_hint
 from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
 from levels.tasks._stories import loyal_lieutenants, run_with_stories
 
-Phase = Literal["send", "accuse", "decide", "done"]
+Phase = Literal["send", "accuse", "decide", "count", "done"]
 DECISION, ORDER, ROW = LETTERS = ("my decision", "my order, again", "my row of notes")
 """What the player can offer to send in round 3."""
+UNCOUNTED: Final = "?"
 MAX_GENERALS: Final = 10
 _HINTS: Final = {
     "send": "The liar told different people different things. What must you share to find that out?",
     "accuse": "A loyal lieutenant tells everybody the same. Read each column from top to bottom.",
+    "count": "Read each column from top to bottom. A tie counts as RETREAT, whatever you were told.",
     "decide": "Count the bottom row. A tied column counts as the default, whatever you were told yourself.",
 }
 
 
 @dataclass(frozen=True, slots=True)
 class RowsState:
-    """`wrong` is the last answer in this phase, if it was wrong."""
+    """`wrong` is the last answer in this phase, if it was wrong.
+
+    While counting, `picked` has the columns of this dispatch so far, and `counted` those of the last one.
+    """
 
     phase: Phase = "send"
     wrong: str = ""
+    picked: tuple[str, ...] = ()
+    counted: tuple[str, ...] = ()
 
 
 class RowsTask(TaskTables):
     """`[task]` with kind = "rows"."""
 
     kind: Literal["rows"]
+    counts: bool = Field(
+        False, description="Whether the player counts every column, instead of naming a liar and deciding."
+    )
 
 
 class RowExchange(Task[RowsState]):
@@ -55,8 +69,8 @@ class RowExchange(Task[RowsState]):
     seat_keys = ()
     must = {"spinner": "Choose an answer first."}
 
-    def __init__(self, dealt: Run[Any], general: int) -> None:
-        self.dealt, self.general, self.name = dealt, general, dealt.protocol.name
+    def __init__(self, dealt: Run[Any], general: int, counts: bool = False) -> None:
+        self.dealt, self.general, self.name, self._counts = dealt, general, dealt.protocol.name, counts
         self.others = [p for p in range(1, dealt.protocol.machine.processes) if p != general]
         self.decision = str(dealt.now.decisions[general])
 
@@ -81,7 +95,8 @@ class RowExchange(Task[RowsState]):
             for choice, pick in zip(scripted.choices, scripted.picks, strict=True)
             if choice.subject.round < 3
         }
-        return cls(run_with_stories(Run(scripted.model), stories), stage.player.seats[0])
+        assert isinstance(stage.task, RowsTask)
+        return cls(run_with_stories(Run(scripted.model), stories), stage.player.seats[0], stage.task.counts)
 
     # The table.
 
@@ -134,15 +149,39 @@ class RowExchange(Task[RowsState]):
                 labels = tuple(map(self.name, self.others))
             case "decide":
                 subject, labels = Subject("decision", self.general, text="What do you do at dawn?"), ORDERS
+            case "count":
+                return tuple(map(self._column, self.others[len(configuration.picked) :]))
             case "done":
                 return ()
         return (Choice(Owner.of(f"general:{self.general}"), subject, tuple(map(Option, labels)), 0),)
 
+    def _column(self, about: int) -> Choice:
+        subject = Subject("spinner", path=(about,), text=f"{self.name(about)}'s column")
+        return Choice(Owner.of(f"general:{self.general}"), subject, tuple(map(Option, (UNCOUNTED, *ORDERS))), 0)
+
+    def prefill(self, configuration: RowsState) -> dict[int, str]:
+        counted = configuration.counted or (UNCOUNTED,) * len(self.others)
+        return dict(enumerate(counted)) if configuration.phase == "count" else {}
+
+    def _miscounted(self, counted: Iterable[str]) -> list[int]:
+        pairs = zip(self.others, counted, strict=True)
+        return [about for about, vote in pairs if vote != self.ballot(self.general, about).result]
+
+    def _after_count(self, picked: tuple[str, ...], earlier: tuple[str, ...]) -> RowsState:
+        if len(picked) < len(self.others):
+            return RowsState("count", picked=picked, counted=earlier)
+        wrong = self._miscounted(picked)
+        return RowsState("count", self.name(wrong[0]), counted=picked) if wrong else RowsState("done")
+
     def advance(self, configuration: RowsState, option: int) -> tuple[RowsState, tuple[Entry, ...]]:
         self.check_option(configuration, option)
         phase, label = configuration.phase, self.batch(configuration)[0].labels[option]
+        if phase == "count":
+            return self._after_count((*configuration.picked, label), configuration.counted), ()
         if label not in self._right_answers(phase):
             return RowsState(phase, label), ()
+        if self._counts:
+            return RowsState("count"), ()
         if phase == "decide":
             return RowsState("done"), ()
         return RowsState("accuse" if phase == "send" and self.exposed else "decide"), ()
@@ -164,6 +203,8 @@ class RowExchange(Task[RowsState]):
             return "That is just a second vote. If it is close, the liar tips it again, and has twice the fun."
         if now.wrong == ORDER:
             return "They have that already: it was your note in round 2. What do you know that they don't?"
+        if now.phase == "count":
+            return self._recount(now.counted)
         if now.phase == "accuse":
             return self._acquittal(next(p for p in self.others if self.name(p) == now.wrong))
         final = self.ballot(self.general)
@@ -172,6 +213,22 @@ class RowExchange(Task[RowsState]):
             f"{number_word(len(final.votes))} votes for that. A tied column counts as the default, "
             "whatever you were told."
         )
+
+    def _recount(self, counted: tuple[str, ...]) -> str:
+        about = self._miscounted(counted)[0]
+        column, name, vote = (
+            self.ballot(self.general, about),
+            self.name(about),
+            counted[self.others.index(about)],
+        )
+        if vote == UNCOUNTED:
+            return f"You have not counted {name}'s column yet."
+        rule = (
+            "Every loyal tent counts a tie as RETREAT"
+            if column.tie
+            else "Every loyal tent follows the majority"
+        )
+        return f"{self.evidence(about)} {rule}, so your count would differ from theirs."
 
     def _acquittal(self, accused: int) -> str:
         name, odd = self.name(accused), self.contradictions(accused)
@@ -183,10 +240,11 @@ class RowExchange(Task[RowsState]):
         )
 
     def evidence(self, liar: int) -> str:
-        """What an exposed lieutenant's column shows."""
+        """What a lieutenant's column shows."""
         column = self.ballot(self.general, liar)
-        counts = (number_word(column.votes.count(order)) for order in ORDERS)
-        return upper("{} rows have ATTACK from {name}, and {} RETREAT.".format(*counts, name=self.name(liar)))
+        attacks, retreats = (number_word(column.votes.count(order)) for order in ORDERS)
+        rows = "row has" if column.attacks == 1 else "rows have"
+        return upper(f"{attacks} {rows} ATTACK from {self.name(liar)}, and {retreats} RETREAT.")
 
     def audience_result(self, now: RowsState) -> AudienceResult | None:
         if now.wrong:
@@ -197,8 +255,20 @@ class RowExchange(Task[RowsState]):
     def hint(self, run: Run[RowsState], drafts: Mapping[int, str], tier: Tier) -> Hint:
         if tier < 3:
             return Hint(tier, _HINTS[run.now.phase])
+        if run.now.phase == "count":
+            wrong = self._miscounted((self.prefill(run.now) | dict(drafts)).values())
+            votes = ((about, self.ballot(self.general, about).result) for about in wrong)
+            changes = [
+                Change(self.others.index(p), e, f"{self.name(p)}'s column: {shown(e)}.") for p, e in votes
+            ]
+            return move_hint(changes, "Your count is right. Run it.")
         label = self._right_answers(run.now.phase)[0]
         return Hint(tier, f"The answer here: {label}.", place=0, label=label)
+
+    def reference_answers(self, reference: Reference, done: int, run: Run[RowsState]) -> Mapping[int, str]:
+        if run.now.phase == "count" and not run.now.counted:
+            return dict(enumerate(reference.picks[1:]))
+        return super().reference_answers(reference, done, run)
 
     def hint_ladder(self, now: RowsState, authored: object) -> tuple[Tier, ...]:
         return 2, 3

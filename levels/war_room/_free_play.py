@@ -1,4 +1,4 @@
-"""Free play: five dials that set up the Byzantine generals in the war room."""
+"""Free play: dials that set up the Byzantine generals in the war room, or ask for a challenge."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -18,6 +18,7 @@ from levels.war_room.setting import Setting
 
 TITLE: Final = "Free play"
 LOYAL, LIEUTENANTS, CAESAR = "a loyal lieutenant", "the traitors, without Caesar", "the traitors, with Caesar"
+CHALLENGES, OWN_ARMY = "challenges", "this army"
 _MOST_GENERALS: Final = 10
 _MOST_ROUNDS: Final = 4
 """Enough for three traitors. A fifth round among ten generals would take seconds for each move."""
@@ -32,11 +33,13 @@ class Dials:
     traitors: int = 2
     rounds: int = 2
     seals: str = "no"
+    game: str = CHALLENGES
 
     @property
     def options(self) -> Mapping[str, tuple[Value, ...]]:
         """Each dial's values. At least two generals are loyal, and a letter visits no general twice."""
         return {
+            "game": (CHALLENGES, OWN_ARMY),
             "role": (LOYAL, LIEUTENANTS, CAESAR),
             "generals": tuple(range(3, _MOST_GENERALS + 1)),
             "traitors": tuple(range(1, self.generals - 1)),
@@ -45,8 +48,11 @@ class Dials:
         }
 
     def turned(self, dial: str, value: Value) -> "Dials":
-        """Set one dial. A smaller army takes the traitors and the rounds down with it."""
-        changed = replace(self, **{dial: value})  # type: ignore[arg-type]  # It is one of `options`.
+        """Set one dial. A smaller army takes the traitors and the rounds down with it.
+
+        Whoever changes the army wants to play it.
+        """
+        changed = replace(self, **{"game": OWN_ARMY, dial: value})  # type: ignore[arg-type]  # It is one of `options`.
         most = changed.generals - 1
         return replace(changed, traitors=min(changed.traitors, most - 1), rounds=min(changed.rounds, most))
 

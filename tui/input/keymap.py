@@ -342,7 +342,7 @@ COMMANDS: tuple[Command, ...] = (
             "or your daily result.", "The game", ("debrief",), rank=5),
     Command("summary", ("s",), "summary", "Read the chapter summary",
             "Sums up the assumptions, results and real systems, once you have won the chapter's main path.",
-            "The game", ("campaign",)),
+            "The game", ("campaign", "debrief")),
     Command("present", ("p",), "hall", "Show of hands: present this level to a class",
             "Large type for a projector: the class votes, you type the counts, and the game plays it out.",
             "The game", ("campaign",)),

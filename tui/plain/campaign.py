@@ -38,7 +38,7 @@ from tui.plain.page_list import choose_page
 from tui.plain.present import pick_and_present
 from tui.view.campaign import path_end
 from tui.view.campaign._marks import MARKING
-from tui.view.campaign._navigation import next_in_track, switch_track
+from tui.view.campaign._navigation import next_in_track, retirement, switch_track
 from tui.view.campaign._path_attack import is_path_attack, record_attack
 from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
 from tui.view.campaign.chapter_end import chapter_won, heading_of, summary_rows
@@ -54,6 +54,8 @@ _PAGE_LISTS = {"bugs": Track.REAL_BUGS, "protocols": Track.WRITE_PROTOCOLS, "pag
 
 def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
     """Play a level, offering to resume an unfinished game. Returns "won" or "lost", or raises `Ended`."""
+    if notice := retirement(pack, level.id):
+        game.say(notice)
     left = next((play for play in home.progress().unfinished if play.level_id == level.id), None)
     if left is not None:
         question = f"You left {level.title} after {quantity(left.moves, 'move')}."
@@ -223,7 +225,7 @@ def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: 
     match answer.lower().split():
         case ["lecture"] | ["the", "lecture"]:
             switch_track(pack, home, Track.LECTURE)
-            while id := choose_from_lecture(game, pack, on_path(home.progress())):
+            while id := choose_from_lecture(game, pack, on_path(home.progress(), pack.successors)):
                 play_and_sum_up(id)
         case [name] | ["real" | "write", name] if name in _PAGE_LISTS:
             _play_pages(game, home, pack, _PAGE_LISTS[name], play)

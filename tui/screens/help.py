@@ -97,14 +97,18 @@ class HelpScreen(Reading[bool]):
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def _about(self) -> list[Content]:
-        """A line that links to the codex entry for the current screen."""
+        """The ID of the level, and a line that links to the codex entry for the current screen."""
         from levels.codex.entries import entries
 
+        match = getattr(self.app.screen_stack[-2], "match", None)
+        level = match and match.level
+        lines = [Content.assemble(("This level's ID is ", "$muted"), (level.id, "bold"), ".")] if level else []
         title = next((entry.title for entry in entries() if entry.id == self._entry), "")
-        if not title:
-            return []
-        parts = ("c", "$gold bold"), (" opens the codex: ", "$muted"), (title, "bold")
-        return [Content.assemble(*parts), Content("")]
+        if title:
+            lines.append(
+                Content.assemble(("c", "$gold bold"), (" opens the codex: ", "$muted"), (title, "bold"))
+            )
+        return [*lines, Content("")] if lines else []
 
     def action_codex(self) -> None:
         """Replace the help with the codex."""

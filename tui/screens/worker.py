@@ -25,7 +25,7 @@ from levels.stage.job_limits import job_limits
 from tui.input.keymap import BY_ID
 from tui.input.order import OrderedInput
 from tui.notices import Notices
-from tui.platform import run_job, yield_to_ui
+from tui.platform import IN_BROWSER, run_job, yield_to_ui
 from tui.view.board import Board
 from tui.view.game_board import board_of
 from tui.view.review import review_of
@@ -40,6 +40,7 @@ HOLD_SECONDS = 0.25
 """How long input is held back for a quick job. After that it shows its progress, and escape cancels it."""
 BAR_WIDTH = 12
 THINKING = "Thinking"
+_MOST_HELPERS = 4
 
 
 def reraise(error: Exception) -> None:
@@ -66,6 +67,10 @@ class Wait:
     slow: Callable[[], object] | None = None
     has_bar: bool = True
     has_count: bool = True
+    _meanwhile: Callable[[SearchLimits], object] | None = None
+    """Called in the job's thread as it makes progress. Such a job is long, and may use all cores."""
+    _finally: Callable[[], object] | None = None
+    """Called when the job has ended, or was cancelled."""
 
 
 QUICK = Wait("Making your move", "input")
@@ -231,6 +236,12 @@ class Worker:
             job.notice, self._app.blocker = notice, self
             self._show_progress(job, notice)
 
+    def _show_notice(self, text: str) -> None:
+        """Replace the job's status line."""
+        if self._job is not None:
+            self._job.notice = text
+            self._show_progress(self._job, text)
+
     def holds(self, event: events.Key) -> bool:
         """Whether a key waits for the job. Once the job has proved slow, the player may look around."""
         job = self._job
@@ -295,7 +306,9 @@ class Worker:
             self._input.discard_waiting_keys()
 
     def _end_job(self) -> None:
-        self._job, self._queue = None, []
+        job, self._job, self._queue = self._job, None, []
+        if job is not None and job.wait._finally is not None:
+            job.wait._finally()
         self._notices.remove_outdated()
         self._resume_input()
 
@@ -314,11 +327,14 @@ class Worker:
             yield_to_ui()
             return job is not self._job or thread.is_cancelled
 
-        limits = SearchLimits(
-            stop=stop, on_progress=throttled(partial(self._screen.call_later, self._report, job))
-        )
+        def report(searched: int) -> None:
+            self._screen.call_later(self._report, job, searched)
+            if job.wait._meanwhile:
+                job.wait._meanwhile(limits)
+
+        limits = SearchLimits(stop=stop, on_progress=throttled(report))
         try:
-            with job_limits(limits):
+            with job_limits(limits), _all_cores() if job.wait._meanwhile else nullcontext():
                 result = work(limits)
             job.outcome.set_result(partial(then, result))
         except Exception as error:
@@ -343,7 +359,9 @@ class Worker:
             if job.wait.slow is not None:
                 job.wait.slow()
             self._resume_input()
-        if job.wait.text:
+        if job.notice and job.wait._meanwhile:
+            self._show_progress(job, job.notice)
+        elif job.wait.text:
             filled = "#" * min(BAR_WIDTH, BAR_WIDTH * job.searched // job.limit)
             bar = f" [{filled:.<{BAR_WIDTH}}]" if job.wait.has_bar else ""
             if job.wait.has_count:
@@ -383,6 +401,13 @@ class Worker:
                 self.after_current_job(action)
         if not self.busy and self._screen in app.screen_stack:
             self._on_idle()
+
+
+def _all_cores() -> AbstractContextManager[object]:
+    from engine._resources import usable_cores
+    from engine.checker.search._helpers import helpers
+
+    return helpers(0 if IN_BROWSER else min(usable_cores(), _MOST_HELPERS))
 
 
 def throttled(tell: Callable[[int], object]) -> Callable[[int], None]:

@@ -1,18 +1,20 @@
 """Decides whether a protocol of cards meets its goals in every run. Typed protocols share its `Verdict`."""
 
 import gc
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
-from itertools import chain
+from functools import partial
 from typing import Final, Literal
 
 from engine.checker.parse.syntax import CodeError
+from engine.checker.search._helpers import Helpers, has_helpers
+from engine.checker.search._symmetry import is_mirror_image
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
 from engine.checker.search.random_runs import random_attack
 from engine.checker.search.rounds.tallies import TallySearch, only_tallies
 from engine.checker.search.simplest_attack import SimplestSearch
-from engine.checker.setup import Orders, Setup
+from engine.checker.setup import Narrow, Orders, Setup
 from engine.checker.world.replay import lifted
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
@@ -20,6 +22,9 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 
 STATE_FACTOR: Final = 5
 """The factor on a limit in states, since the checker's states are smaller and quicker than the oracle's."""
+
+_WORTH_HELP: Final = 1_000
+"""After this many states without an attack, the other searches are likely to be worth starting helpers."""
 
 Result = Literal["proved", "tested", "fails"]
 """The verdict on one fault model.
@@ -77,21 +82,12 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
     """Judge a protocol of cards in all these setups. The attack is the first that is found, in this order:
 
     1. Each narrow enemy looks for a simple run.
-    2. Each whole enemy tries every run, or every one within its bounds.
+    2. Each whole enemy tries every run, or every one within its bounds, unless it mirrors an earlier one.
     3. Those with bounds try long random runs beyond them.
     """
-    searches = _Searches(orders, replace(limits, states=limits.states * STATE_FACTOR))
-    attacks = chain(
-        (searches.attack(World(setup, orders, narrow)) for setup in setups for narrow in setup.narrow),
-        map(searches.any_attack, setups),
-        (
-            random_attack(World(setup, orders), limits)
-            for setup in setups
-            if setup.searched and not searches.stopped
-        ),
-    )
+    searches = _Searches(setups, orders, replace(limits, states=limits.states * STATE_FACTOR))
     try:
-        attack = next(filter(None, attacks), None)
+        attack = searches.first_attack()
     except CodeError as error:
         return Verdict(None, searches.states, error=error)
     if attack:
@@ -99,12 +95,61 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
     return Verdict(None if searches.stopped or limits.stopped else True, searches.states, grew=searches.grew)
 
 
+@gc_paused()
+def _search_alone(setups: Sequence[Setup], orders: Orders, states: int, job: int) -> int | None:
+    """In a helper: the states of a search that finds nothing; None if it finds an attack, or is cut short."""
+    searches = _Searches(setups, orders, SearchLimits(states))
+    return None if searches.jobs[job]() or searches.stopped else searches.states
+
+
 class _Searches:
     """Adds up the searches for one verdict. They share its limits."""
 
-    def __init__(self, orders: Orders, limits: SearchLimits) -> None:
-        self._orders, self._limits = orders, limits
+    def __init__(self, setups: Sequence[Setup], orders: Orders, limits: SearchLimits) -> None:
+        self._setups, self._orders, self._limits = setups, orders, limits
         self.states, self.stopped, self.grew = 0, False, ""
+        self.jobs: list[Callable[[], Trace | None]] = [
+            *(partial(self._narrow_attack, setup, narrow) for setup in setups for narrow in setup.narrow),
+            *(partial(self._unless_mirrored, at) for at in range(len(setups))),
+            *(partial(self._random_attack, setup) for setup in setups if setup.searched),
+        ]
+
+    def first_attack(self) -> Trace | None:
+        """The attack of the first job that finds one. Helpers change only how soon it is found."""
+        for at, job in enumerate(self.jobs):
+            if self.states > _WORTH_HELP and self.jobs[at + 1 :] and not self.stopped and has_helpers():
+                return self._with_help(range(at, len(self.jobs)))
+            if attack := job():
+                return attack
+        return None
+
+    def _with_help(self, jobs: Sequence[int]) -> Trace | None:
+        """A job in which a helper finds something is repeated here, since a run belongs to its process."""
+        limits = self._limits
+        work = partial(_search_alone, self._setups, self._orders, limits.states)
+        with closing(Helpers(work, jobs)) as helpers:
+            for at in jobs:
+                # Only a multiple of 16 is reported as progress.
+                states = helpers.answer(at, lambda: self.stopped or limits.should_stop(self.states // 16 * 16))
+                if states is not None and self.states + states <= limits.states:
+                    self.states += states
+                    continue
+                helpers.close()
+                if attack := self.jobs[at]():
+                    return attack
+        return None
+
+    def _narrow_attack(self, setup: Setup, narrow: Narrow) -> Trace | None:
+        return self.attack(World(setup, self._orders, narrow))
+
+    def _unless_mirrored(self, at: int) -> Trace | None:
+        """An attack in the mirror image of an earlier setup would have been found there."""
+        setup = self._setups[at]
+        is_mirrored = any(is_mirror_image(each, setup, self._orders) for each in self._setups[:at])
+        return None if is_mirrored else self.any_attack(setup)
+
+    def _random_attack(self, setup: Setup) -> Trace | None:
+        return None if self.stopped else random_attack(World(setup, self._orders), self._limits)
 
     def attack(self, world: World) -> Trace | None:
         """An attack by the narrow part of a world's enemy, if it has one."""

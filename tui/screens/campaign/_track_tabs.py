@@ -21,7 +21,10 @@ class TrackTabs:
     def __init__(self, pack: "Pack", progress: "Progress", width: int) -> None:
         labels = {}
         for track in Track:
-            ids, own = track_ids(pack, track), on_path(progress) if track is Track.LECTURE else progress
+            ids, own = (
+                track_ids(pack, track),
+                on_path(progress, pack.successors) if track is Track.LECTURE else progress,
+            )
             labels[track] = f"{track.value} {sum(map(own.won, ids))}/{len(ids)}"
         spare = width - len(" ".join(labels.values()))
         padding = " " * min(_MAX_PADDING, spare // (2 * len(labels)))

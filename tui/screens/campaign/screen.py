@@ -61,7 +61,7 @@ class CampaignScreen(GameScreen):
     def compose(self) -> ComposeResult:
         game = self.game
         self._progress = game.home.progress()
-        self._overview = overview = Overview(game, on_path(self._progress))
+        self._overview = overview = Overview(game, on_path(self._progress, game.pack.successors))
         new = unseen(game.home, game.pack, game.lesson, overview.progress)
         self._lecture = Road(game.pack, overview.progress, overview.next, game.ascii, new)
         self._pages = {
@@ -126,8 +126,8 @@ class CampaignScreen(GameScreen):
 
     def _show_track(self, track: Track) -> None:
         self._track = track
-        if on_path(self._progress) is not self._progress:
-            progress = on_path(self._progress) if track is Track.LECTURE else self._progress
+        if (counted := on_path(self._progress, self.game.pack.successors)) is not self._progress:
+            progress = counted if track is Track.LECTURE else self._progress
             self._overview = Overview(self.game, progress)
         switch_track(self.game.pack, self.game.home, track)
         for road in (self._lecture, *self._pages.values()):

@@ -26,6 +26,7 @@ from tui.screens.cards._attack import COMMANDS, TRICKS, Attacking
 from tui.screens.cards._code import CodeNotice
 from tui.screens.cards._editing import EDITS, Editing
 from tui.screens.cards._mode import OrdersMode
+from tui.screens.cards._watching import Watching
 from tui.screens.confirm import Confirm
 from tui.screens.dialogs import Notice
 from tui.screens.friend import ToFriend
@@ -82,7 +83,11 @@ class OrdersKeys(OrdersMode):
 
     @property
     def wait(self) -> Wait:
-        return Wait(f"{upper(self._scene.night.words.enemy)} is trying every run", "input", has_count=False)
+        text = f"{upper(self._scene.night.words.enemy)} is trying every run"
+        if not self.is_editing or self._scene.night.typed:
+            return Wait(text, "input", has_count=False)
+        watching = Watching(self._screen, self._scene, text)
+        return Wait(text, "input", has_bar=False, has_count=False, _meanwhile=watching, _finally=watching.end)
 
     def _commands(self) -> set[str]:
         """The ids of this level's own commands that do something here."""

@@ -7,10 +7,12 @@ from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
-from levels.war_room._free_play import TITLE, Dials, Value
+from levels.war_room._challenges import best_streak
+from levels.war_room._free_play import CHALLENGES, TITLE, Dials, Value
 from tui._stylesheets import STYLES
 from tui.input.keymap import BY_ID, bindings
 from tui.screens.base import GameScreen
+from tui.screens.war_room._challenge import open_challenge
 from tui.view._columns.description import FEW_OPTIONS
 from tui.view._columns.footer import footer_for
 from tui.view._columns.free_play import LABELS, board_of, story
@@ -42,7 +44,10 @@ class FreePlayScreen(GameScreen):
         self._earlier = list[Dials]()
 
     def compose(self) -> ComposeResult:
-        yield Drawn(lambda *_: [((TITLE, "gold bold"), ("  Set the dials, and play.", "plain"))], "page-header")
+        yield Drawn(
+            lambda *_: [((TITLE, "gold bold"), ("  Take on the oracle, or set the dials.", "plain"))],
+            "page-header",
+        )
         yield Drawn(self._picture, "page-run")
         yield StatusLine()
         yield KeyLine()
@@ -51,7 +56,9 @@ class FreePlayScreen(GameScreen):
         self.redraw()
 
     def _picture(self, width: int, height: int) -> Sequence[InkLine]:
-        text = story_lines([[(story(self.dials), "plain")]], width, self.game.glyphs)
+        text = story_lines(
+            [[(story(self.dials, best_streak(self.game.home)), "plain")]], width, self.game.glyphs
+        )
         room = RenderContext(width, height - len(text), self.game.glyphs, (self.cursor, 0))
         self._drawing = draw_board(board_of(self.dials, self.cursor), room)
         return [*self._drawing.lines, *text]
@@ -139,7 +146,10 @@ class FreePlayScreen(GameScreen):
 
     def do_open_situation(self) -> None:
         self.game._free_play = self.dials
-        self.game.play_setting(self.dials.setting(Random()))
+        if self.dials.game == CHALLENGES:
+            open_challenge(self.game)
+        else:
+            self.game.play_setting(self.dials.setting(Random()))
 
     def do_full_form(self) -> None:
         self.game.show_situations()

@@ -4,12 +4,13 @@ from random import Random
 from typing import Final
 
 from levels.phrases import amount
-from levels.war_room._free_play import LOYAL, Dials
+from levels.war_room._free_play import CHALLENGES, LOYAL, Dials
 from tui.view._columns.description import Columns, OrderBlock, World
 from tui.view._columns.generals import army, controls, votes
 from tui.view._columns.scene import tray_of
 
 LABELS: Final = {
+    "game": "Play",
     "role": "You are",
     "generals": "Generals",
     "traitors": "Traitors",
@@ -34,7 +35,12 @@ def board_of(dials: Dials, selected: int) -> Columns:
     return Columns((world,), (OrderBlock("", tuple(lines)),), tray, "below")
 
 
-def story(dials: Dials) -> str:
+def story(dials: Dials, best_streak: int) -> str:
+    if dials.game == CHALLENGES:
+        return (
+            "You are dealt one random army after another. Break each with the fewest lies, or call it "
+            f"impossible. The oracle judges, and your best streak is {best_streak}. Or set the dials yourself."
+        )
     if dials.role == LOYAL:
         who = amount(dials.traitors, "traitors")
         return f"You are one of the loyal, and the army has {who}. Read your letters, and decide at dawn."

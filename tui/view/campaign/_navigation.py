@@ -72,3 +72,9 @@ def preparation(pack: "Pack", id: str) -> str:
     """A sentence that names the level that prepares for a hard page; "" for any other level."""
     easier = listing_of(pack, id).prepared_by
     return easier and f"Hard: “{title_of(pack, easier)}” prepares you for it."
+
+
+def retirement(pack: "Pack", id: str) -> str:
+    """What a retired level says when it is opened; "" for any other."""
+    new = pack.successors.get(id)
+    return f"This level is retired. Its successor is “{title_of(pack, new)}”, with the ID {new}." if new else ""

@@ -21,7 +21,7 @@ SHOWN_SETTING = "lesson-end"
 
 def lesson_won(lesson: tuple[str, ...], home: "Home", besides: str = "") -> bool:
     """Whether all levels of the lesson are won, counting the level `besides` as won."""
-    progress = home.progress()
+    progress = on_path(home.progress(), shipped().successors)
     return bool(lesson) and all(id == besides or progress.won(id) for id in lesson)
 
 
@@ -61,4 +61,5 @@ def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:
 
 def level_after(pack: "Pack", lesson: tuple[str, ...], progress: "Progress") -> str:
     """Return the ID of the first unsolved level on the main path after the lesson, or ""."""
+    progress = on_path(progress, pack.successors)
     return next((id for id in main_path(pack) if id not in lesson and not progress.won(id)), "")

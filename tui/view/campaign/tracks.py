@@ -51,7 +51,7 @@ def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], bes
     even if saving that failed. The levels after it take priority over any that were skipped earlier.
     """
     ids, besides = level_order(pack), pack.successors.get(besides, besides)
-    main, progress = main_path(pack), on_path(progress)
+    main, progress = main_path(pack), on_path(progress, pack.successors)
     if besides in lesson:
         at = lesson.index(besides) + 1
         order = [*lesson[at:], *lesson[:at], *main]

@@ -4,8 +4,9 @@ from dataclasses import replace
 from typing import Final
 
 from levels.phrases import shown
+from levels.session._answers import Answer
 from levels.stage.snapshot import Snapshot
-from levels.tasks._rows import ROW, Phase, RowExchange
+from levels.tasks._rows import ROW, UNCOUNTED, Phase, RowExchange
 from tui.view._columns.description import Cell, Columns, Message, OrderBlock, Table, TableRow
 from tui.view._columns.generals import army, controls, letters, votes
 from tui.view._columns.names import name_of, renaming_for
@@ -14,7 +15,7 @@ from tui.view.board import Board, Panel
 from tui.view.boards import goal
 from tui.view.boards.assemble import as_tab, assemble_board
 from tui.view.boards.header import header
-from tui.view.boards.rows import option_row
+from tui.view.boards.rows import choice_row, option_row
 from tui.view.boards.visibility import Visibility, dealt_run_visibility, full_visibility
 from tui.view.panels.body import Row
 from tui.view.panels.drawing import Line
@@ -24,11 +25,13 @@ from tui.view.tasks._row_tables import own_table, side_by_side
 
 _HELP: Final = "Each row has the notes that one lieutenant says he got. A is ATTACK, and R is RETREAT."
 _ANSWER: Final = (0, 0)
+_TABLE: Final = "Votes: under each man, what the others say that he told them"
+_EXCHANGED: Final = Message(None, "← everybody has sent the others his row of notes →")
 
 
 def board(snapshot: Snapshot, task: RowExchange) -> Board:
     sight, phase = _sight(snapshot, task), snapshot.run.now.phase
-    question = snapshot.batch[0].subject.text if snapshot.batch else ""
+    question = snapshot.batch[0].subject.text if snapshot.batch and phase != "count" else ""
     answers = Rows((), tuple(_answers(snapshot)), above=(Line(question),))
     title, table = side_by_side(sight, task) if phase == "done" else own_table(sight, task, phase)
     panels = [
@@ -42,7 +45,10 @@ def board(snapshot: Snapshot, task: RowExchange) -> Board:
 
 def build_scene(snapshot: Snapshot, task: RowExchange) -> Scene:
     sight, now = _sight(snapshot, task), snapshot.run.now
-    scene = _ending(sight, task) if now.phase == "done" else _question(snapshot, sight, task, now.phase)
+    if now.phase in ("count", "done"):
+        scene = _counting(snapshot, sight, task) if now.phase == "count" else _ending(sight, task)
+    else:
+        scene = _question(snapshot, sight, task, now.phase)
     story, labels = _story(task, now.phase), renaming_for(sight.model.machine.names)
     return replace(scene, covers=("decision",), story=story, cause=task.answer(now), _labels=labels)
 
@@ -55,7 +61,7 @@ def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: P
     answer = controls.shown_answer(snapshot, choice, default)
     rows, orders, own = {_ANSWER: controls.cycling("Your answer", answer)}, tuple[OrderBlock, ...](), {}
     received = [each for each in sight.messages_to[general] if each.round == 1]
-    messages = [Message(None, "← everybody has sent the others his row of notes →")]
+    messages = [_EXCHANGED]
     lines = votes.report_rows(sight, general)
     if phase == "send":
         messages = [
@@ -76,14 +82,24 @@ def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: P
     else:
         lines.append(votes.majority_row(sight, general, "majority", hides_ties=True))
         own = {general: Cell(shown(answer.label), answer.label, _ANSWER)}
-    title = (
-        "Votes: under each man, what he has told you"
-        if phase == "send"
-        else "Votes: under each man, what the others say that he told them"
-    )
+    title = "Votes: under each man, what he has told you" if phase == "send" else _TABLE
     world = army.world_of(sight, messages, (Table(title, tuple(lines)), army.outcome(sight, False, own)), False)
     first = next((at for at, row in rows.items() if row.turns == answer.label), None)
     return ColumnScene(Columns((world,), orders, side="below"), rows, first, defaults={0: answer.label})
+
+
+def _counting(snapshot: Snapshot, sight: Visibility, task: RowExchange) -> ColumnScene:
+    """The table, with the player's count under each column. His own column has only his order."""
+    general, rows = task.general, {}
+    order = task.ballot(general).votes[task.ballot(general).voters.index(general)]
+    cells = {general: Cell(shown(order), order)}
+    for place, (about, choice) in enumerate(zip(task.others, snapshot.batch, strict=True)):
+        label = snapshot.drafts[place]
+        cells[about] = Cell(shown(label), "gold" if label == UNCOUNTED else label, (0, about))
+        rows[0, about] = controls.cycling(choice.subject.text, Answer(choice, label, 0, place))
+    table = Table(_TABLE, (*votes.report_rows(sight, general), TableRow(cells, "you count")), False)
+    world = army.world_of(sight, [_EXCHANGED], (table, army.outcome(sight, False)), False)
+    return ColumnScene(Columns((world,)), rows)
 
 
 def _sight(snapshot: Snapshot, task: RowExchange) -> Visibility:
@@ -94,6 +110,11 @@ def _sight(snapshot: Snapshot, task: RowExchange) -> Visibility:
 
 
 def _answers(snapshot: Snapshot) -> list[Row]:
+    if snapshot.run.now.phase == "count":
+        drafts = ((each, snapshot.drafts[place], place) for place, each in enumerate(snapshot.batch))
+        return [
+            choice_row((e.subject.text, shown(label)), at, label, e.labels, "", True) for e, label, at in drafts
+        ]
     labels = snapshot.batch[0].labels if snapshot.batch else ()
     chosen = snapshot.drafts.get(0, "")
     return [
@@ -107,6 +128,8 @@ def _story(task: RowExchange, phase: Phase) -> str:
             "Everybody has sent his row. A column now shows what one lieutenant told all the others. "
             "Which column proves that he lied?"
         )
+    if phase == "count":
+        return "A column now shows what one man told all the others. Count each: its majority is one vote."
     if phase == "decide":
         caught = "".join(f"Caught! {task.evidence(liar)} " for liar in task.exposed[:1])
         return f"{caught}Each column's majority is now one vote. Count the bottom row, and decide."

@@ -16,14 +16,13 @@ from levels.session.position import Step
 from levels.session.undo import start_of_action, with_drafts
 from tui.input.keymap import LETTERS, scope_commands
 from tui.screens.base import GameScreen
-from tui.screens.campaign._after_win import ends_path, go_on, leave_won
+from tui.screens.campaign._after_win import ends_path, go_on, has_summary, show_summary
 from tui.screens.friend import ToFriend
 from tui.screens.generals._keys import column_keys as _column_keys
 from tui.screens.generals._keys.board_keys import fitting_keys, tab_labels
 from tui.screens.worker import Wait
 from tui.view._columns.scene import ColumnScene
 from tui.view.campaign.cards import card_of, title_of
-from tui.view.campaign.lesson_end import is_summary_due
 from tui.view.campaign.tracks import level_after_win
 from tui.view.ending import ending
 from tui.view.panels.lines import Tone
@@ -63,6 +62,7 @@ class Result:
         self._once = level is not None and level.once and not level.exam
         self._twin = self._next = ""
         self._ends_path = level is not None and self._status == "won" and ends_path(screen, level.id)
+        self._has_summary = level is not None and self._status == "won" and has_summary(screen, level.id)
         self._encore = encore_nights(game.pack, level) if level and self._status == "won" else 0
         if level is not None and self._match.over:
             game.finished.add(level.id)
@@ -162,15 +162,10 @@ class Result:
     def status(self) -> tuple[str, Tone]:
         if self._in_story:
             return " ".join(" ".join((self.ending.headline, *self.ending.paragraphs)).split()), "gold"
-        if self._status == "won" and self.ending.won and not (self._next or self._once or self._ends_lesson):
+        if self._status == "won" and self.ending.won and not (self._next or self._once):
             where = " of the lecture" if self._screen.game.pack.exams else ""
             return f"You have won every level{where}.", "loyal"
         return "", "muted"
-
-    @property
-    def _ends_lesson(self) -> bool:
-        game, level = self._game, self._match.level
-        return level is not None and self._status == "won" and is_summary_due(game.lesson, game.home, level.id)
 
     @property
     def _more(self) -> bool:
@@ -184,12 +179,13 @@ class Result:
             "between": "read on" if self._more else "next stage",
             "over": "new game" if self._game._free_play else "war room",
             "lost": "campaign" if self._once else "try again",
-            "won": "summary" if self._ends_lesson else "next level" if self._next else "campaign",
+            "won": "next level" if self._next else "campaign",
         }[self._status]
         onward = "the ending" if self._ends_path else onward
         helps = self._in_story and not view.in_drawer
         reading = ("read on" if self.page else "details") if self._more else ("back" if self.page else "")
         position = self._match.step.position
+        is_final = self._once or (self._match.level is None and self._match.refusal("restart"))
         retry = "retry for the star" if par.retry_helps(position) else ""
         if (night := par.night_to_shorten(position)) is not None:
             retry = "shorten the orders" if self._status == "between" else f"shorten stage {night + 1}"
@@ -197,6 +193,7 @@ class Result:
             "next-level": onward,
             "encore": f"encore: {quantity(self._encore, 'more stage')}" if self._encore else "",
             **({} if night is None else {"restart": retry}),
+            "summary": "summary" if self._has_summary else "",
             "hint": "hint" if helps and not self._match.refusal("hint") else "",
             "claim": "impossible" if helps and not self._match.refusal("claim") else "",
             "story": "story" if self._match.level is not None else "",
@@ -209,7 +206,7 @@ class Result:
             "back-to-fatal": "undo" if undoes else "",
             "undo": "" if lost or self._match.refusal("undo") else "undo",
             "twin": "related level" if self._twin else "",
-            "restart": retry or ("restart" if self._status != "between" and not self._once else ""),
+            "restart": retry or ("restart" if self._status != "between" and not is_final else ""),
             "leave": "close" if view.opened or self._in_details else "leave",
         }
 
@@ -231,7 +228,7 @@ class Result:
         if self.is_retry:
             return None
         id = next((each.id for each in scope_commands("debrief") if key in self._game.keyring.keys(each)), None)
-        return None if id in ("back-to-fatal", "twin", "encore") and not self.words()[id] else id
+        return None if id in ("back-to-fatal", "twin", "encore", "summary") and not self.words()[id] else id
 
     def run(self, id: str) -> bool:
         """Run a command. Returns False if the board should handle it instead."""
@@ -248,6 +245,8 @@ class Result:
             case _ if id in _EDITS and self._in_story and not view.in_drawer:
                 if id not in ("up", "down") or not view.stage.scroll_lines(-1 if id == "up" else 1):
                     self.try_again()
+            case "summary" if self._has_summary and self._match.level:
+                show_summary(self._screen, self._match.level.id)
             case "describe" if self._in_story or (self._status == "won" and not self.page):
                 self._when_complete(lambda: self.turn_page(1) if self._more else self._screen.do_describe())
             case "read-on" | "cycle":
@@ -281,7 +280,7 @@ class Result:
             case "leave" if self._in_details and not view.opened:
                 self.turn_page(-self.page)
             case "leave" if not view.opened and not self._screen._worker.wait.text:
-                self._leave()
+                GameScreen.do_leave(self._screen)
             case _:
                 return False
         return True
@@ -313,12 +312,6 @@ class Result:
             self.try_again()
         elif level and self.ending.won:
             go_on(self._screen, level.id)
-        else:
-            self._leave()
-
-    def _leave(self) -> None:
-        if self._status == "won" and self._match.level:
-            leave_won(self._screen, self._match.level.id)
         else:
             GameScreen.do_leave(self._screen)
 

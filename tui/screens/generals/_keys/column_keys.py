@@ -32,7 +32,7 @@ def footer(screen: "PlayScreen", more: Mapping[str, str]) -> list[tuple[str, str
     working |= {"up"} if len(screen.view.stage.choices) > 1 else set()
     working |= {"story"} if "story" not in idle and not screen._story_line.is_telling else set()
     labels = dict(more) | ({"next-panel": "Orders"} if _can_swap(screen) else {})
-    labels |= {"consult": "oracle"} if screen.match.level is None else {}
+    labels |= {"consult": "oracle"} if screen.match.level is None and "consult" not in idle else {}
     return footer_for(screen.game.keyring, working | labels.keys() - more.keys(), labels)
 
 

@@ -1,0 +1,138 @@
+"""The challenges of free play: a random army, to break with the fewest lies or to call unbreakable."""
+
+from dataclasses import replace
+from itertools import product
+from random import Random
+from typing import Any, Final, NamedTuple
+
+from engine.grammar import quantity
+from engine.oracle.ask import ask
+from engine.oracle.question import DEFAULT_LIMITS, Question, SearchLimits
+from engine.orders import ORDERS
+from engine.properties import find_property
+from engine.run import Run
+from levels.phrases import shown
+from levels.player_data.home import Home
+from levels.session import moves
+from levels.session.debrief import Debrief
+from levels.session.move_rules import Refused
+from levels.session.position import Position, Step
+from levels.session.run_moves import advance
+from levels.stage.snapshot import MoveKind, Snapshot
+from levels.war_room._free_play import CAESAR, LIEUTENANTS, Dials
+from levels.war_room._game import WarRoomGame
+
+_BEST: Final = "best-streak"
+"""The name of a personal setting."""
+_UNBREAKABLE_SHARE: Final = 1 / 3
+_MOST_GENERALS: Final = 7
+
+
+def best_streak(home: Home) -> int:
+    saved = str(home.settings.get(home.personal(_BEST), ""))
+    return int(saved) if saved.isascii() and saved.isdecimal() and len(saved) < 10 else 0
+
+
+def save_streak(home: Home, streak: int) -> None:
+    if streak > best_streak(home):
+        home.save_settings({**home.settings, home.personal(_BEST): str(streak)})
+
+
+class Army(NamedTuple):
+    dials: Dials
+    order: str
+
+
+def armies(streak: int) -> list[Army]:
+    """Those that can be dealt. They grow with the streak, as long as all their letters fit on the board."""
+    sizes = range(3, min(_MOST_GENERALS, 4 + streak // 2) + 1)
+    found = (Dials(*each) for each in product((LIEUTENANTS, CAESAR), sizes, (1, 2, 3), (2, 3), ("no", "yes")))
+    return [
+        Army(each, order)
+        for each, order in product(found, ORDERS)
+        if max(each.traitors, each.rounds - 1) <= each.generals - 2
+        and (each.generals <= 5 if each.seals == "yes" else each.rounds == 2)
+    ]
+
+
+class Challenge(WarRoomGame):
+    """One run, or the claim, ends it. `attack` is the oracle's cheapest; None if there is none."""
+
+    kinds = ("set", "dispatch", "claim", "undo", "redo", "restart")
+
+    def __init__(self, army: Army, streak: int, best: int, limits: SearchLimits = DEFAULT_LIMITS) -> None:
+        setting = army.dials.setting(Random(0))
+        title = f"streak {streak}, best {best}"
+        super().__init__(replace(setting, scenario={**setting.scenario, "order": army.order}, title=title))
+        self.army, self.streak, self._best, turns = army, streak, best, self.turns(0)
+        answer = ask(Question(turns.beginning, "consistency", False, turns.owners, measure="lies"), limits)
+        if answer.verdict not in ("winnable", "impossible"):
+            raise Refused("The oracle could not judge this army.")
+        self.attack: Run[Any] | None = answer.line
+
+    def never(self) -> frozenset[MoveKind]:
+        return super().never() - {"claim"} | {"consult", "finish"}
+
+    def refusal(self, position: Position, kind: MoveKind) -> str | None:
+        if position.run.over and kind in self.kinds:
+            return "This challenge is over."
+        if kind in ("consult", "finish"):
+            return "The oracle judges a challenge, and does not help with it."
+        return None if kind == "claim" else super().refusal(position, kind)
+
+    def apply(self, position: Position, move: moves.Move, limits: SearchLimits, answers: bool) -> Step:
+        """After a claim, the board shows the oracle's attack, or else a run without lies."""
+        if not isinstance(move, moves.Claim):
+            return super().apply(position, move, limits, answers)
+        start = self.start(position.chapter).updated(score=replace(position.score, spent=(None,)))
+        return Step(advance(start, self.attack or start.run.finish_honestly(), "the claim"), move.record)
+
+    def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
+        dials = self.army.dials
+        rule = (
+            "A letter needs one seal per round, Caesar's first. A man attacks if he holds only ATTACK."
+            if dials.seals == "yes"
+            else "Each man follows the majority of his order and the notes. A tie or silence is RETREAT."
+        )
+        truth = f"Any letter but {shown(self.army.order)} is a lie." if 0 in dials.own_seats else ""
+        task = "Split the loyal, or make one disobey a loyal Caesar, in one run. Or call it impossible."
+        rules = f"{task} {truth} {rule}"
+        goal = "Break it with the fewest lies"
+        return replace(super().snapshot(position, common), sentence=goal, promises=(), rules=rules)
+
+    def verdict(self, position: Position) -> tuple[bool, str]:
+        """Whether the player's answer is right, and what the oracle says about it."""
+        fewest = quantity(_lies(self.attack), "lie") if self.attack else ""
+        if position.argued:
+            return (
+                not fewest,
+                f"Wrong: it breaks with {fewest}, as shown." if fewest else "Right: no lies break it.",
+            )
+        model, told = self.model, _lies(position.run)
+        if find_property(model, "consistency").judge(model, position.run.now).holds:
+            return False, f"It holds, but {fewest} can break it." if fewest else "It holds against any lies."
+        if self.attack and told > _lies(self.attack):
+            return False, f"It breaks, but you told {quantity(told, 'lie')}, and {fewest} would do."
+        return True, f"It breaks with {fewest}, the fewest possible."
+
+    def streak_after(self, position: Position) -> int:
+        return self.streak + 1 if position.run.over and self.verdict(position)[0] else 0
+
+    def debrief(self, position: Position, limits: SearchLimits) -> Debrief:
+        headline, streak = self.verdict(position)[1], self.streak_after(position)
+        news = f"Your streak ends at {self.streak}" if self.streak > streak else f"Your streak is {streak}"
+        text = f"{news}, {'a new best' if streak > self._best else f'and your best is {self._best}'}."
+        debrief = super().debrief(position, limits)
+        return replace(debrief, headline=headline, text=f"{headline} {text}", source="", promises=(), counts=())
+
+
+def deal(rng: Random, streak: int, best: int, last: Army | None, limits: SearchLimits) -> Challenge:
+    """A third of the challenges are unbreakable, whatever share of the armies is."""
+    is_unbreakable, others = rng.random() < _UNBREAKABLE_SHARE, [e for e in armies(streak) if e != last]
+    rng.shuffle(others)
+    challenges = (Challenge(each, streak, best, limits) for each in others)
+    return next(each for each in challenges if (each.attack is None) == is_unbreakable)
+
+
+def _lies(run: Run[Any]) -> int:
+    return run.spent().get("lies", 0)

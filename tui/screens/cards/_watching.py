@@ -1,0 +1,51 @@
+"""While the enemy searches, the board shows attacks that the orders beat, one after another."""
+
+from collections.abc import Iterator
+from time import monotonic
+from typing import TYPE_CHECKING, Final
+
+from engine.oracle.question import SearchLimits
+from levels.cards._beaten import Beaten, beaten_attacks
+from levels.tasks.orders import OrdersState
+from tui.view.scenes.orders._beaten import BeatenScene, caption
+from tui.view.scenes.orders.run import Run
+from tui.view.scenes.orders.scene import OrdersScene
+
+if TYPE_CHECKING:
+    from tui.screens.generals.play import PlayScreen
+
+_FIRST_SECONDS: Final = 0.8
+"""A verdict that comes sooner needs nothing to watch."""
+_EACH_SECONDS: Final = 1.5
+
+
+class Watching:
+    """One search. It is called in the job's thread whenever that reports progress."""
+
+    def __init__(self, screen: "PlayScreen", scene: OrdersScene, doing: str) -> None:
+        self._screen, self._scene, self._doing = screen, scene, doing
+        self._due, self._count = monotonic() + _FIRST_SECONDS, 0
+        self._attacks: Iterator[Beaten | None] | None = None
+
+    def __call__(self, limits: SearchLimits) -> None:
+        if monotonic() < self._due:
+            return
+        night, orders = self._scene.night, self._scene.now.orders
+        self._attacks = self._attacks or beaten_attacks(night, orders, limits)
+        if found := next(self._attacks, None):
+            self._due, self._count = monotonic() + _EACH_SECONDS, self._count + 1
+            now, run = OrdersState("writing", orders, found.trace), Run(night, found.trace)
+            scene = BeatenScene(
+                night, now, run, saved_by=(found.block, found.place), _labels=self._scene._labels
+            )
+            self._screen.call_later(self._show, scene, caption(night, found, self._count))
+
+    def _show(self, scene: BeatenScene, text: str) -> None:
+        screen = self._screen
+        if screen._worker.wait._meanwhile is self:
+            screen.view.show_frame(scene)
+            screen._worker._show_notice(f"{text} {self._doing} …; {{leave}} stops it.")
+
+    def end(self) -> None:
+        if self._count:
+            self._screen.view.show_frame(None)
