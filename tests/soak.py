@@ -60,7 +60,7 @@ def apply_sample(cases: list[pytest.Item]) -> None:
 SAMPLE_LEVELS = (
     "one-last-letter",
     "chain-of-worlds",
-    "one-of-three",
+    "three-worlds",
     "retreat-to-be-safe",
     "rule-forge",
     "count-the-notes",

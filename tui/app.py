@@ -225,7 +225,7 @@ class StrategikonApp(Preferences, OrderedInput):
         # Setting up a task, such as an exam or a plan, may need the oracle.
         slow = level.uses_oracle or any(stage.task for stage in level.stages)
 
-        def show(match: "LevelSession") -> None:
+        def show(match: "Session") -> None:
             if level.intro:
                 self.show_board(match)
             else:

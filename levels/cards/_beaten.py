@@ -22,12 +22,11 @@ _STATES: Final = 300
 
 
 class Beaten(NamedTuple):
-    """A run that the orders survive. It fails if the line at `place` in a `block` is `weaker`, or gone."""
+    """A run that the orders survive, thanks to the line at `place` in a `block`."""
 
     trace: Trace
     block: Block
     place: int
-    weaker: Line | None
 
 
 def beaten_attacks(night: Night, orders: Orders, limits: SearchLimits) -> Iterator[Beaten | None]:
@@ -42,7 +41,7 @@ def beaten_attacks(night: Night, orders: Orders, limits: SearchLimits) -> Iterat
             yield None
         else:
             shown.add(orders[block][place])
-            yield Beaten(trace, block, place, weaker)
+            yield Beaten(trace, block, place)
 
 
 def _weakenings(night: Night, orders: Orders) -> Iterator[tuple[Block, int, Line | None]]:

@@ -53,6 +53,11 @@ def seen(night: Night, trace: Trace) -> list[str]:
     ]
 
 
+def sighting(night: Night, trace: Trace) -> str:
+    assert night.world is not None
+    return f"{night.name(night.world.victim)} sees: {', '.join(seen(night, trace)) or 'nothing'}."
+
+
 def giveaway(night: Night, trace: Trace) -> str:
     """How the victim can tell an attack from the fixed world; "" if he cannot, or there is none."""
     if night.world is None:

@@ -6,8 +6,8 @@ from engine.oracle.question import SearchLimits
 from levels.certification.guessing import (
     MAX_DRAWS,
     MAX_TURNS,
+    _closest_share,
     _random_drafts,
-    closest_share,
     stage_start,
     submit,
 )
@@ -29,7 +29,7 @@ def best_guess(
     start, stage = stage_start(game, number, limits), game.level.stages[number]
     if stage.claim is not None and stage.goal.expect == "impossible":
         if stage.claim.shown:
-            return Score((*start.score.spent, None)) if closest_share(start) * failures >= 1 else None
+            return Score((*start.score.spent, None)) if _closest_share(start) * failures >= 1 else None
         if stage.claim.play is None:  # The player counts up from 0.
             return (
                 Score((*start.score.spent, None))

@@ -48,7 +48,7 @@ def random_win_rate(game: LevelGame, number: int, games: int, limits: SearchLimi
     claim = game.level.stages[number].claim
     if claim is not None and game.level.stages[number].goal.expect == "impossible":
         if claim.shown:
-            return closest_share(start)
+            return _closest_share(start)
         if claim.play is None:
             return (game.workings.number(number, claim) < DIGITS) / DIGITS
         start = play(start, moves.Claim(), limits, answers=False).position
@@ -56,11 +56,11 @@ def random_win_rate(game: LevelGame, number: int, games: int, limits: SearchLimi
     return sum(_random_try(start, Random(seed), known, limits) for seed in range(games)) / games
 
 
-def closest_share(start: Position) -> float:
+def _closest_share(start: Position) -> float:
     """The share of a stage's plans after which a claim with `shown` is accepted."""
     task = start.turns.model
     assert isinstance(task, Plan)
-    return sum(task.outcome(picks).is_closest for _, picks in task.settings) / max(1, len(task.settings))
+    return sum(bool(task.closest([picks])) for _, picks in task.settings) / max(1, len(task.settings))
 
 
 def _random_try(

@@ -22,7 +22,10 @@ def rejected(position: "Position") -> bool:
 def repeated(position: "Position") -> bool:
     if position.rejected and position.tried_out is not position.node:
         before = position.node.parent
-        return before is not None and before.dispatched and before.parent is not None
+        if before is None or not before.dispatched or before.parent is None:
+            return False
+        task = position.turns.model
+        return not isinstance(task, Task) or bool(task.answer(before.run.now))
     model, picks = position.run.model, position.run.picks
     same = (run for run in reversed(position.endings) if run.model is model and run.picks == picks)
     return position.status == "lost" and len(list(islice(same, 2))) > 1

@@ -29,12 +29,14 @@ class Game(ABC):
 
     Attributes:
         level: None in the war room.
+        story: what the board tells in a game without a level.
         kinds: the kinds of move in this game, in the order of their keys.
         slow, slow_board: whether there are so many messages that a move, or a board, is slow.
     """
 
     level: Level | None = None
     title: str
+    story = ""
     kinds: tuple[MoveKind, ...]
     slow = slow_board = False
 

@@ -9,5 +9,5 @@ from levels.phrases import upper
 def difference(name: str, fixed: Sequence[str], own: Sequence[str]) -> str:
     """A sentence on the first thing by which he can tell the player's world from the fixed one."""
     pairs = zip_longest(fixed, own, fillvalue="nothing more")
-    clues = (f": he gets {mine}, and not {other}" for other, mine in pairs if other != mine)
+    clues = (f": in yours he gets {mine}, and in the other {other}" for other, mine in pairs if other != mine)
     return f"{upper(name)} can tell the two worlds apart{next(clues, '')}."

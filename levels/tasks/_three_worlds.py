@@ -14,12 +14,13 @@ split in world 2. The argument holds for any protocol without signatures; these 
 from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-from engine.grammar import join_names
+from engine.grammar import with_verb
 from engine.orders import ATTACK, RETREAT
 from engine.properties import find_property
 from engine.run import Run, indistinguishable
 from levels.format.build_model import build
 from levels.format.scenario import Scenario
+from levels.phrases import shown
 
 Tents = tuple[tuple[int, ...], ...]
 Route = tuple[int, int, tuple[int, ...]]
@@ -65,12 +66,14 @@ class ThreeWorlds(NamedTuple):
         """A sentence for each world that is `broken`."""
         for world in self.broken():
             run = self.runs[world]
-            loyal = [each for each in run.protocol.loyal(run.now) if each]
-            rebels = [run.protocol.name(e) for e in loyal if run.now.decisions[e] != run.protocol.inputs[0]]
-            disobey = (
-                f"{join_names(rebels)} {'disobey' if rebels[1:] else 'disobeys'} a loyal {run.protocol.name(0)}"
-            )
-            yield f"In world {world + 1}, {'the loyal split' if 0 in run.now.traitors else disobey}."
+            model, order = run.protocol, run.protocol.inputs[0]
+            if 0 in run.now.traitors:
+                yield f"In world {world + 1}, the loyal lieutenants split."
+                continue
+            rebels = [model.name(each) for each in model.loyal(run.now) if run.now.decisions[each] != order]
+            deed = RETREAT if order == ATTACK else ATTACK
+            disobey = f"{with_verb(rebels, f'{deed}s', deed)}, although the loyal {model.name(0)} orders"
+            yield f"In world {world + 1}, {disobey} {shown(order)}."
 
 
 def evenly(generals: int) -> Tents:

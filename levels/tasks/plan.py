@@ -362,7 +362,7 @@ class Plan(Task[PlanState]):
 
     def closest(self, plans: Iterable[tuple[int, ...]]) -> tuple[int, ...] | None:
         """The first of these plans that shows why none works."""
-        return next((each for each in plans if self.outcome(each).is_closest), None)
+        return next((each for each in plans if self.judge_.is_closest(self.setting(each))), None)
 
     def may_claim(self, now: PlanState) -> bool:
         return self.closest(now.handed) is not None

@@ -1,5 +1,6 @@
 """The challenges of free play: a random army, to break with the fewest lies or to call unbreakable."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
 from random import Random
@@ -18,7 +19,7 @@ from levels.session.debrief import Debrief
 from levels.session.move_rules import Refused
 from levels.session.position import Position, Step
 from levels.session.run_moves import advance
-from levels.stage.snapshot import MoveKind, Snapshot
+from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.war_room._free_play import CAESAR, LIEUTENANTS, Dials
 from levels.war_room._game import WarRoomGame
 
@@ -45,7 +46,7 @@ class Army(NamedTuple):
 
 def armies(streak: int) -> list[Army]:
     """Those that can be dealt. They grow with the streak, as long as all their letters fit on the board."""
-    sizes = range(3, min(_MOST_GENERALS, 4 + streak // 2) + 1)
+    sizes = range(3 if streak < 2 else 4, min(_MOST_GENERALS, 5 + streak // 2) + 1)
     found = (Dials(*each) for each in product((LIEUTENANTS, CAESAR), sizes, (1, 2, 3), (2, 3), ("no", "yes")))
     return [
         Army(each, order)
@@ -59,10 +60,11 @@ class Challenge(WarRoomGame):
     """One run, or the claim, ends it. `attack` is the oracle's cheapest; None if there is none."""
 
     kinds = ("set", "dispatch", "claim", "undo", "redo", "restart")
+    story = "Split the loyal, or make one disobey a loyal Caesar, in one run. Or call it impossible."
 
     def __init__(self, army: Army, streak: int, best: int, limits: SearchLimits = DEFAULT_LIMITS) -> None:
         setting = army.dials.setting(Random(0))
-        title = f"streak {streak}, best {best}"
+        title = f"streak {streak}"
         super().__init__(replace(setting, scenario={**setting.scenario, "order": army.order}, title=title))
         self.army, self.streak, self._best, turns = army, streak, best, self.turns(0)
         answer = ask(Question(turns.beginning, "consistency", False, turns.owners, measure="lies"), limits)
@@ -72,6 +74,11 @@ class Challenge(WarRoomGame):
 
     def never(self) -> frozenset[MoveKind]:
         return super().never() - {"claim"} | {"consult", "finish"}
+
+    def part(self, position: Position) -> Part:
+        return replace(
+            super().part(position), words="the traitors" if self.army.dials.traitors > 1 else "the traitor"
+        )
 
     def refusal(self, position: Position, kind: MoveKind) -> str | None:
         if position.run.over and kind in self.kinds:
@@ -95,10 +102,10 @@ class Challenge(WarRoomGame):
             else "Each man follows the majority of his order and the notes. A tie or silence is RETREAT."
         )
         truth = f"Any letter but {shown(self.army.order)} is a lie." if 0 in dials.own_seats else ""
-        task = "Split the loyal, or make one disobey a loyal Caesar, in one run. Or call it impossible."
-        rules = f"{task} {truth} {rule}"
+        rules = f"{truth} {rule}".strip()
         goal = "Break it with the fewest lies"
-        return replace(super().snapshot(position, common), sentence=goal, promises=(), rules=rules)
+        title = f"streak {self.streak_after(position)}" if position.run.over else common.title
+        return replace(super().snapshot(position, common), title=title, sentence=goal, promises=(), rules=rules)
 
     def verdict(self, position: Position) -> tuple[bool, str]:
         """Whether the player's answer is right, and what the oracle says about it."""
@@ -122,6 +129,8 @@ class Challenge(WarRoomGame):
         headline, streak = self.verdict(position)[1], self.streak_after(position)
         news = f"Your streak ends at {self.streak}" if self.streak > streak else f"Your streak is {streak}"
         text = f"{news}, {'a new best' if streak > self._best else f'and your best is {self._best}'}."
+        if self.attack and not (streak or position.argued):
+            text += f" The oracle would send: {'; '.join(_lie_texts(self.attack))}."
         debrief = super().debrief(position, limits)
         return replace(debrief, headline=headline, text=f"{headline} {text}", source="", promises=(), counts=())
 
@@ -136,3 +145,11 @@ def deal(rng: Random, streak: int, best: int, last: Army | None, limits: SearchL
 
 def _lies(run: Run[Any]) -> int:
     return run.spent().get("lies", 0)
+
+
+def _lie_texts(run: Run[Any]) -> Iterator[str]:
+    for choice, pick in zip(run.choices, run.picks, strict=True):
+        if choice.options[pick].cost:
+            about, name = choice.subject, run.protocol.name
+            what = shown(choice.labels[pick])
+            yield f"{what} from {name(about.process)} to {name(about.receiver)} in round {about.round}"

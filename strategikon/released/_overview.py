@@ -27,7 +27,7 @@ class ColumnScene:
         world: World = self.content.worlds[-1]
         texts = {"Messages": list(_letters(world)), "Votes": [], "Outcome": []}
         for table in world.tables:
-            for cells, label in table.rows:
+            for cells, label, _ in table.rows:
                 said = (
                     f"{world.cast[column].name}: {cell.text}" for column, cell in cells.items() if cell.text
                 )

@@ -1,178 +1,151 @@
-"""The two levels in which the player makes a proof: won by keys, and checked against models written here."""
+"""The stages in which the player builds a proof. Views are compared by a second method: from the journal."""
 
 from itertools import product
 
 import pytest
 
+from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.assessment import assess
+from engine.oracle.plans.plan import Plan
+from engine.orders import ORDERS
+from levels.advice._claim_texts import NOT_SHOWN
 from levels.format.campaign import shipped
-from levels.stage.playable import PlayableStage
-from levels.tasks.receipts import ChainState
-from tests.tui.screens.player import player
-from tui.view.tasks.ballots import _cause
-
-A, R = "attack", "retreat"
-SCHEDULES = list(product((0, 1), repeat=3))
-
-
-def task_of(id, number):
-    return PlayableStage(shipped().level(id).stages[number - 1]).model
+from levels.format.load import loads
+from levels.format.scenario import Scenario
+from levels.io.errors import LevelErrors
+from levels.session import moves
+from levels.session.move_rules import Refused
+from levels.tasks._three_worlds import evenly, three_worlds
+from tests.levels.stages import at_stage
+from tests.soak import soak
+from tui.view.campaign.cards import main_path
 
 
-# The Two Generals.
+def run(session, *labels):
+    for place, label in enumerate(labels):
+        session.play(moves.Draft(place, label))
+    session.play(moves.Dispatch())
+    return session.step.position.feedback
 
 
-def knowledge(arrived):
-    """What Belisarius and Narses know if so many letters arrive. At -1, the attack is called off."""
-    return ("called off", 0) if arrived < 0 else (arrived // 2, (arrived + 1) // 2)
+def letters_to(run, general):
+    delivered = (e for e in run.journal if e.kind == "delivered" and e.peer == general)
+    return {(e.round, e.process, e.payload) for e in delivered}
 
 
-@pytest.mark.parametrize("letters", [2, 3, 4, 5])
-def test_only_the_last_letter_is_weak(letters):
-    task = task_of("one-more-receipt", 1)
-    for lost in range(1, letters + 1):
-        expected = tuple(
-            has == needs for has, needs in zip(knowledge(lost - 1), knowledge(letters), strict=True)
-        )
-        assert task.marching(ChainState(letters), lost) == expected
-        assert sorted(expected) == [False, lost == letters]
+def army(generals, depth, **keys):
+    keys |= {"protocol": "oral-messages", "generals": generals, "depth": depth, "order": "attack"}
+    return Scenario.model_validate(keys)
 
 
-def test_a_letter_can_be_removed_only_if_one_general_knows_the_same_without_it():
-    task = task_of("one-more-receipt", 2)
-    for letters in range(5):
-        for lost in range(letters + 1):
-            same = tuple(p for p in (0, 1) if knowledge(letters)[p] == knowledge(lost - 1)[p])
-            assert task.unaware(ChainState(letters), lost) == same
-            assert len(same) == (lost == letters)
+def test_the_path_has_at_most_12_levels_and_33_stages():
+    pack = shipped()
+    stages = [pack.nights_to_win(id) or len(pack.level(id).stages) for id in main_path(pack)]
+    assert len(stages) <= 12
+    assert sum(stages) <= 33
 
 
-def test_no_secret_rules_keep_the_promises():
-    worlds = [knowledge(arrived) for arrived in range(4, -2, -1)]
-    cases = sorted({(p, world[p]) for world in worlds for p in (0, 1)}, key=str)
-    never_alone = set()
-    for marches in product((False, True), repeat=len(cases)):
-        rule = dict(zip(cases, marches, strict=True))
-        if all(rule[0, one] == rule[1, other] for one, other in worlds):
-            never_alone.add(tuple(rule[0, one] for one, _ in worlds))
-    # They march in no world, or in all, even when Belisarius has called it off.
-    assert never_alone == {(False,) * 6, (True,) * 6}
+@pytest.mark.parametrize(
+    ("generals", "traitors", "depth"),
+    [(3, 1, 1), (4, 2, 2), (5, 2, 1), (6, 2, 2), (6, 2, 3), (7, 3, 2), soak(8, 3, 4), soak(9, 3, 3)],
+)
+@pytest.mark.parametrize("default", ORDERS)
+def test_three_tents_break_every_small_army(generals, traitors, depth, default):
+    worlds = three_worlds(army(generals, depth, default=default), evenly(generals), traitors)
+    first, middle, last = worlds.runs
+    assert all(len(each.now.traitors) <= traitors for each in worlds.runs)
+    assert all(letters_to(first, each) == letters_to(middle, each) for each in worlds.tents[1])
+    assert all(letters_to(last, each) == letters_to(middle, each) for each in worlds.tents[2])
+    assert (worlds.looks_alike(1), worlds.looks_alike(2), worlds.giveaway()) == (True, True, None)
+    assert worlds.broken()
+    plan = Plan.of("oral-messages", generals=generals, depth=depth, default=default)
+    assert assess(plan, Enemy(traitors=traitors)).verdict != "holds"
 
 
-async def test_the_two_generals_proof_is_made_with_keys(tmp_path):
-    async with player(tmp_path) as someone:
-        await someone.play("one-more-receipt")
-        await someone.press("enter")
-        assert someone.says("the city captures letter 3, and Belisarius marches alone")
-        await someone.press("enter")
-        assert someone.says("Belisarius wrote letter 3")
-        await someone.press("right enter enter")
-        await someone.onwards()
-        await someone.press("x")
-        assert someone.says("Both would notice")
-        await someone.press("down*3 x right enter")
-        assert someone.says("You have proved that both march after only 3 letters")
-        await someone.press("down*2 x enter down enter right enter x enter enter right enter")
-        assert someone.match.status == "won"
-        assert someone.says("Narses cannot tell that the attack is off")
-
-
-# FLP. A state is (ballot, whether the second notes are next, the notes).
-
-
-def default_of(stage, ballot):
-    return A if stage == 3 and ballot % 2 else R
-
-
-def after(stage, state, late):
-    """The next state, and the decisions on the way there."""
-    ballot, second, notes = state
-    counted = [(notes[p], notes[[q for q in range(3) if q != p][1 - late[p]]]) for p in range(3)]
-    if not second:
-        return (ballot, True, tuple(own if own == other else "unsure" for own, other in counted)), set()
-    plans = tuple(
-        next((note for note in pair if note != "unsure"), default_of(stage, ballot)) for pair in counted
+def test_a_loyal_man_gives_away_three_tents_of_seven():
+    worlds = three_worlds(army(7, 2), evenly(7), 2)
+    sender, receiver, _ = (clue := worlds.giveaway()).route
+    assert all(sender not in worlds.runs[each].now.traitors for each in clue.worlds)
+    assert letters_to(worlds.runs[clue.worlds[0]], receiver) != letters_to(
+        worlds.runs[clue.worlds[1]], receiver
     )
-    return (ballot % 2 + 1, False, plans), {own for own, other in counted if own == other != "unsure"}
+    assert not worlds.broken()
 
 
-def decisions(stage, start):
-    seen, open_states, found = {start}, [start], set()
-    while open_states:
-        state = open_states.pop()
-        for late in SCHEDULES:
-            following, decided = after(stage, state, late)
-            found |= decided
-            if following not in seen:
-                seen.add(following)
-                open_states.append(following)
-    return found
+def test_six_generals_are_packed_exactly_if_both_tents_are_fooled():
+    task = at_stage("own-medicine", 3).playing.model
+    for _, picks in task.settings:
+        setting = task.setting(picks)
+        tents = task.judge_.tents(setting)
+        assert task.outcome(picks).holds == ([*map(len, tents)] == [2, 2, 2])
+        if len(tents) == 3:
+            assert task.outcome(picks).holds == (task.judge_.worlds(setting).giveaway() is None)
 
 
-def positions(stage):
-    """The picks and state of every position, up to schedules that lead through the same notes."""
-    task = task_of("ballot-after-ballot", stage)
-    stack = [((), (1, False, task.phase(()).notes))]
-    while stack:
-        picks, state = stack.pop()
-        yield task, picks, state
-        if task.batch(picks):
-            following = {after(stage, state, late)[0]: late for late in SCHEDULES}
-            stack += [(picks + late, each) for each, late in following.items()]
+@pytest.mark.parametrize(
+    ("id", "stage", "wins"), [("three-worlds", 2, {("retreat", "a lie")}), ("the-forgery", 1, set())]
+)
+def test_a_world_is_built_exactly_if_the_victim_gets_the_same_letters(id, stage, wins):
+    task = at_stage(id, stage).playing.model
+    judge, settings = task.judge_, {picks: task.setting(picks) for _, picks in task.settings}
+    same = {
+        e.labels
+        for e in settings.values()
+        if letters_to(judge.baseline_run(e), 2) == letters_to(judge.fixed_run, 2)
+    }
+    assert same == wins == {each.labels for picks, each in settings.items() if task.outcome(picks).holds}
 
 
-@pytest.mark.sample(every=2)
-@pytest.mark.parametrize("stage", [2, 3])
-def test_the_board_shows_the_possible_decisions_and_why_one_is_gone(stage):
-    wins = 0
-    for task, picks, state in positions(stage):
-        ballot, second, notes = state
-        phase = task.phase(picks)
-        assert (phase.second, phase.notes, phase.default) == (second, notes, default_of(stage, ballot))
-        assert task.possible(picks) == decisions(stage, state)
-        assert phase.configuration.decisions == (None,) * 3
-        if len(task.possible(picks)) == 1:
-            (order,) = task.possible(picks)
-            true = {
-                "everybody plans it": notes == (order,) * 3,
-                "the default is now": notes.count(order) == 2 and phase.default == order,
-                "two are sure of it": notes.count(order) == 2 and second,
-                "nobody is sure": set(notes) == {"unsure"} and phase.default == order,
-            }
-            assert [holds for words, holds in true.items() if words in _cause(task, picks)] == [True]
-        elif task.judge(picks, over=True).reached:
-            wins += 1
-            loop = picks[6 * (task.repeats(picks).ballot - 1) :]
-            later = task.phase(picks + loop * 2)
-            # Only the notes of the new ballot are in flight, so none is lost or held for ever.
-            assert {note.payload.round for note in later.configuration.wire} == {later.ballot}
-            assert (later.notes, later.configuration.decisions) == (notes, (None,) * 3)
-    assert wins
+def test_a_forgery_is_delivered_and_rejected():
+    session = at_stage("the-forgery", 1)
+    assert "the seal gives you away" in run(session, "retreat", "a lie")
+    played = session.playing.model.example(session.run.now.handed[-1])
+    (forgery,) = (payload for round_, _, payload in letters_to(played, 2) if round_ == 2)
+    assert forgery.order == "attack"
+    assert played.protocol.machine.refusal(2, 2, 1, forgery) == "the seal of C does not match this letter"
+    assert [each.order for each in played.now.states[2].held] == ["retreat"]
 
 
-@pytest.mark.parametrize("stage", [2, 3])
-def test_the_survivors_of_a_crash_decide_alike(stage):
-    """Carla is dead, so Anna and Bruno count only each other."""
-    for plans in product((A, R), repeat=3):
-        state = (1, False, plans)
-        for _ in range(3):
-            state, _ = after(stage, state, (1, 1, 1))
-        assert state[1]
-        assert state[2][0] == state[2][1] != "unsure"
+def test_every_rule_for_three_generals_fails_in_a_world():
+    failures = {rule: run(at_stage("three-worlds", 3), *rule) for rule in product(ORDERS, repeat=2)}
+    worlds = {rule: [n for n in (1, 2, 3) if f"In world {n}," in text] for rule, text in failures.items()}
+    assert list(worlds.values()) == [[3], [2], [1, 2, 3], [1]]
 
 
-@pytest.mark.soak
-async def test_the_vote_is_kept_open_with_keys(tmp_path):
-    async with player(tmp_path) as someone:
-        await someone.play("ballot-after-ballot")
-        await someone.press("enter")
-        assert someone.says("Only ATTACK is still possible")
-        await someone.press("u z right z enter")
-        await someone.onwards()
-        await someone.press("z enter")
-        assert someone.says("Still possible before you deliver: ATTACK and RETREAT")
-        await someone.press("right right z enter")
-        assert someone.says("Ballot 2 begins exactly like ballot 1")
-        await someone.onwards()
-        await someone.press("z enter z right z enter z enter z right right z enter")
-        assert someone.match.status == "won"
-        assert someone.says("1: RAR → 2: AAR → 3: RAR")
+@pytest.mark.parametrize(
+    ("id", "stage", "far", "closest"),
+    [
+        ("three-worlds", 3, ("retreat", "retreat"), ("attack", "retreat")),
+        ("the-forgery", 1, ("retreat", "silence"), ("retreat", "a lie")),
+        ("own-medicine", 4, ("0", "retreat"), ("0", "retreat", "retreat")),
+    ],
+)
+def test_a_claim_is_accepted_once_a_run_has_shown_why(id, stage, far, closest):
+    session = at_stage(id, stage)
+    run(session, *far)
+    with pytest.raises(Refused, match=NOT_SHOWN):
+        session.play(moves.Claim())
+    run(session, *closest)
+    run(session, *far)
+    session.play(moves.Claim())
+    assert session.status in ("between", "won")
+    assert not session.step.position.score.false_claims
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("victim = 2", "victim = 1", "the victim must be a lieutenant who is loyal in both worlds"),
+        ("lies = [[0, 2]]", "lies = [[1, 2]]", "each lie goes from one of this world's traitors"),
+        ("traitors = [0], lies", "traitors = [7], lies", "7"),
+        ("world = {", "# world = {", "add [task.world]"),
+        ('judge = "lookalike"', 'judge = "tents"', 'a fixed world needs judge = "lookalike"'),
+        ("shown = true", 'shown = true, play = "chains"', "“shown” needs a plan"),
+    ],
+)
+def test_a_mistake_in_a_fixed_world_is_reported(old, new, message):
+    text = shipped().source("three-worlds").read_text("utf-8")
+    assert old in text
+    with pytest.raises(LevelErrors) as caught:
+        loads(text.replace(old, new))
+    assert message in " ".join(map(str, caught.value.errors))

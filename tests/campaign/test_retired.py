@@ -39,7 +39,7 @@ def test_scripts_keep_the_numbers_of_retired_levels():
 def test_a_retired_level_that_had_a_number_keeps_it_for_scripts():
     people, scripts = ([card.id for card in numbered_cards(PACK, each)[0]] for each in (False, True))
     assert scripts == [
-        {"one-last-letter": "last-word", "one-of-three": "three-tents"}.get(id, id) for id in people
+        {"one-last-letter": "last-word", "three-worlds": "three-tents"}.get(id, id) for id in people
     ]
     assert scripts != people
 
@@ -72,7 +72,7 @@ async def test_leaving_it_selects_the_successor(tmp_path):
     async with player(tmp_path) as you:
         await you.play("three-tents")
         await you.press("escape")
-        assert you.screen.road.card.id == "one-of-three"
+        assert you.screen.road.card.id == "three-worlds"
 
 
 async def test_its_stars_are_shown_under_the_successor(tmp_path, monkeypatch):

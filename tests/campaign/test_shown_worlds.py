@@ -78,7 +78,7 @@ def has_worlds(stage):
 LEVELS = [level.id for level in shipped().levels if any(map(has_worlds, level.stages))]
 
 
-@pytest.mark.parametrize("id", soak_except(LEVELS, "seal-and-wax", "one-of-three", "twin-worlds"))
+@pytest.mark.parametrize("id", soak_except(LEVELS, "seal-and-wax", "three-worlds", "twin-worlds"))
 def test_only_traitors_lie(id):
     shown = [each for stage in shipped().level(id).stages for each in shown_worlds(PlayableStage(stage))]
     assert shown

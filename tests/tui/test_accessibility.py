@@ -16,7 +16,7 @@ from tui.screens.hall.present import PresentScreen
 async def test_hjkl_applies_at_once_and_can_be_turned_off(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
         await you.press("f4 down*3 enter escape jjk")
-        assert you.screen.road.ids[you.screen.road.cursor] == "one-of-three"
+        assert you.screen.road.ids[you.screen.road.cursor] == "three-worlds"
         assert "Press L for the first lesson" in you.sentence
         assert Home(tmp_path).settings["hjkl"] is True
         await you.press("c hjkl")
@@ -35,7 +35,7 @@ async def test_custom_keys_take_priority_over_hjkl(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
         assert you.app.keyring.key("hint") == "h"
         await you.press("j")
-        assert you.screen.road.ids[you.screen.road.cursor] == "one-of-three"
+        assert you.screen.road.ids[you.screen.road.cursor] == "three-worlds"
         await you.press("k")
         assert you.screen.SCOPE == "codex"
 

@@ -59,7 +59,7 @@ HALL_SIZE = (80, 24)
 """The size of the lecture hall screenshot, which uses large type."""
 
 HALL_KEYS = (*["enter"] * 3, *"61", "enter", *"19")
-"""The keys that reach the first vote of `one-of-three` and enter its counts."""
+"""The keys that reach the first vote of `three-worlds` and enter its counts."""
 
 MAX_SETTLE_CHECKS = 40
 
@@ -303,8 +303,8 @@ _THREE_LIES = (("", 2.0), ("space", 1.0), ("right space", 1.0), ("right space", 
 
 
 async def _draw_generals() -> str:
-    """An animated SVG of `your-own-lies`, in which three lies split the army."""
-    return await _record_win(LevelSession(campaign.shipped().level("your-own-lies")), (106, 26), _THREE_LIES)
+    """An animated SVG of `own-medicine`, in which three lies split the army."""
+    return await _record_win(LevelSession(campaign.shipped().level("own-medicine")), (106, 26), _THREE_LIES)
 
 
 async def _record_win(match: LevelSession, size: tuple[int, int], script: Sequence[tuple[str, float]]) -> str:
@@ -430,7 +430,7 @@ async def _draw_documentation(folder: Path) -> None:
     pack = campaign.shipped()
     ids = [card.id for card in cards(pack)]
     won = dict.fromkeys([*campaign.FIRST_LESSON, *main_ids(pack.chapters[0]), *main_ids(pack.chapters[1])], 3)
-    won |= {"one-of-three": 2, "rule-forge": 2}
+    won |= {"three-worlds": 2, "rule-forge": 2}
     async with studio(home=MemoryHome(won, **{SEEN_SETTING: " ".join(ids)})) as app:
         await save("campaign", app)
         await app.board(three_against_three())
@@ -440,7 +440,7 @@ async def _draw_documentation(folder: Path) -> None:
         app.app.show_board(split_brain())
         await save("cluster", app)
     async with studio(HALL_SIZE) as app:
-        app.app.present(Show(pack.level("one-of-three")))
+        app.app.present(Show(pack.level("three-worlds")))
         for key in HALL_KEYS:
             await app.pilot.press(key)
             await app.settled()

@@ -103,7 +103,7 @@ def _story(position: Position) -> str:
     if position.claimant:
         return ""
     if level is None or not position.stage:
-        return level.intro if level else ""
+        return level.intro if level else position.game.story
     text = level.stages[position.stage].text
     return " ".join(((text and text.before) or "").split())
 

@@ -44,7 +44,8 @@ class Helpers:
     """Calls `work`, which is pickled, with each of the `jobs`. They are begun in their order."""
 
     def __init__(self, work: Callable[[int], Any], jobs: Sequence[int]) -> None:
-        self._processes, self._idle = list[subprocess.Popen[bytes]](), SimpleQueue[subprocess.Popen[bytes]]()
+        self._processes: list[subprocess.Popen[bytes]] = []
+        self._idle: SimpleQueue[subprocess.Popen[bytes]] = SimpleQueue()
         self._greeting = pickle.dumps(sys.path) + pickle.dumps(work)
         self._greeted = set[int]()
         with suppress(OSError):

@@ -136,13 +136,13 @@ class _Inference:
                 self._of(test, local)
                 return self._union((body, orelse), local)
             case ast.BinOp(left, _, right):
-                _require(0 not in (value := self._union((left, right), local)).depths)
-                return value
+                _require(0 not in (both := self._union((left, right), local)).depths)
+                return both
             case ast.Tuple(items) | ast.Set(items):
                 return self._union(items, local).collected(isinstance(node, ast.Set))
             case ast.Subscript(sequence, ast.Constant()):
-                _require(not (value := self._of(sequence, local)).is_unordered)
-                return value.item
+                _require(not (source := self._of(sequence, local)).is_unordered)
+                return source.item
             case ast.GeneratorExp(item, [loop]) | ast.SetComp(item, [loop]):
                 _require(isinstance(loop.target, ast.Name))
                 source = self._of(loop.iter, local)

@@ -102,6 +102,13 @@ def _search_alone(setups: Sequence[Setup], orders: Orders, states: int, job: int
     return None if searches.jobs[job]() or searches.stopped else searches.states
 
 
+def _largest(setups: Sequence[Setup]) -> int:
+    """The index of the setup that is likely to have the most states: its loyal have the most variables."""
+    loyal = ([e.roles[role] for name, role in e.cast.items() if name not in e.enemy.traitors] for e in setups)
+    sizes = [sum(len(role.variables) for role in roles) for roles in loyal]
+    return sizes.index(max(sizes))
+
+
 class _Searches:
     """Adds up the searches for one verdict. They share its limits."""
 
@@ -127,7 +134,9 @@ class _Searches:
         """A job in which a helper finds something is repeated here, since a run belongs to its process."""
         limits = self._limits
         work = partial(_search_alone, self._setups, self._orders, limits.states)
-        with closing(Helpers(work, jobs)) as helpers:
+        # The longest search goes first, or else the other helpers would finish long before it.
+        longest = sum(len(each.narrow) for each in self._setups) + _largest(self._setups)
+        with closing(Helpers(work, sorted(jobs, key=lambda each: each != longest))) as helpers:
             for at in jobs:
                 # Only a multiple of 16 is reported as progress.
                 states = helpers.answer(at, lambda: self.stopped or limits.should_stop(self.states // 16 * 16))

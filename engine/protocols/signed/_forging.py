@@ -1,33 +1,22 @@
-"""Signed messages in which a traitor really sends a forgery, for the receiver to check and reject.
+"""Lets a traitor really send a forgery, for its receiver to check and reject.
 
-The usual machine leaves forgeries out of a traitor's choices, since they have the effect of silence.
+Usually a traitor's choices leave forgeries out, since they have the effect of silence.
 """
 
+from copy import copy
 from typing import Any
 
-from engine.protocols.signed.signed_messages import SignedMessages
+from engine.machine import Machine
+from engine.protocols.signed.traitor_moves import CollusionMachine
 
 
-class Forging(SignedMessages):
-    """A traitor can also write the other order over a letter with a loyal signature."""
+def with_forgeries(machine: Machine) -> Machine:
+    """A copy in which a traitor can also write the other order over a letter with a loyal signature."""
+    if isinstance(clone := copy(machine), CollusionMachine):
+        clone._sends_forgeries = True
+    return clone
 
-    def __init__(self, machine: SignedMessages) -> None:
-        vars(self).update(vars(machine))
 
-    def is_forgery(self, payload: Any) -> bool:
-        return self._broken(payload) is not None
-
-    def byzantine_choices(
-        self,
-        process: int,
-        round_: int,
-        states: tuple[Any, ...],
-        traitors: tuple[int, ...],
-        honest: tuple[tuple[int, Any], ...],
-    ) -> tuple[tuple[int, Any, tuple[Any, ...]], ...]:
-        rows = []
-        for receiver, own, payloads in super().byzantine_choices(process, round_, states, traitors, honest):
-            tried = self.rejected_forgeries(process, own, receiver, traitors)
-            altered = (letter for _, letter, _ in tried if self.is_forgery(letter))
-            rows.append((receiver, own, (*payloads, *altered)))
-        return tuple(rows)
+def is_forgery(machine: Machine, payload: Any) -> bool:
+    letters = machine.parts(payload) if payload is not None else ()
+    return isinstance(machine, CollusionMachine) and any(map(machine._broken, letters))

@@ -26,6 +26,8 @@ from engine.signatures.chain import (
 class CollusionMachine(SigningMachine):
     """Signed messages with colluding traitors, who share their keys and all messages."""
 
+    _sends_forgeries = False
+
     def __init__(
         self,
         roads: Neighbours,
@@ -64,6 +66,9 @@ class CollusionMachine(SigningMachine):
                 payload = _as_payload(self._scripted(pool, process, round_, receiver, orders) or letters)
                 payloads.append(payload)
                 own = payload if is_honest else own
+            if self._sends_forgeries:
+                tried = self.rejected_forgeries(process, own, receiver, traitors)
+                payloads += (letter for _, letter, _ in tried if self._broken(letter))
             rows.append((receiver, own, (*payloads, None)))
         return tuple(rows)
 

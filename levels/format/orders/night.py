@@ -10,6 +10,7 @@ from engine.checker.search.driver import Options, check
 from engine.checker.search.verdicts import Verdict, verdict
 from engine.checker.setup import Block, Goal, Line, Orders, Setup
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.format.orders._fixed_world import FixedWorld
 from levels.format.orders.tables import FaultsTable, Words
 from levels.format.page.page import Page
 
@@ -99,14 +100,6 @@ class Typed(NamedTuple):
 
     page: Page
     program: Program
-
-
-class FixedWorld(NamedTuple):
-    """See `WorldTable`. The only goal of the `setups` is the one that picks the run."""
-
-    victim: str
-    setups: tuple[Setup, ...]
-    title: tuple[str, str]
 
 
 Pattern = Mapping[Block, tuple[frozenset[Line], ...]]

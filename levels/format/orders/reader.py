@@ -10,13 +10,13 @@ from engine.checker.parse.syntax import (
 from engine.checker.setup import Block, Enemy, Line, Orders, Setup
 from engine.checker.world.transitions import World
 from levels._formats import LevelFormat
+from levels.format.orders._fixed_world import FixedWorld
 from levels.format.orders.definitions import Definitions
 from levels.format.orders.faults import rule_of
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import (
     MAX_LINES,
     Card,
-    FixedWorld,
     Lesson,
     Night,
     Par,

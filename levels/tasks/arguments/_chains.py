@@ -25,7 +25,9 @@ class LongChain(Case):
     def needs(self) -> tuple[str, ...]:
         """What each general waits for, counted from the end, so that no letter's number is given away."""
         spare = ((self.letters[-1] - each) // 2 for each in self.awaited)
-        return tuple(("all his letters", "all but his last letter", "all but his last two")[n] for n in spare)
+        return tuple(
+            ("every letter to him", "all to him but the last", "all to him but the last two")[n] for n in spare
+        )
 
     def marches(self, target: int) -> tuple[bool, ...]:
         """Who marches if this letter is captured, so that no later one is sent."""

@@ -4,15 +4,18 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping
 from dataclasses import KW_ONLY, dataclass, field
 from importlib import import_module
-from typing import Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
 from levels.format import _plugins
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.plan_tables import Knob, PlanTask
-from levels.io.problems import Problem
 from levels.phrases import upper
+
+if TYPE_CHECKING:
+    from levels.format.level import StageTables
+    from levels.io.problems import Problem
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +51,6 @@ class Outcome:
         deed: what the voters for this plan did, for the lecture hall, as in "left the pass open". "" reports
             only right or wrong.
         details: what the judge found, as data for its view.
-        is_closest: whether it fails only for the reason that makes the goal impossible. See `Claim.shown`.
     """
 
     holds: bool | None
@@ -58,7 +60,6 @@ class Outcome:
     verdict: str = ""
     deed: str = ""
     details: object = field(default=None, compare=False, repr=False)
-    is_closest: bool = False
 
 
 class Judge(ABC):
@@ -85,7 +86,7 @@ class Judge(ABC):
         self.task = task
 
     @classmethod
-    def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
+    def table_problems(cls, stage: "StageTables") -> "Iterator[Problem]":
         """Why this judge cannot judge a stage. Paths are relative to the stage."""
         yield from ()
 
@@ -120,6 +121,10 @@ class Judge(ABC):
     def failed_attack(self, setting: Setting) -> Run[Any] | None:
         """A run in which the enemy attacks in vain, to show why no attack works; None if there is none."""
         return None
+
+    def is_closest(self, setting: Setting) -> bool:
+        """Whether a plan comes as close to an impossible goal as any can, and so shows why it is impossible."""
+        return False
 
     def sentence(self) -> str:
         """The goal, without a full stop."""

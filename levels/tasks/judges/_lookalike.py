@@ -13,12 +13,12 @@ from engine.cached import cached_property
 from engine.configuration import Choice
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.orders import ORDERS
-from engine.protocols.signed._forging import Forging
-from engine.protocols.signed.signed_messages import SignedMessages
+from engine.protocols.signed._forging import is_forgery, with_forgeries
 from engine.run import Run, indistinguishable
+from levels.format._fixed_world import FixedWorld
 from levels.format.build_model import build
 from levels.format.level import StageTables
-from levels.format.plan_tables import FixedWorld, Knob, KnobChoice, PlanTask
+from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
 from levels.format.validation_messages import problems_of
 from levels.io.problems import Problem
@@ -47,7 +47,7 @@ class LookalikeJudge(Judge):
         if (
             own.protocol not in _PROTOCOLS
             or own.processes > _MOST_GENERALS
-            or own.depth > 1
+            or (own.depth or 0) > 1
             or not own.traitors
         ):
             needs = (
@@ -89,19 +89,22 @@ class LookalikeJudge(Judge):
         told = dict(zip(self.links, setting.labels[len(setting.labels) - len(self.links) :], strict=True))
         return _played(self.stage.scenario.with_keys(setting.scenario), told)
 
+    def is_closest(self, setting: Setting) -> bool:
+        """Whether only a forged seal tells the worlds apart."""
+        own = self.baseline_run(setting)
+        fixed, received = (_received(each, self.world.victim) for each in (self.fixed_run, own))
+        is_same = [(who, order_of(e)) for who, e in fixed] == [(who, order_of(e)) for who, e in received]
+        return is_same and any(is_forged(own, each) for _, each in received)
+
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         fixed, own, victim = self.fixed_run, self.baseline_run(setting), self.world.victim
         name = own.protocol.name(victim)
         if indistinguishable(victim, fixed, own):
             why = f"{name} sees the same in both worlds, so he {own.now.decisions[victim]}s in both."
             return Outcome(True, why, run=own, deed="fooled him")
-        letters = [[(sender, order_of(each)) for sender, each in _received(e, victim)] for e in (fixed, own)]
-        forgeries = (each for _, each in _received(own, victim) if is_forged(own, each))
-        if letters[0] == letters[1] and any(forgeries):
-            why = (
-                f"The words are the same, but the seal gives you away: it was made for the other order. {name}"
-            )
-            return Outcome(False, f"{why} burns your letter.", run=own, deed="were caught", is_closest=True)
+        if self.is_closest(setting):
+            why = "The words are the same, but the seal gives you away: it was made for the other order."
+            return Outcome(False, f"{why} {name} burns your letter.", run=own, deed="were caught")
         return Outcome(False, difference(name, seen(fixed, victim), seen(own, victim)), run=own, deed="failed")
 
 
@@ -122,8 +125,7 @@ def seen(run: Run[Any], victim: int) -> list[str]:
 
 
 def is_forged(run: Run[Any], payload: Any) -> bool:
-    machine = run.protocol.machine
-    return isinstance(machine, Forging) and machine.is_forgery(payload)
+    return is_forgery(run.protocol.machine, payload)
 
 
 def _received(run: Run[Any], victim: int) -> list[tuple[int, Any]]:
@@ -133,8 +135,7 @@ def _received(run: Run[Any], victim: int) -> list[tuple[int, Any]]:
 
 def _played(scenario: Scenario, told: Mapping[Link, str]) -> Run[Any]:
     model = build(scenario)
-    if isinstance(model.machine, SignedMessages):
-        model = model.with_machine(Forging(model.machine))
+    model = model.with_machine(with_forgeries(model.machine))
     return Run(model).finish_with(lambda _, e: _pick(e, told.get((e.subject.process, e.subject.receiver))))
 
 

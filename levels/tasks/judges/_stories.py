@@ -61,13 +61,13 @@ class StoryJudge(Judge):
         army = f"army of {number_word(scenario.processes - home)}"
         run = self.baseline_run(setting) if self._is_breakable[home] else None
         if run is None or find_property(run.protocol, "consistency").judge(run.protocol, run.now).holds:
-            return Outcome(False, f"The {army} holds.", deed="failed", is_closest=self._all_lie(setting))
+            return Outcome(False, f"The {army} holds.", deed="failed")
         if any(self._is_breakable[:home]):
             why = f"The {army} breaks, but so can a larger one. Call somebody back."
             return Outcome(False, why, run=run, deed="sent too many home")
         return Outcome(True, f"The {army} breaks.", run=run, deed="did it")
 
-    def _all_lie(self, setting: Setting) -> bool:
+    def is_closest(self, setting: Setting) -> bool:
         """Whether some lieutenant hears nothing but lies from the traitors."""
         scenario = self.stage.scenario
         told = zip(story_links(scenario), setting.labels[1:], strict=True)

@@ -1,9 +1,10 @@
-"""Judges how an army is packed into three tents: each must be small enough to be bribed as a whole.
+"""Judges how an army is packed into tents: there must be three, each small enough to be bribed as a whole.
 
 Needs `oral-messages` with up to 9 generals and a depth of 1 to 3, and the number of `enemy.traitors`.
 """
 
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -15,10 +16,11 @@ from levels.tasks._three_worlds import Tents, ThreeWorlds, three_worlds
 from levels.tasks.judges import Judge, Outcome, Setting
 
 TENTS: Final = ("left", "middle", "right")
+APART, SHARES = "new tent", "same tent"
 
 
 class TentJudge(Judge):
-    """The commander is in the left tent. Each lieutenant has a knob, and all but two start with him."""
+    """The generals stand in a row. Each lieutenant begins a new tent, or shares that of the man before him."""
 
     fixed = True
     listed = False
@@ -29,7 +31,7 @@ class TentJudge(Judge):
         assert isinstance(stage.task, PlanTask)
         scenario, traitors = stage.scenario, stage.task.enemy.get("traitors")
         if scenario.protocol != "oral-messages" or not (
-            3 <= scenario.processes <= 9 and 1 <= scenario.depth <= 3
+            3 <= scenario.processes <= 9 and scenario.depth in (1, 2, 3)
         ):
             yield Problem(
                 ("task", "judge"), "tents need oral-messages with 3 to 9 generals and a depth of 1 to 3"
@@ -42,28 +44,24 @@ class TentJudge(Judge):
         return int(self.task.enemy["traitors"])
 
     def knobs(self) -> tuple[Knob, ...]:
-        names, choices = self.stage.scenario.machine.names[1:], tuple(KnobChoice(label=each) for each in TENTS)
-        starts = (*[TENTS[0]] * (len(names) - 2), *TENTS[1:])
-        return tuple(
-            Knob(title=f"{name}'s tent", choices=choices, start=start)
-            for name, start in zip(names, starts, strict=True)
-        )
+        choices = KnobChoice(label=APART), KnobChoice(label=SHARES)
+        return tuple(Knob(title=name, choices=choices) for name in self.stage.scenario.machine.names[1:])
 
     def sentence(self) -> str:
         return "the army is three tents, any of which could be the traitors"
 
     def tents(self, setting: Setting) -> Tents:
-        homes = TENTS[0], *setting.labels
-        return tuple(tuple(man for man, home in enumerate(homes) if home == each) for each in TENTS)
+        firsts = (man for man, label in enumerate((APART, *setting.labels, APART)) if label == APART)
+        return tuple(tuple(range(*each)) for each in pairwise(firsts))
 
     def worlds(self, setting: Setting) -> ThreeWorlds:
         return three_worlds(self.stage.scenario, self.tents(setting), self.traitors)
 
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
-        tents = dict(zip(TENTS, self.tents(setting), strict=True))
-        if empty := next((name for name, men in tents.items() if not men), ""):
-            return Outcome(False, f"The {empty} tent is empty, and the trick needs three.")
-        name, men = max(tents.items(), key=lambda each: len(each[1]))
+        if len(tents := self.tents(setting)) != len(TENTS):
+            size = f"{number_word(len(tents))} big general{'s' if tents[1:] else ''}"
+            return Outcome(False, f"That makes {size}, but your proof is about three.")
+        name, men = max(zip(TENTS, tents, strict=True), key=lambda each: len(each[1]))
         if len(men) > self.traitors:
             size, most = number_word(len(men)), number_word(self.traitors)
             why = f"The {name} tent holds {size} men, and you can bribe only {most}."

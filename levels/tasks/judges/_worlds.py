@@ -13,8 +13,6 @@ from levels.tasks.judges import Judge, Outcome, Setting
 
 
 class WorldsJudge(Judge):
-    """The closest that a rule can come is to obey a loyal commander in both worlds that have one."""
-
     @classmethod
     def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
         scenario = stage.scenario
@@ -27,13 +25,17 @@ class WorldsJudge(Judge):
     def worlds(self, setting: Setting) -> ThreeWorlds:
         return three_worlds(self.stage.scenario.with_keys(setting.scenario), evenly(3), 1)
 
+    def is_closest(self, setting: Setting) -> bool:
+        """Whether the rule obeys a loyal commander in both worlds that have one."""
+        return self.worlds(setting).broken() == [1]
+
     def outcome(self, setting: Setting, patience: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         worlds = self.worlds(setting)
         broken, why = worlds.broken(), " ".join(worlds.failures()) or "The rule survives all three worlds."
-        if is_closest := broken == [1]:
+        if self.is_closest(setting):
             why = f"Each lieutenant does as he must in world 1 or 3, and world 2 looks the same to him. {why}"
         run = worlds.runs[broken[0]] if broken else None
-        return Outcome(not broken, why, run=run, deed="lost the army" if broken else "", is_closest=is_closest)
+        return Outcome(not broken, why, run=run, deed="lost the army" if broken else "")
 
 
 JUDGE = WorldsJudge

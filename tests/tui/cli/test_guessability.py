@@ -67,7 +67,7 @@ SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "flight-computers", "sw
 @pytest.mark.parametrize(
     "id",
     [
-        *soak_except([id for id in MAIN_PATH[1:] if id not in SLOW], "one-of-three"),
+        *soak_except([id for id in MAIN_PATH[1:] if id not in SLOW], "three-worlds"),
         *(exhaustive(id, id) for id in SLOW),
     ],
 )

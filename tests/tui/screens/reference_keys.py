@@ -30,6 +30,11 @@ async def win_stage(player: Player) -> None:
         await player.press(f"i {reference.number} enter")
         return
     if reference.claim is not None and match.step.position.claimant is None:
+        if match.tables.claim.shown:
+            for place, label in _by_task(match, reference, 0).items():
+                await choose(player, place, label)
+            await player.hands.run()
+            await player.settled()
         await player.hands.claim()
     answers = _by_task if isinstance(match.playing.model, Task) else _Run(reference).answers
     turns = 0

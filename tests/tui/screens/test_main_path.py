@@ -118,8 +118,7 @@ async def play_everything(home, hands):
             await win(you, level_of(you))
             seen = await go_on(you)
             assert on_path(you.home.progress()).won(id)
-            assert (LessonEnd in seen) == (id == "your-own-lies")
-        assert "Middleware" in seen[ChapterEnd]
+            assert not seen.keys() & {LessonEnd, ChapterEnd}, "No summary interrupts."
         assert "I resign" in seen[PathEnd]
         assert any("enter the ending" in text for text in seen.values())
         await open_exam(you)

@@ -11,7 +11,7 @@ from tui.capture.screenshots import MemoryHome, Studio
 Step = Callable[[Studio], object]
 
 SMALLEST, SMALL, LARGE = (60, 20), (80, 24), (120, 36)
-STARS = {"one-last-letter": 3, "chain-of-worlds": 3, "one-of-three": 2, "retreat-to-be-safe": 1}
+STARS = {"one-last-letter": 3, "chain-of-worlds": 3, "three-worlds": 2, "retreat-to-be-safe": 1}
 
 
 class Shot:

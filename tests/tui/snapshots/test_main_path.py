@@ -56,12 +56,12 @@ def steps_to_win(level):
 
 FAILURES = {
     "one-last-letter": (board("one-last-letter", 2, failed),),
-    "one-of-three": (board("one-of-three", 1, tried("attack")),),
+    "three-worlds": (board("three-worlds", 3, tried("attack", "retreat")),),
     "the-voting-urn": (board("the-voting-urn", 1, tried("run")),),
-    "your-own-lies": (board("your-own-lies", 4, tried("10", "3")),),
-    "dead-or-slow": (board("dead-or-slow", 4, tried("run")),),
-    "sealing-wax": (board("sealing-wax", 2, failed),),
-    "borrowed-seals": (board("borrowed-seals", 3, tried("4")),),
+    "own-medicine": (board("own-medicine", 5, tried("9", "4")),),
+    "long-lunch": (board("long-lunch"), "space", "enter"),
+    "the-forgery": (board("the-forgery", 1, tried("retreat", "a lie")),),
+    "borrowed-seals": (board("borrowed-seals", 2, tried("no", "yes", "yes", "yes")),),
     "bad-sensor": (blank_page("bad-sensor"), "enter"),
     "swordfish": (board("swordfish", 1, tried("run")),),
     "post-office": (board("post-office", 1, tried("run")),),
@@ -72,7 +72,7 @@ FAILURES = {
 
 LARGE_SCREENS = {
     "one-last-letter": "opening",
-    "one-of-three": "win",
+    "three-worlds": "win",
     "bad-sensor": "opening",
     "the-siege": "win",
 }

@@ -6,9 +6,7 @@ from typing import TYPE_CHECKING, Final
 
 from engine.oracle.question import SearchLimits
 from levels.cards._beaten import Beaten, beaten_attacks
-from levels.tasks.orders import OrdersState
 from tui.view.scenes.orders._beaten import BeatenScene, caption
-from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
 
 if TYPE_CHECKING:
@@ -24,7 +22,7 @@ class Watching:
 
     def __init__(self, screen: "PlayScreen", scene: OrdersScene, doing: str) -> None:
         self._screen, self._scene, self._doing = screen, scene, doing
-        self._due, self._count = monotonic() + _FIRST_SECONDS, 0
+        self._due, self._has_shown = monotonic() + _FIRST_SECONDS, False
         self._attacks: Iterator[Beaten | None] | None = None
 
     def __call__(self, limits: SearchLimits) -> None:
@@ -33,12 +31,9 @@ class Watching:
         night, orders = self._scene.night, self._scene.now.orders
         self._attacks = self._attacks or beaten_attacks(night, orders, limits)
         if found := next(self._attacks, None):
-            self._due, self._count = monotonic() + _EACH_SECONDS, self._count + 1
-            now, run = OrdersState("writing", orders, found.trace), Run(night, found.trace)
-            scene = BeatenScene(
-                night, now, run, saved_by=(found.block, found.place), _labels=self._scene._labels
-            )
-            self._screen.call_later(self._show, scene, caption(night, found, self._count))
+            self._due, self._has_shown = monotonic() + _EACH_SECONDS, True
+            scene = BeatenScene(night, found, _labels=self._scene._labels)
+            self._screen.call_later(self._show, scene, caption(night, found))
 
     def _show(self, scene: BeatenScene, text: str) -> None:
         screen = self._screen
@@ -47,5 +42,5 @@ class Watching:
             screen._worker._show_notice(f"{text} {self._doing} …; {{leave}} stops it.")
 
     def end(self) -> None:
-        if self._count:
+        if self._has_shown:
             self._screen.view.show_frame(None)

@@ -306,8 +306,13 @@ class PlayScreen(BoardScreen):
             else never
         )
 
+    @property
+    def _is_challenge(self) -> bool:
+        """Whether this is a challenge of free play, the only game without a level that has a claim."""
+        return self.match.level is None and "claim" in self.match.step.position.game.kinds
+
     def unoffered_commands(self) -> set[str]:
-        return set() if self._has_failed else {"claim", "no-orders"}
+        return set() if self._has_failed or self._is_challenge else {"claim", "no-orders"}
 
     def inactive_commands(self) -> set[str]:
         """The ids of the unavailable commands, including those that do not apply at the cursor."""
@@ -456,7 +461,7 @@ class PlayScreen(BoardScreen):
             self.say(TOO_EARLY, "gold")
         elif is_open and not (is_graded or self.match.question):
             _column_keys.claim_for_free(self)
-        elif self.match.question or self.match.refusal("claim"):
+        elif self.match.question or self.match.refusal("claim") or self._is_challenge:
             self._send(moves.Claim())
         else:
             title = f"Your claim: {self.match.claims_that}"

@@ -23,7 +23,9 @@ def board_of(dials: Dials, selected: int) -> Columns:
     """A dial's cursor position is its index in `LABELS`, and column 0."""
     machine = dials.setting(Random(0)).checked.scenario.machine
     lines = (
-        controls.dial_line(label, str(getattr(dials, name)), (at, 0))
+        controls.dial_line(label, str(getattr(dials, name)), (at, 0))._replace(
+            style="muted" if at and dials.game == CHALLENGES else "plain"
+        )
         for at, (name, label) in enumerate(LABELS.items())
     )
     cast = army.at_night(machine, dials.own_seats, () if dials.role == LOYAL else dials.own_seats)

@@ -14,7 +14,7 @@ _BLANK: Final = Message(None, "")
 
 def aligned(worlds: Sequence[World]) -> tuple[World, ...]:
     """Add blank rows, so that each letter is on the row that it has in the world before."""
-    rows = [(each,) for each in worlds[0].messages]
+    rows: list[tuple[Message, ...]] = [(each,) for each in worlds[0].messages]
     for done, world in enumerate(worlds[1:], 1):
         own, joined = world.messages, list[tuple[Message, ...]]()
         matcher = SequenceMatcher(None, [_key(each[-1]) for each in rows], list(map(_key, own)), autojunk=False)

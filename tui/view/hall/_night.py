@@ -8,6 +8,7 @@ from textwrap import wrap
 from engine.checker.setup import Block, Orders
 from engine.checker.world.trace import Trace
 from engine.grammar import upper
+from levels.cards._worlds import fixed_run, sighting
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import runs_text
@@ -51,7 +52,7 @@ class NightPages:
 
     def compute(self) -> None:
         asked, attacks = self._asked, f"{upper(self._night.words.enemy)} attacks"
-        pages = list(self._failure(self._opening, attacks))
+        pages = [*self._fixed_world(), *self._failure(self._opening, attacks)]
         if asked and self.ballot:
             if asked.orders != self._opening:
                 pages += self._changes(asked.orders, "A repair, with one line missing", self._opening)
@@ -65,6 +66,12 @@ class NightPages:
             pages += self._failure(orders, f"{attacks} again")
         self._attack = pages
         self._ending = list(self._ending_pages())
+
+    def _fixed_world(self) -> Iterator[Page]:
+        night = self._night
+        if night.world and (trace := fixed_run(night, self._opening)):
+            yield self._run(trace, f"The first world: {night.world.title[0]}")
+            yield Page("text", lines=(upper(sighting(night, trace)),))
 
     def _other_failures(self) -> list[Orders]:
         """In a night that no orders survive, a design for each goal that the first orders do not fail."""

@@ -12,6 +12,7 @@ from engine.checker.parse.syntax import CodeError
 from engine.checker.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.grammar import join_names, upper
 from levels.cards._drafts import starts_drafted
+from levels.cards._worlds import fixed_run, sighting
 from levels.cards.explain.victory import victory_runs
 from levels.cards.journeys import Journey
 from levels.cards.tricks import Trick, enemy_texts, powers_used
@@ -72,7 +73,8 @@ def board(snapshot: Snapshot, task: StandingOrders) -> Board:
     if attacks and not night.attack_wins:
         snapshot = replace(snapshot, sentence="Break these orders")
     orders = Prose(tuple(code_lines(night.typed) if night.typed else _order_lines(night, now.orders)))
-    steps = Prose(tuple(line for each in _runs(night, now) for line in step_lines(each))) if run else None
+    lines = (line for each in _runs(night, now) for line in step_lines(each))
+    steps = Prose((*lines, *_view_lines(night, run))) if run else None
     code = orders if night.typed else Prose(tuple(_code_lines(night, now.orders)))
     outcome = Prose(tuple(_outcome_lines(snapshot, task, run)))
     panels = [
@@ -235,6 +237,12 @@ def step_lines(run: Run) -> Iterator[Line]:
         yield Line(f"{step + 1:>2}  {sentence}{f' Sent: {sent}.' if sent else ''}{mark}")
     if run.explanation:
         yield Line(run.explanation.consequence, "lie")
+
+
+def _view_lines(night: Night, run: Run) -> Iterator[Line]:
+    if night.world and (fixed := fixed_run(night, run.trace.world.orders)):
+        yield Line(f"In the first world, {sighting(night, fixed)}", "network")
+        yield Line(f"In yours, {sighting(night, run.trace)}", "network")
 
 
 def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:

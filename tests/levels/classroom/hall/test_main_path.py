@@ -10,6 +10,6 @@ WITHOUT_CODE = [id for id in main_path(PACK) if not PACK.level(id).is_page]
 
 
 @pytest.mark.usefixtures("shared_answers")
-@pytest.mark.parametrize("id", soak_except(WITHOUT_CODE, "one-last-letter", "one-of-three"))
+@pytest.mark.parametrize("id", soak_except(WITHOUT_CODE, "one-last-letter", "three-worlds"))
 def test_a_level_without_code_is_presented_with_votes_and_their_results(id):
     assert {"vote", "answer", "end"} <= {page.kind for page in slides(id)}

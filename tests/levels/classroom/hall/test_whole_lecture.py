@@ -37,7 +37,7 @@ def talk_pages(talk):
     return pages
 
 
-@pytest.mark.parametrize("id", soak_except(WITH_VOTE, "four-computers", "sealing-wax", "broken-wax"))
+@pytest.mark.parametrize("id", soak_except(WITH_VOTE, "four-computers", "the-forgery", "broken-wax"))
 def test_a_vote_offers_a_best_answer_and_every_move_that_its_page_lists(id):
     level = PACK.level(id)
     for number, stage in enumerate(level.stages):
@@ -55,13 +55,13 @@ def test_a_vote_offers_a_best_answer_and_every_move_that_its_page_lists(id):
 
 
 def test_too_few_generals_and_too_few_rounds_get_their_own_pages():
-    results = {page.head: " ".join(page.lines) for page in slides("your-own-lies") if page.kind == "answer"}
+    results = {page.head: " ".join(page.lines) for page in slides("own-medicine") if page.kind == "answer"}
     assert results["Those who chose 7 generals, 4 rounds"].endswith("Generals: 10, not 7.")
     assert results["Those who chose 10 generals, 3 rounds"].endswith("Rounds: 4, not 3.")
 
 
 def test_a_vote_on_a_plan_does_not_show_why_the_wrong_choices_fail():
-    level = PACK.level("sealing-wax")
+    level = PACK.level("the-forgery")
     *_, number = (at for at, stage in enumerate(level.stages) if stage.hall)
     assert stage_evidence(level, number) == ("Goal: Make three generals survive any traitor.",)
 

@@ -63,11 +63,11 @@ async def test_summary_appears_once_after_the_last_debrief(key, leads_to, monkey
 
 async def test_no_chapter_summary_interrupts_the_lesson() -> None:
     async with studio((80, 24), home=MemoryHome(ALL_BUT_THE_LAST)) as there:
-        there.app.show_board(won("one-of-three"))
+        there.app.show_board(won("three-worlds"))
         await there.pilot.pause()
         await there.pilot.press("enter")
         await there.settled()
-        assert there.app.screen.match.level.id == "your-own-lies"
+        assert there.app.screen.match.level.id == "own-medicine"
 
 
 @pytest.mark.soak

@@ -44,11 +44,11 @@ async def test_levels_added_by_an_update_are_marked_new_once(tmp_path: Path) -> 
 
 @pytest.mark.soak
 async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
-    for id in [id for id in takewhile("dead-or-slow".__ne__, main_path(shipped())) if id != "one-last-letter"]:
+    for id in [id for id in takewhile("long-lunch".__ne__, main_path(shipped())) if id != "one-last-letter"]:
         play(Home(tmp_path), id, GO, WON).close()
     mark_shown(Home(tmp_path))
     async with player(tmp_path) as somebody:
-        await somebody.play("dead-or-slow")
+        await somebody.play("long-lunch")
         await somebody.press("space")
         assert somebody.says("ASK: held")
         await somebody.press("escape enter")
@@ -64,7 +64,7 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
         assert "Two Armies" in somebody.shown()
         await somebody.press("enter")
         assert isinstance(somebody.screen, CampaignScreen)
-        assert f"{shipped().level('dead-or-slow').title} is unfinished" in somebody.sentence
+        assert f"{shipped().level('long-lunch').title} is unfinished" in somebody.sentence
         await somebody.press("enter")
         assert somebody.says("ASK: held")
 
@@ -78,4 +78,4 @@ async def test_after_a_level_the_campaign_names_the_next_one(tmp_path: Path) -> 
         await somebody.settled()
         assert somebody.sentence == "Next up: Your own lies; l starts it."
         await somebody.press("l")
-        assert somebody.match.level.id == "your-own-lies"
+        assert somebody.match.level.id == "own-medicine"

@@ -14,7 +14,7 @@ async def test_new_progress_is_shown_immediately(tmp_path: Path) -> None:
     play(home, "chain-of-worlds", GO, WON).close()
     async with player(tmp_path) as somebody:
         # The next level is that of the lesson after the two.
-        assert somebody.screen.road.card.id == "one-of-three"
+        assert somebody.screen.road.card.id == "three-worlds"
         assert "Recommended next." in somebody.shown()
 
 

@@ -176,7 +176,7 @@ async def test_the_end_of_the_main_path_leads_to_the_next_page(tmp_path):
     ("query", "first"),
     [
         ("blank", [id for id in PROTOCOLS if card_of(PACK, id).role == "commander"]),
-        ("FLP", ["dead-or-slow", "hung-vote"]),
+        ("FLP", ["long-lunch", "hung-vote"]),
         ("real bug", BUGS),
         ("etcd", ["stale-read"]),
         ("HBase 2010", ["expired-lease"]),

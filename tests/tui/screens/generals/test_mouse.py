@@ -35,8 +35,8 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         )
         await traitor.pilot.click(Road, offset=(8, line))
         # So does one on the label of its optional levels, which selects the first.
-        await traitor.pilot.click(Road, offset=(8, road.line_of("one-of-three") + 1))
-        await traitor.pilot.click(Road, offset=(8, road.line_of("one-of-three")))
+        await traitor.pilot.click(Road, offset=(8, road.line_of("three-worlds") + 1))
+        await traitor.pilot.click(Road, offset=(8, road.line_of("three-worlds")))
         for _ in range(2):
             # The first click points at the level, the second opens it.
             await traitor.pilot.click(Road, offset=(8, road.line_of("retreat-to-be-safe")))
@@ -61,7 +61,7 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         assert traitor.is_over
         assert traitor.stars == 3
         await traitor.click_key("enter")
-        assert traitor.match.level.id == "one-of-three"
+        assert traitor.match.level.id == "three-worlds"
 
 
 @pytest.mark.soak

@@ -143,7 +143,7 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
         await you.press("end")
         await you.resize(120, 36)
         await you.press("tab escape enter")
-        assert you.match.level.id == "one-of-three"
+        assert you.match.level.id == "three-worlds"
 
         you.app.replay_last_play("last-word", pytest.fail)
         await you.pilot.pause()

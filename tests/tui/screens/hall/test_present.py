@@ -193,7 +193,7 @@ def test_unpresentable_level_exits_with_2(
     assert run(["present", "rule-forge"]) == 2
     assert "has no bet and no single decision" in capsys.readouterr().err
     assert run(["present", "one-of-tree"]) == 2
-    assert "one-of-three" in capsys.readouterr().err
+    assert "three-worlds" in capsys.readouterr().err
 
 
 @pytest.mark.soak

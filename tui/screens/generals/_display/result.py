@@ -64,6 +64,10 @@ class Result:
         self._ends_path = level is not None and self._status == "won" and ends_path(screen, level.id)
         self._has_summary = level is not None and self._status == "won" and has_summary(screen, level.id)
         self._encore = encore_nights(game.pack, level) if level and self._status == "won" else 0
+        if screen._is_challenge:
+            from tui.screens.war_room._challenge import record_streak
+
+            record_streak(game, self._match.step.position)
         if level is not None and self._match.over:
             game.finished.add(level.id)
             self._twin = level.twin if level.twin and card_of(game.pack, level.twin) else ""
@@ -181,7 +185,7 @@ class Result:
             "lost": "campaign" if self._once else "try again",
             "won": "next level" if self._next else "campaign",
         }[self._status]
-        onward = "the ending" if self._ends_path else onward
+        onward = "the ending" if self._ends_path else "next army" if self._screen._is_challenge else onward
         helps = self._in_story and not view.in_drawer
         reading = ("read on" if self.page else "details") if self._more else ("back" if self.page else "")
         position = self._match.step.position
@@ -312,6 +316,10 @@ class Result:
             self.try_again()
         elif level and self.ending.won:
             go_on(self._screen, level.id)
+        elif self._screen._is_challenge:
+            from tui.screens.war_room._challenge import open_next_challenge
+
+            open_next_challenge(self._game, self._match.step.position)
         else:
             GameScreen.do_leave(self._screen)
 

@@ -97,6 +97,7 @@ class AttackPlay:
             upper(screen.inspection.narrator.consequence),
             texts,
             stars,
+            invitation="" if earned in (None, 3) else "Three stars need the best score, and no costly hint.",
         )
 
     def _path_stars(self) -> str:

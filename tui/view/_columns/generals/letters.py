@@ -67,9 +67,20 @@ def _sent(sight: Visibility, message: VisibleMessage, is_run: bool) -> Message:
     tone = "gold" if is_mine else "lie" if sight.kind(message.sender) == "traitor" else "muted"
     rank = EVIDENCE if tone != "muted" or fate == "lost" or message.round == 1 else HELPFUL
     letter = Letter(message.receiver, text, fate)
+    if _names_rounds(sight):
+        is_plain = not message.lie and fate != "lost"
+        kind, remark = f"round {message.round}", "" if is_plain else remark
+        rank = DETAIL if is_plain and message.round > 1 else rank
     remark = "from an earlier day" if is_old_letter else remark
     return Message(
         message.sender, kind, (letter,), remark, tone, DETAIL if sight.stepwise else rank, arrives=message.round
+    )
+
+
+def _names_rounds(sight: Visibility) -> bool:
+    """A plan's long run of sealed letters has no room for captions, so each row begins with its round."""
+    return (
+        sight.scene.task and not sight.relays_orders and len(sight.processes) > _SMALL and sight.has_commander
     )
 
 
@@ -191,7 +202,7 @@ def _joined(rows: Iterable[Message]) -> list[Message]:
 
 def _captioned(sight: Visibility, rows: Sequence[Message]) -> Iterator[Message]:
     """A run of several rounds has a caption for each. With seals, the rounds are what the puzzle is about."""
-    has_captions = not sight.stepwise and len({each.arrives for each in rows}) > 1
+    has_captions = not (sight.stepwise or _names_rounds(sight)) and len({each.arrives for each in rows}) > 1
     for number, own in groupby(rows, lambda row: row.arrives):
         if has_captions:
             is_needed = len(sight.processes) > 3 and not sight.relays_orders

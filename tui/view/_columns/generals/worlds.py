@@ -76,9 +76,13 @@ def _rows(sight: Visibility, tents: Tents, is_run: bool, controls: Mapping[Link,
             each.fate != "forged" and each.text != SILENCE for each in letters
         )
         remark = "sealed" if is_sealed and sender else ""
+        if tone == "gold" and controls and sight.relays_orders and sender:
+            # His note follows the order, so a change of that changes it too.
+            lies = [each for each in sight.visible_messages if each.lie and each.sender in tents[sender]]
+            remark = "a lie" if lies else "the truth"
         yield Message(sender, kind if sender else "order", letters, remark, tone, arrives=1 + bool(sender))
     if rounds > 2:
-        yield Message(None, f"and round{'s 3 to' * (rounds > 3)} {rounds}", arrives=3)
+        yield Message(None, f"and rounds 3 to {rounds}" if rounds > 3 else "and round 3", arrives=3)
 
 
 def _letter(sight: Visibility, tents: Tents, link: Link, is_run: bool, at: Place | None) -> Letter:

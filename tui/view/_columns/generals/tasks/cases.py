@@ -1,5 +1,6 @@
 """The board of an argument, if its case is a long chain of receipts."""
 
+from levels.key_text import KeyText
 from levels.stage.snapshot import Snapshot
 from levels.tasks.arguments._chains import LongChain
 from levels.tasks.cases import Cases
@@ -29,7 +30,11 @@ def build(snapshot: Snapshot, task: Cases) -> ColumnScene | None:
         first=None if now.solved else (taken, 0),
         defaults={} if now.solved else {0: case.targets[taken]},
         is_run=is_run,
-        story=case.lesson if now.solved else case.story,
+        story=KeyText(f"Right. {case.lesson} Since you missed once, {{act}} deals another chain.")
+        if now.solved and not snapshot.over
+        else case.lesson
+        if now.solved
+        else case.story,
         cause=task.answer(now) if is_run and not now.solved else "",
         headline=case.lesson if snapshot.over else "",
     )

@@ -1,7 +1,6 @@
 """The boards on which the player builds a proof: a world like a fixed one, a rule for three, or three tents."""
 
 from dataclasses import replace
-from itertools import accumulate, pairwise
 
 from levels.phrases import shown
 from levels.tasks.judges._lookalike import LookalikeJudge, seen
@@ -50,25 +49,23 @@ def _two_worlds(draft: Draft, judge: LookalikeJudge) -> tuple[World, ...]:
 
 
 def _camp(draft: Draft, judge: TentJudge) -> World:
-    """The men under their roofs. After a failure, the letter by which a loyal one gives the trick away."""
-    tents, figures = judge.tents(draft.setting), army.at_night(draft.task.stage.scenario.machine)
-    men, edges = [man for each in tents for man in each], pairwise(accumulate(map(len, tents), initial=0))
-    roofs = (Roof(range(*ends), f"{name} tent") for name, ends in zip(TENTS, edges, strict=True))
+    """The men under their roofs. If one tent is too large, the letter by which a loyal man gives it away."""
+    tents, (caesar, *others, _) = judge.tents(draft.setting), army.at_night(draft.task.stage.scenario.machine)
+    titles = [f"{each} tent" for each in TENTS] if len(tents) == len(TENTS) else [""] * len(tents)
+    roofs = tuple(Roof(range(men[0], men[-1] + 1), title) for men, title in zip(tents, titles, strict=True))
     cast = [
-        figures[man]._replace(control=Cell(draft.dials[man - 1].value, "gold", (man - 1, 0)) if man else None)
-        for man in men
+        figure._replace(control=Cell(dial.value, "gold", (dial.place, 0)))
+        for figure, dial in zip(others, draft.dials, strict=True)
     ]
-    rows = [Message(0, "order", tuple(Letter(at, "ATTACK", "waits") for at in range(1, len(men))))]
-    cells = dict.fromkeys(range(len(men)), UNKNOWN)
-    if draft.submitted:
-        bribed = {man for each in tents for man in each[: judge.traitors]}
-        cells = {
-            at: Cell("for sale", "gold") if man in bribed else Cell("stays loyal", "plain bold")
-            for at, man in enumerate(men)
-        }
-        if all(tents) and (clue := judge.worlds(draft.setting).giveaway()):
-            sender, receiver = map(men.index, clue.route[:2])
-            remarks = (f"if {figures[0].name} {'lies' if each == 1 else 'is loyal'}" for each in clue.worlds)
-            letters = ((Letter(receiver, shown(each)),) for each in clue.orders)
-            rows = [Message(sender, "note", *each) for each in zip(letters, remarks, strict=True)]
-    return World(tuple(cast), tuple(rows), (outcome_table(cells),), roofs=tuple(e for e in roofs if e.columns))
+    rows = [Message(0, "order", tuple(Letter(at, "ATTACK", "waits") for at in range(1, len(cast) + 1)))]
+    cells = dict.fromkeys(range(len(cast) + 1), UNKNOWN)
+    if draft.submitted and len(tents) != len(TENTS):
+        cells = {men[0]: Cell(f"general {number}", "plain bold") for number, men in enumerate(tents, 1)}
+    elif draft.submitted:
+        bribed, loyal = Cell("bribed", "gold bold"), Cell("stays loyal", "plain bold")
+        cells = {man: bribed if at < judge.traitors else loyal for at, man in enumerate(max(tents, key=len))}
+        if clue := judge.worlds(draft.setting).giveaway():
+            remarks = (f"if {caesar.name} {'lies' if each == 1 else 'is loyal'}" for each in clue.worlds)
+            letters = ((Letter(clue.route[1], shown(each)),) for each in clue.orders)
+            rows = [Message(clue.route[0], "note", *each) for each in zip(letters, remarks, strict=True)]
+    return World((caesar, *cast), tuple(rows), (outcome_table(cells),), roofs=roofs)

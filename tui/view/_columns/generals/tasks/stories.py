@@ -49,7 +49,13 @@ def build(draft: Draft) -> ColumnScene | None:
             for seat, e in own.items()
         )
         messages.append(
-            Message(traitor, "tells", tuple(written), tone="gold", at=(traitor, _ALL) if places else None)
+            Message(
+                traitor,
+                "to all" if places else "tells",
+                tuple(written),
+                tone="gold",
+                at=(traitor, _ALL) if places else None,
+            )
         )
     closest = min(present, key=lambda p: (sight.decided[p] == sight.decided[0], -len(sight.lies_to.get(p, ()))))
 
@@ -60,7 +66,8 @@ def build(draft: Draft) -> ColumnScene | None:
         table = Table(
             f"Votes: {name_of(sight.name(general))}'s table, with the notes that each says he got", lines
         )
-        return army.world_of(sight, messages, (table, army.outcome(sight, is_run)), is_run)
+        whole = army.world_of(sight, messages, (table, army.outcome(sight, is_run)), is_run)
+        return replace(whole, cast=whole.cast[:-1], cast_before=None)  # The table needs the city's room.
 
     worlds = {each: world(each) for each in present}
     return ColumnScene(
@@ -94,4 +101,6 @@ def _cause(sight: Visibility, draft: Draft, general: int) -> str:
     if not loyal or any(each.tie or each.result != sight.decided[0] for each in loyal):
         return why
     column = sight.name(loyal[0].about[1])
-    return f"{why} In {column}'s column, the true rows beat yours {votes.tally(loyal[0])}."
+    margin = 2 * loyal[0].votes.count(loyal[0].result) - len(loyal[0].votes)
+    more = " With one loyal general fewer, that would be a tie." if margin == 1 else ""
+    return f"{why} In {column}'s column, the true rows beat yours {votes.tally(loyal[0])}.{more}"
