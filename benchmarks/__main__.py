@@ -34,7 +34,6 @@ from benchmarks import (
     rafts,
     reopening,
     screens,
-    siege,
     senate,
     siege,
     solutions,

@@ -46,7 +46,7 @@ def figures() -> Iterator[Figure]:
         terminal.rest()
         terminal.send(b"\r")
         began = monotonic()
-        terminal.shows("Beaten", within=120)
+        terminal.shows("You survive", within=120)
         yield Figure("the siege, until an attack is shown", monotonic() - began, 3, "s")
         terminal.shows("V I C T O R Y", within=120)
         won = float(Path(folder, "log").read_text("utf-8").split()[0])

@@ -230,8 +230,8 @@ class StrategikonApp(Preferences, OrderedInput):
                 self.show_board(match)
             else:
                 self.show_screen(BriefingScreen(match))
-            if notice := retirement(self.pack, level.id):
-                self.call_after_refresh(lambda: self.notices.show(self.screen, notice, "gold", timed=False))
+            if notice := retirement(self.pack, level):
+                self.call_after_refresh(lambda: self.notices.show(self.screen, notice, "gold"))
 
         load_game(self, make, show, slow=slow)
 

@@ -45,13 +45,17 @@ class Army(NamedTuple):
 
 
 def armies(streak: int) -> list[Army]:
-    """Those that can be dealt. They grow with the streak, as long as all their letters fit on the board."""
+    """Those that can be dealt. They grow with the streak, as long as all their letters fit on the board.
+
+    Several traitors always face at least two loyal lieutenants.
+    """
     sizes = range(3 if streak < 2 else 4, min(_MOST_GENERALS, 5 + streak // 2) + 1)
     found = (Dials(*each) for each in product((LIEUTENANTS, CAESAR), sizes, (1, 2, 3), (2, 3), ("no", "yes")))
     return [
         Army(each, order)
         for each, order in product(found, ORDERS)
         if max(each.traitors, each.rounds - 1) <= each.generals - 2
+        and (each.traitors == 1 or each.generals - each.traitors > 1 + (each.role == LIEUTENANTS))
         and (each.generals <= 5 if each.seals == "yes" else each.rounds == 2)
     ]
 
@@ -60,7 +64,7 @@ class Challenge(WarRoomGame):
     """One run, or the claim, ends it. `attack` is the oracle's cheapest; None if there is none."""
 
     kinds = ("set", "dispatch", "claim", "undo", "redo", "restart")
-    story = "Split the loyal, or make one disobey a loyal Caesar, in one run. Or call it impossible."
+    story = "You have ONE run to split the loyal, or make one disobey a loyal Caesar. Or call it impossible."
 
     def __init__(self, army: Army, streak: int, best: int, limits: SearchLimits = DEFAULT_LIMITS) -> None:
         setting = army.dials.setting(Random(0))

@@ -102,3 +102,16 @@ async def test_the_stars_of_a_retired_page_are_shown_in_its_track(tmp_path, monk
         you.app.show_campaign("signed-update")
         await you.settled()
         assert "◆◆◇ in the old version" in you.shown()
+
+
+async def test_a_retired_level_names_its_successor_and_help_shows_its_id(tmp_path):
+    async with player(tmp_path, start="sealing-wax") as you:
+        assert you.says("This level is retired. Its successor is “The forgery”, with the ID the-forgery.")
+        await you.press("?")
+        assert "sealing-wax" in you.shown()
+
+
+async def test_a_win_of_a_retired_level_still_counts_on_the_path(tmp_path):
+    follow(open_match(PACK.level("one-of-three"), home=Home(tmp_path)))
+    async with player(tmp_path) as you:
+        assert "The lecture 1/12" in you.shown()

@@ -44,7 +44,7 @@ def table(session):
     initials = {"ATTACK": "A", "RETREAT": "R", "a tie": "?"}
     return {
         label: "".join(initials.get(cells[p].text, "-") if p in cells else "-" for p in range(1, 8))
-        for cells, label in votes.rows
+        for cells, label, _ in votes.rows
     }
 
 
@@ -153,11 +153,11 @@ def test_an_army_is_blamed_only_for_what_it_lacks(generals, rounds):
     send(session, generals, rounds)
     assert (session.status == "won") == ((generals, rounds) == (10, 4))
     cause = board_of(session).scene.cause
-    if cause.endswith("the truth has no majority."):
+    if cause.endswith(("the truth has no majority.", "no number of rounds can save them.")):
         assert generals < 10
     elif "no round was left" in cause:
         assert rounds < 4
-        assert ("only weakness" in cause) == (generals < 10)
+        assert generals >= 10
     elif session.status != "won":
         assert cause.endswith("but you have only 5,000.")
         assert rounds >= 4

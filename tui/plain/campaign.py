@@ -54,7 +54,7 @@ _PAGE_LISTS = {"bugs": Track.REAL_BUGS, "protocols": Track.WRITE_PROTOCOLS, "pag
 
 def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
     """Play a level, offering to resume an unfinished game. Returns "won" or "lost", or raises `Ended`."""
-    if notice := retirement(pack, level.id):
+    if notice := retirement(pack, level):
         game.say(notice)
     left = next((play for play in home.progress().unfinished if play.level_id == level.id), None)
     if left is not None:

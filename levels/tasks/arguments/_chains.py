@@ -26,7 +26,7 @@ class LongChain(Case):
         """What each general waits for, counted from the end, so that no letter's number is given away."""
         spare = ((self.letters[-1] - each) // 2 for each in self.awaited)
         return tuple(
-            ("every letter to him", "all to him but the last", "all to him but the last two")[n] for n in spare
+            ("all his letters", "all but his last letter", "all but his last two letters")[n] for n in spare
         )
 
     def marches(self, target: int) -> tuple[bool, ...]:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from engine.grammar import quantity
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.narrow_roads import describe_congestion
 from engine.oracle.plans.near_miss import near_miss
@@ -46,6 +47,10 @@ class Bribes(Judge):
                 return Outcome(
                     False, f"An order needs {commander}'s seal first, and he is loyal. So all obey him."
                 )
+            if setting.scenario["protocol"] == "signed-messages":
+                seals = quantity(len(enemy.seats), "seal")
+                late = f"With {seals}, you can write no later than round {len(enemy.seats)}"
+                return Outcome(False, f"{late}. The loyal have time to forward it, so they all agree.")
             verb = "agree" if 0 in enemy.seats else "obey"
             return Outcome(False, f"Whatever lies you pay for, the loyal lieutenants all {verb}.")
         return Outcome(True, found.because.text, run=found.attack.run)

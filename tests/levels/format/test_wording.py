@@ -109,6 +109,8 @@ SAMPLES = (
     PUZZLE,
 )
 SLOW_SAMPLES = (
+    "the-forgery",
+    "long-lunch",
     "two-traitors",
     "flight-computers",
     "granary-key",

@@ -42,13 +42,16 @@ async def _edit(player, night, edit):
         return player.match.run.now.orders[block]
 
     if edit.kind == "add":
-        is_first = edit.at == 0 and bool(lines())
+        before = lines()
         spare = [each.line for each in spare_cards(night, player.match.run.now.orders, block)]
         await hands.select(place_of(night, block, max(0, edit.at - 1)))
         await hands.option(
             min(range(len(spare)), key=lambda n: (spare[n].card != edit.line.card, spare[n] != edit.line))
         )
-        if is_first:
+        # The card lands below the cursor, or where a line was just taken out.
+        if lines()[: edit.at] != before[: edit.at]:
+            await hands.tool("line-down")
+        elif lines()[edit.at + 1 :] != before[edit.at :]:
             await hands.tool("line-up")
     elif edit.kind in TOOLS:
         await hands.select(place_of(night, block, edit.at))

@@ -26,8 +26,13 @@ def go_on(screen: GameScreen, won: str) -> None:
         return
     following = level_after_win(game.pack, game.home, game.lesson, won)
     switch_track(game.pack, game.home, track_of(game.pack, game.home, won))
-    if following:
-        game.select_level(following)
+    leave_won(screen, won, following)
+
+
+def leave_won(screen: GameScreen, won: str, to_level: str = "") -> None:
+    """Open a level, or go back. `won` is unused."""
+    if to_level:
+        screen.game.select_level(to_level)
     else:
         GameScreen.do_leave(screen)
 

@@ -38,6 +38,8 @@ class Editing(OrdersMode):
     """The stage, and the line that the cursor was on when the player last left the orders."""
     _swapped: Line | None = None
     """The line that space is taking out."""
+    _gap: tuple[Orders, Block, int] | None = None
+    """The orders after a line was taken out, and where it was."""
 
     @property
     def _open_line(self) -> tuple[Block, int] | None:
@@ -135,7 +137,10 @@ class Editing(OrdersMode):
             self._play(list(spare_cards(self._scene.night, self._scene.now.orders, self._open_line[0]))[index])
 
     def _play(self, card: Card) -> None:
-        """Put a card below the selected line. A setting goes into the line that has its card."""
+        """Put a card below the selected line, or where one was just taken out.
+
+        A setting goes into the line that has its card.
+        """
         assert self._open_line is not None
         (block, at), orders = self._open_line, self._scene.now.orders
         same = [n for n, each in enumerate(orders[block]) if each.card == card.line.card and card.is_setting]
@@ -143,7 +148,9 @@ class Editing(OrdersMode):
             self._screen.say("That line is there already.", "gold")
         elif same:
             self._make(Edit("change", block, at if at in same else same[0], card.line))
-        elif added := self._added(block, at + bool(orders[block]), card.line):
+        elif added := self._added(
+            block, at + bool(orders[block] and self._gap != (orders, block, at)), card.line
+        ):
             self._make(*added)
         else:
             self._screen.say(f"A block holds at most {MAX_LINES} lines.", "gold")
@@ -167,6 +174,9 @@ class Editing(OrdersMode):
         """
         if isinstance(action, Edit):
             self._select_line(action.block, action.target)
+            self._gap = (
+                (self._scene.now.orders, action.block, action.target) if action.kind == "delete" else None
+            )
             if line := self._swapped:
                 self._swapped, card = None, self._scene.night.text(line)
                 self._screen.say(

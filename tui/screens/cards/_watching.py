@@ -32,7 +32,7 @@ class Watching:
         self._attacks = self._attacks or beaten_attacks(night, orders, limits)
         if found := next(self._attacks, None):
             self._due, self._has_shown = monotonic() + _EACH_SECONDS, True
-            scene = BeatenScene(night, found, _labels=self._scene._labels)
+            scene = BeatenScene(night, found)
             self._screen.call_later(self._show, scene, caption(night, found))
 
     def _show(self, scene: BeatenScene, text: str) -> None:

@@ -108,7 +108,7 @@ class _Measured:
         helpful, evidence = self.queue.height(HELPFUL), self.queue.height(EVIDENCE)
         if self._world.is_scrolling:
             helpful = min(self.queue.height(DETAIL), _MOST_FOR_SCROLLING + HEADS)
-            evidence = min(helpful, _FEWEST_ROWS + 1)
+            evidence = evidence if evidence <= free else min(helpful, _FEWEST_ROWS + 1)
         return pixels.HEIGHT if free >= pixels.HEIGHT + helpful else HEADS if free >= HEADS + evidence else 0
 
     def draw(

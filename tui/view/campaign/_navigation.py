@@ -7,6 +7,7 @@ from tui.view.campaign.cards import main_path, title_of
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
+    from levels.format.level import Level
     from levels.player_data.home import Home
     from levels.player_data.progress import Progress
 
@@ -74,7 +75,9 @@ def preparation(pack: "Pack", id: str) -> str:
     return easier and f"Hard: “{title_of(pack, easier)}” prepares you for it."
 
 
-def retirement(pack: "Pack", id: str) -> str:
-    """What a retired level says when it is opened; "" for any other."""
-    new = pack.successors.get(id)
-    return f"This level is retired. Its successor is “{title_of(pack, new)}”, with the ID {new}." if new else ""
+def retirement(pack: "Pack", level: "Level") -> str:
+    """What a retired level says when it is opened; "" for any other, even an author's with the same ID."""
+    new = pack.successors.get(level.id)
+    if new is None or level.digest != pack.level(level.id).digest:
+        return ""
+    return f"This level is retired. Its successor is “{title_of(pack, new)}”, with the ID {new}."

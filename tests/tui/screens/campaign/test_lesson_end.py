@@ -13,7 +13,6 @@ from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame, campaign
 from tui.screens.campaign.chapter_end import ChapterEnd
 from tui.screens.campaign.lesson_end import LessonEnd
-from tui.screens.campaign.screen import CampaignScreen
 from tui.screens.generals.play import PlayScreen
 from tui.view.campaign.cards import numbered_cards
 from tui.view.game_board import board_of
@@ -35,30 +34,21 @@ def won(id: str = "one-last-letter") -> LevelSession:
     return match
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("key", "leads_to"), [("enter", PlayScreen), soak("escape", CampaignScreen)])
-async def test_summary_appears_once_after_the_last_debrief(key, leads_to, monkeypatch) -> None:
-    async with studio((80, 24), home=MemoryHome(ALL_BUT_A_SHORT_ONE)) as there:
+async def test_summaries_are_offered_and_never_interrupt() -> None:
+    async with studio((80, 24), home=MemoryHome(ALL_BUT_THE_LAST)) as there:
         app, pilot = there.app, there.pilot
-        for comes in (True, False):
-            app.show_board(won())
-            await pilot.pause()
-            assert (dict(app.screen.footer_keys())["enter"] == "summary") == comes
+        app.show_board(won(FIRST_LESSON[-1]))
+        await pilot.pause()
+        footer = dict(app.screen.footer_keys())
+        assert (footer["enter"], footer["s"]) == ("next level", "summary")
+        for key, screen in (("s", ChapterEnd), ("escape", LessonEnd), ("escape", PlayScreen)):
             await pilot.press(key)
             await pilot.pause()
-            if comes and key == "enter":
-                assert isinstance(app.screen, ChapterEnd)
-                await pilot.press(key)
-                await pilot.pause()
-            assert isinstance(app.screen, LessonEnd) == comes
-            if comes:
-                await pilot.press(key)
-                await app.workers.wait_for_complete()
-                await pilot.pause()
-                assert any(isinstance(each, leads_to) for each in app.screen_stack[-2:])
+            assert isinstance(app.screen, screen)
+        await pilot.press("enter")
         await app.workers.wait_for_complete()
         await pilot.pause()
-        assert any(isinstance(each, leads_to) for each in app.screen_stack[-2:])
+        assert app.screen.match.level.id == "long-lunch"
 
 
 async def test_no_chapter_summary_interrupts_the_lesson() -> None:
@@ -89,7 +79,7 @@ def test_plain_mode_prints_the_summary_after_the_last_level() -> None:
     text = " ".join(out.getvalue().split("First lesson complete")[1].split())
     for id in FIRST_LESSON:
         assert pack.level(id).title in text
-    assert "You earned 9 of 12 stars. Next: The long lunch." in text
+    assert "You earned 9 of 12 stars. Next: Dead, or at lunch?" in text
 
 
 @pytest.mark.soak

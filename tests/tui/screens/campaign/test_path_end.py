@@ -41,8 +41,8 @@ def test_whoever_won_the_path_of_7be87469_keeps_the_summaries_and_the_victory() 
     assert all(complete(chapter, progress) for chapter in PACK.chapters)
     assert "I resign" in path_end.farewell(PACK, progress)
     assert path_end.unwon(PACK, progress) == [
-        "your-own-lies",
-        "sealing-wax",
+        "own-medicine",
+        "the-forgery",
         "borrowed-seals",
         "post-office",
         "the-siege",

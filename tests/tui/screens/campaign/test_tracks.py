@@ -16,7 +16,7 @@ from levels.session.best_scores import Best, best_scores
 from levels.session.move_rules import Refused
 from tests.levels.page.ids import PAGES
 from tests.tui.keyboard_input import Typed
-from tests.tui.screens.pages.test_blank_page import open_editor, run
+from tests.tui.screens.pages.test_blank_page import run
 from tests.tui.screens.player import player
 from tui.capture.screenshots import MemoryHome
 from tui.plain import Ended, PlainGame, campaign
@@ -239,7 +239,7 @@ def dialogue(folder, lines):
         ("bugs", "Real bug: etcd, 2014 (a key-value store) 4 The high watermark"),
         ("Write protocols", "Hard: “The chronicle” prepares you for it. 18 The senate"),
         ("pages", "16 The stale read:"),
-        ("lecture", "4 Twenty messengers Chapter 1 · Two Armies (optional) 5 One of three"),
+        ("lecture", "4 Twenty messengers Chapter 1 · Two Armies (optional) 5 Three worlds"),
         ("search Kafka", "1 The high watermark Real bug: Kafka, 2016"),
         ("protocols\n/exam", "back. 1 The exam"),
         ("lecture\nsearch real bug", "3 The stale read Real bug"),
@@ -262,15 +262,3 @@ def test_plain_mode_lists_the_pages_for_a_person_but_not_for_a_script(tmp_path):
     scripted = dialogue(tmp_path, io.StringIO("pages\n"))
     assert "For a track" not in scripted
     assert "Which page?" not in scripted
-
-
-@pytest.mark.soak
-@pytest.mark.usefixtures("quick_pages")
-async def test_a_page_that_completes_a_chapter_leads_through_its_summary(tmp_path):
-    async with player(tmp_path, start="bad-sensor") as you:
-        await open_editor(you)
-        await run(you, solution("bad-sensor"))
-        await you.press("n")
-        assert you.says("Machines that Vote: summary")
-        await you.press("enter")
-        assert you.match.level.id == MAIN[MAIN.index("bad-sensor") + 1]

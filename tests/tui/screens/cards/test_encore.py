@@ -28,8 +28,10 @@ def won_home(folder):
     return home
 
 
-def test_no_level_of_the_main_path_needs_more_than_four_stages():
-    assert max(len(before_encore(PACK, PACK.level(id)).stages) for id in main_path(PACK)) == 4
+def test_the_main_path_has_at_most_twelve_levels_and_33_required_stages():
+    stages = [len(before_encore(PACK, PACK.level(id)).stages) for id in main_path(PACK)]
+    assert len(stages) <= 12
+    assert sum(stages) <= 33
 
 
 @pytest.mark.parametrize("id", WITH_ENCORE)
@@ -37,7 +39,9 @@ def test_an_encore_has_nights_and_follows_one_that_ends_with_a_lesson(id):
     level = PACK.level(id)
     short = before_encore(PACK, level)
     assert 0 < encore_nights(PACK, short) == len(level.stages) - len(short.stages)
-    assert short.text.won == nights_of(short)[-1].lesson != ""
+    assert (
+        short.text.won == (nights_of(short)[-1].lesson if level.has_nights else short.stages[-1].text.won) != ""
+    )
     assert encore_nights(PACK, level) == 0
 
 
@@ -103,3 +107,14 @@ def test_a_script_plays_the_whole_level_and_a_person_is_offered_the_encore(tmp_p
     game.scripted = scripted
     assert play_level(game, opening, Home(tmp_path), PACK, "", LEVEL) == "won"
     assert played == stages
+
+
+async def test_a_level_of_stages_has_an_encore_too(tmp_path):
+    win(opening.open_match(before_encore(PACK, PACK.level("borrowed-seals")), home=Home(tmp_path)))
+    async with player(tmp_path) as you:
+        you.app.show_campaign("borrowed-seals")
+        await you.settled()
+        await you.press("E")
+        assert you.match.stage == 2
+        win(you.match)
+        assert you.home.progress().won_whole("borrowed-seals")

@@ -174,8 +174,9 @@ async def test_a_slow_search_shows_its_progress_and_escape_cancels_it(tmp_path, 
         with monkeypatch.context() as patched:
             patched.setattr(Night, "verdict", endless)
             patched.setattr("tui.screens.worker.HOLD_SECONDS", 0)
+            patched.setattr("tui.screens.cards._watching._FIRST_SECONDS", float("inf"))
             you.app.post_message(events.Key("enter", None))  # The player's own keys wait for the search.
-            while "[" not in you.sentence:
+            while "trying" not in you.sentence:
                 await you.pilot.pause()
             assert you.sentence.startswith("The city is trying every run")
             await you.press("escape")
@@ -245,3 +246,13 @@ async def test_an_early_claim_does_not_reveal_whether_the_night_can_be_won(tmp_p
         if id == "pay-once":
             await you.press("s enter i")
             assert you.match.status == "between"
+
+
+async def test_a_card_takes_the_place_of_the_line_that_was_just_removed(tmp_path):
+    async with player(tmp_path, start="swordfish") as you:
+        await you.press("enter")
+        before = you.match.run.now.orders
+        await you.press("x 4")
+        after, night = you.match.run.now.orders, you.match.run.model.night
+        [block] = (each for each in night.open if after[each] != before[each])
+        assert after[block][1:] == before[block][1:] != ()

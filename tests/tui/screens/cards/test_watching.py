@@ -51,9 +51,7 @@ async def test_an_attack_is_shown_until_the_search_is_stopped(tmp_path):
             while not shown.is_set():
                 await you.pilot.pause()
             await you.pilot.pause()
-            assert you.says(
-                "Beaten: an attack with 1 lie, thanks to your line “If it lacks Caesar's seal, stop”."
-            )
+            assert you.says("You survive an attack with 1 lie, thanks to “If it lacks Caesar's seal, stop”.")
             assert "traitor" in you.shown()
             await you.pilot.press("escape")
             stopped.set()

@@ -192,7 +192,7 @@ def test_unpresentable_level_exits_with_2(
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
     assert run(["present", "rule-forge"]) == 2
     assert "has no bet and no single decision" in capsys.readouterr().err
-    assert run(["present", "one-of-tree"]) == 2
+    assert run(["present", "tree-worlds"]) == 2
     assert "three-worlds" in capsys.readouterr().err
 
 

@@ -77,9 +77,9 @@ async def test_right_answers_make_a_streak_and_the_best_is_kept(tmp_path):
 
 
 async def test_too_many_lies_end_a_streak_and_the_oracle_does_not_help(tmp_path):
-    with dealing(WITH_CAESAR):
+    with dealing(Army(Dials(LIEUTENANTS, 5, 2, 2), "attack")):
         async with player(tmp_path) as you:
             await you.press("a enter v")
             assert not you.screen.match.step.position.oracle_on
-            await you.press("r right r down s right s enter")
-            assert you.says("It breaks, but you told 4 lies, and 2 lies would do. Your streak is 0")
+            await you.press("r right r down s enter")
+            assert you.says("It breaks, but you told 3 lies, and 2 lies would do. Your streak is 0")

@@ -9,7 +9,7 @@ import pytest
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
-from levels.war_room._free_play import CAESAR, LIEUTENANTS, LOYAL, Dials
+from levels.war_room._free_play import CAESAR, LIEUTENANTS, LOYAL, OWN_ARMY, Dials
 from tests.tui.screens.hands import Mouse
 from tests.tui.screens.player import player
 from tui.screens.war_room._free_play import FreePlayScreen
@@ -23,7 +23,7 @@ def every_army(generals):
     options = Dials(generals=generals).options
     return (
         Dials(role, generals, *rest)
-        for role, *rest in product(*(options[e] for e in options if e != "generals"))
+        for role, *rest in product(*(options[e] for e in options if e not in ("game", "generals")))
     )
 
 
@@ -45,24 +45,24 @@ def test_the_bounds_agree_with_the_oracle(generals):
 
 
 def test_a_smaller_army_takes_the_other_dials_down():
-    assert Dials(CAESAR, 10, 5, 4).turned("generals", 3) == Dials(CAESAR, 3, 1, 2)
+    assert Dials(CAESAR, 10, 5, 4).turned("generals", 3) == Dials(CAESAR, 3, 1, 2, game=OWN_ARMY)
 
 
 async def test_a_traitor_breaks_three_generals_and_comes_back_to_the_dials(tmp_path):
     async with player(tmp_path) as you:
         await you.press("a")
         assert_panels(you)
-        await you.press("left down left enter")
+        await you.press("down left down left enter")
         assert_panels(you)
         await you.press("space enter")
         assert you.says("You have broken the army. Against 1 traitor, 2 rounds without seals need 4 generals.")
         await you.press("enter")
-        assert (type(you.screen), you.screen.dials) == (FreePlayScreen, Dials(LIEUTENANTS, 3, 1))
+        assert (type(you.screen), you.screen.dials) == (FreePlayScreen, Dials(LIEUTENANTS, 3, 1, game=OWN_ARMY))
 
 
 async def test_a_loyal_lieutenant_decides_without_seeing_the_traitors(tmp_path):
     async with player(tmp_path) as you:
-        await you.press("a left left enter")
+        await you.press("a down left left enter")
         assert you.says("Geta decides. Choose, then press enter.")
         assert "‹ATTACK›" in you.shown()
         assert "traitor" not in you.shown()

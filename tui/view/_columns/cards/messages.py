@@ -1,5 +1,6 @@
 """The rows of Messages for a run of cards, in the order in which the letters are read."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 from functools import lru_cache
 from typing import Final, NamedTuple
@@ -226,18 +227,11 @@ class _Ranks:
         self._letters = letters_under_way(run, lesson) | set(copied_letters(run))
         twins = (twin_of(run, run.journeys[each - 1]) for each in copied_letters(run))
         self._letters |= {each.number for each in twins if each and spies_in(run.night, run.trace.world)}
+        if "Votes" in run.night.sections and not run.trace.world.setup.rounds:
+            self._letters |= _decisive_votes(run) | _contradictions(run)
         if run.explanation and (step := run.explanation.step) is not None:
             sent, decisive = run.sent_in(step), run.journey_ending(step)
             self._letters |= set({each.envelope.letter: each.number for each in sent[:_FEW][::-1]}.values())
-            # The votes that were counted by those who have acted.
-            if "Votes" in run.night.sections and not run.trace.world.setup.rounds:
-                actors = {each.process for at, each in enumerate(run.reactions) if each and _deed(run, at)}
-                read = (each for each in run.journeys if each.ended is not None and not each.captured)
-                self._letters |= {
-                    e.number
-                    for e in read
-                    if e.envelope.receiver in actors and not _is_ignored(run, e.ended or 0)
-                }
             # A letter that "came again" needs its first coming.
             same = [
                 e
@@ -251,6 +245,21 @@ class _Ranks:
         if (journey and journey.number in self._letters) or (is_own_step and entry.step in self._essential):
             return EVIDENCE
         return HELPFUL if is_own_step and entry.step in self._helpful else DETAIL
+
+
+def _decisive_votes(run: Run) -> set[int]:
+    """The letters that were counted by those who have acted."""
+    actors = {each.process for at, each in enumerate(run.reactions) if each and _deed(run, at)}
+    read = (each for each in run.journeys if each.ended is not None and not each.captured)
+    return {e.number for e in read if e.envelope.receiver in actors and not _is_ignored(run, e.ended or 0)}
+
+
+def _contradictions(run: Run) -> set[int]:
+    """The letters of a kind in which one sender says different things."""
+    said = defaultdict[tuple[int, str], list[Journey]](list)
+    for each in run.journeys:
+        said[each.envelope.sender, each.envelope.letter.kind].append(each)
+    return {e.number for own in said.values() if len({e.envelope.letter for e in own}) > 1 for e in own}
 
 
 def with_boxes(telling: Telling, found: Tally) -> tuple[Message, ...]:

@@ -40,4 +40,4 @@ def caption(night: Night, attack: Beaten) -> str:
     counts = {"lie": used.lies, "lost letter": used.captures, "delay": used.delays + used.holds}
     tricks = [quantity(count, name) for name, count in counts.items() if count]
     tricks += [f"a {night.words.crash}"] * used.crashes
-    return f"Beaten: an attack with {join_names(tricks)}, thanks to your line “{night.text(line)}”."
+    return f"You survive an attack with {join_names(tricks)}, thanks to “{night.text(line)}”."

@@ -30,7 +30,7 @@ def build(snapshot: Snapshot, task: Cases) -> ColumnScene | None:
         first=None if now.solved else (taken, 0),
         defaults={} if now.solved else {0: case.targets[taken]},
         is_run=is_run,
-        story=KeyText(f"Right. {case.lesson} Since you missed once, {{act}} deals another chain.")
+        story=KeyText(f"Right. {case.lesson} Since your first try missed, {{act}} deals another chain.")
         if now.solved and not snapshot.over
         else case.lesson
         if now.solved

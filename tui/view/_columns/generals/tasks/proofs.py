@@ -63,7 +63,8 @@ def _camp(draft: Draft, judge: TentJudge) -> World:
         cells = {men[0]: Cell(f"general {number}", "plain bold") for number, men in enumerate(tents, 1)}
     elif draft.submitted:
         bribed, loyal = Cell("bribed", "gold bold"), Cell("stays loyal", "plain bold")
-        cells = {man: bribed if at < judge.traitors else loyal for at, man in enumerate(max(tents, key=len))}
+        crowded = max(tents, key=len)
+        cells = {man: bribed if at < judge.traitors else loyal for at, man in enumerate(crowded)}
         if clue := judge.worlds(draft.setting).giveaway():
             remarks = (f"if {caesar.name} {'lies' if each == 1 else 'is loyal'}" for each in clue.worlds)
             letters = ((Letter(clue.route[1], shown(each)),) for each in clue.orders)
