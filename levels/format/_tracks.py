@@ -1,10 +1,11 @@
-"""The campaign's tracks, and the blank pages that `levels/tracks.toml` lists in them."""
+"""The campaign's tracks, and the levels that `levels/tracks.toml` lists in them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 import tomli
 
@@ -13,8 +14,13 @@ class Track(Enum):
     """The values are the titles, in the order of the title screen."""
 
     LECTURE = "The lecture"
+    REAL_SYSTEMS = "Real systems"
     REAL_BUGS = "Real bugs"
     WRITE_PROTOCOLS = "Write protocols"
+
+    @property
+    def has_pages(self) -> bool:
+        return self in (Track.REAL_BUGS, Track.WRITE_PROTOCOLS)
 
     def neighbour(self, step: int) -> "Track":
         tracks = list(Track)
@@ -23,13 +29,14 @@ class Track(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Listing:
-    """A page's entry in its track. The file describes the fields."""
+    """A level's entry in its track. The file describes the fields."""
 
     track: Track
     prepared_by: str = ""
     system: str = ""
     about: str = ""
     year: int = 0
+    leads_to: str = ""
 
     @property
     def origin(self) -> str:
@@ -38,14 +45,24 @@ class Listing:
 
 
 @cache
+def _tables() -> dict[str, Any]:
+    return tomli.loads((Path(__file__).parents[1] / "tracks.toml").read_text("utf-8"))
+
+
+@cache
 def listings() -> Mapping[str, Listing]:
-    """The entry of each page, by its ID, in the order of the tracks."""
-    tables = tomli.loads((Path(__file__).parents[1] / "tracks.toml").read_text("utf-8"))
+    """The entry of each level in a track after the lecture, by its ID, in the order of the tracks."""
     return {
-        id: Listing(Track[name.upper().replace("-", "_")], **fields)
-        for name, pages in tables.items()
-        for id, fields in pages.items()
+        id: Listing(track, **fields)
+        for track in Track
+        for id, fields in _tables().get(track.name.lower().replace("_", "-"), {}).items()
     }
+
+
+def extras() -> Mapping[str, str]:
+    """The ID of each optional level that the lecture's list offers -> what it teaches."""
+    found: Mapping[str, str] = _tables()["extras"]
+    return found
 
 
 def unnumbered() -> tuple[str, ...]:

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 import tomli
 
+from levels.format._tracks import extras, listings
 from levels.format.exam_file import exam_seed, exam_text
 from levels.format.today_file import short_level, today_day, today_text, with_level_id
 from levels.io.file_errors import file_error
@@ -89,12 +90,12 @@ class Chapter:
         sources: its level files, in order.
         curious: the IDs of the optional levels, which the main path does not build on.
         closing: a table shown below the summary; None for none.
-        exercises: the IDs of the optional levels that are worksheets rather than puzzles.
+        exercises: the IDs of the optional levels that the title screen leaves out until they are played.
         retired: the file of each level that a redesign has replaced, with the ID of its successor. Such a level
             is in no list, but still plays and grades by its ID.
         won_after: the ID of each level that has an encore, with the number of nights that win it.
-        featured: the IDs of the two or three optional levels that are offered first, since each adds an idea.
-        repeats: the ID of each optional level that repeats the main path, with that of the level it repeats.
+        featured: the IDs of the extras: the optional levels that the title screen offers.
+        repeats: unused.
     """
 
     number: int
@@ -292,8 +293,7 @@ def _shipped_chapters(folder: Traversable) -> Iterator[Chapter]:
             )
             retired = tuple((inner / f"{old}.toml", new) for old, new in tables.get("retired", {}).items())
             sources = tuple(each for each in in_order(inner, tables["order"]) if each not in dict(retired))
-            exercises = frozenset(tables.get("exercises", ()))
-            curious = exercises.union(tables.get("curious", ()))
+            curious = frozenset(tables.get("curious", ()))
             closing = Closing.of(tables["closing"]) if "closing" in tables else None
             yield Chapter(
                 int(tables["number"]),
@@ -303,11 +303,10 @@ def _shipped_chapters(folder: Traversable) -> Iterator[Chapter]:
                 sources,
                 curious,
                 closing,
-                exercises,
+                curious.difference(extras(), listings()),
                 retired,
                 won_after=tuple(tables.get("won_after", {}).items()),
-                featured=frozenset(tables.get("featured", ())),
-                repeats=tuple(tables.get("repeats", {}).items()),
+                featured=curious.intersection(extras()),
             )
 
 

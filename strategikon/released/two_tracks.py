@@ -2,7 +2,6 @@
 
 from typing import TYPE_CHECKING, Final
 
-from levels.format._tracks import Track
 from tui.view.campaign._navigation import track_of
 
 if TYPE_CHECKING:
@@ -14,4 +13,4 @@ TRACKS: Final = ("The lecture", "Write protocols")
 
 def leads_to_pages(pack: "Pack", home: "Home", won: str) -> bool:
     """Whether a win leads on along a track of blank pages."""
-    return track_of(pack, home, won) is not Track.LECTURE
+    return track_of(pack, home, won).has_pages

@@ -3,21 +3,28 @@
 import re
 from collections.abc import Mapping, Sequence
 
+from levels.format._tracks import Track
 from levels.format.campaign import Pack
 from levels.format.exam_file import EXAM
 from levels.player_data.progress import Progress
 from tui.plain.game import PlainGame
-from tui.view.campaign._navigation import bug_label
-from tui.view.campaign._sections import is_further_away
-from tui.view.campaign.cards import chapter_name, main_path, title_of
+from tui.view.campaign._navigation import INTRODUCTIONS, bug_label, listing_of, track_ids
+from tui.view.campaign._sections import teaches, unlisted
+from tui.view.campaign.cards import card_of, chapter_name, main_path, title_of
 from tui.view.campaign.search import find_levels
 from tui.view.campaign.tracks import level_order
 
 
 def choose_from_lecture(game: PlainGame, pack: Pack, progress: Progress) -> str:
-    """Offer the main path, each chapter's featured levels and the exam. Returns an id, or "" to go back."""
-    ids = [id for id in level_order(pack) if not is_further_away(pack.chapter_of(id), id)]
-    return _choose(game, pack, progress, [*ids, EXAM])
+    """Offer the main path, the extras and the exam. Returns an id, or "" to go back."""
+    absent = unlisted(pack, progress)
+    return _choose(game, pack, progress, [*(id for id in level_order(pack) if id not in absent), EXAM])
+
+
+def choose_from_second_path(game: PlainGame, pack: Pack, progress: Progress) -> str:
+    track = Track.REAL_SYSTEMS
+    game.say(f"{track.value}. {INTRODUCTIONS[track]}")
+    return _choose(game, pack, progress, track_ids(pack, track))
 
 
 def query_in(answer: str) -> str | None:
@@ -65,5 +72,9 @@ def _line(pack: Pack, progress: Progress, id: str) -> str:
     if id == EXAM:
         return "The exam: ten questions, different each time"
     chapter = f"Chapter {chapter_name(pack, id)}{'' if id in main_path(pack) else ' (optional)'}"
+    if listing_of(pack, id).track is Track.REAL_SYSTEMS and (card := card_of(pack, id)):
+        chapter = card.before
+    elif line := teaches(pack, id):
+        chapter += f": {line}"
     won = f"  won, {progress.stars(id)} of 3 stars" if progress.won(id) else ""
     return f"{title_of(pack, id)}  {bug_label(pack, id) or chapter}{won}"

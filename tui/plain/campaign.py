@@ -32,7 +32,7 @@ from levels.session.today import result_of, today
 from levels.stage.job_limits import job_limits
 from levels.war_room import open_war_room, ready_made
 from tui.matches import Matches
-from tui.plain._level_lists import choose_by_search, choose_from_lecture, query_in
+from tui.plain._level_lists import choose_by_search, choose_from_lecture, choose_from_second_path, query_in
 from tui.plain.game import PlainGame
 from tui.plain.page_list import choose_page
 from tui.plain.present import pick_and_present
@@ -161,9 +161,7 @@ def campaign(
         daily = "today for the question of the day, or " if pack.exams else ""
         question = f"Which level? Or type w for the war room, {daily or 'or '}the line that a friend sent you."
         if pack.exams and not game.scripted:
-            question += (
-                " For a track, type lecture, bugs or protocols. To find a level, type search and a topic."
-            )
+            question += " For a track, type lecture, systems, bugs or protocols. To find a level, type search and a topic."
         browse = partial(_browse, game, matches, home, pack, student)
         picked = game.number(question, texts, partial(_handle_code, game, home, pack, sent, browse))
         if picked < 0:
@@ -226,6 +224,9 @@ def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: 
         case ["lecture"] | ["the", "lecture"]:
             switch_track(pack, home, Track.LECTURE)
             while id := choose_from_lecture(game, pack, on_path(home.progress(), pack.successors)):
+                play_and_sum_up(id)
+        case ["systems"] | ["real", "systems"]:
+            while id := choose_from_second_path(game, pack, home.progress()):
                 play_and_sum_up(id)
         case [name] | ["real" | "write", name] if name in _PAGE_LISTS:
             _play_pages(game, home, pack, _PAGE_LISTS[name], play)

@@ -16,7 +16,7 @@ _MAX_PADDING = 3
 
 
 class TrackTabs:
-    """Each tab has a track's title and the number of levels won. The row is centred in `width` cells."""
+    """Each tab has a track's title and, if all fit, the number of levels won. The row is centred in `width`."""
 
     def __init__(self, pack: "Pack", progress: "Progress", width: int) -> None:
         labels = {}
@@ -26,8 +26,10 @@ class TrackTabs:
                 on_path(progress, pack.successors) if track is Track.LECTURE else progress,
             )
             labels[track] = f"{track.value} {sum(map(own.won, ids))}/{len(ids)}"
+        if len(" ".join(labels.values())) > width:
+            labels = {track: track.value for track in Track}
         spare = width - len(" ".join(labels.values()))
-        padding = " " * min(_MAX_PADDING, spare // (2 * len(labels)))
+        padding = " " * max(0, min(_MAX_PADDING, spare // (2 * len(labels))))
         self._labels = {track: padding + label + padding for track, label in labels.items()}
         self._left = (width - len(" ".join(self._labels.values()))) // 2
 

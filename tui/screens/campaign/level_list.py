@@ -9,13 +9,15 @@ from textual.message import Message
 from textual.widgets import Static
 
 from levels.format.exam_file import EXAM
-from tui.view.campaign._sections import Section, is_further_away, section_for
+from tui.view.campaign._sections import teaches, unlisted
 from tui.view.campaign.cards import (
+    SECTIONS,
     card_of,
     complete,
     exam_card,
     main_ids,
     optional_ids,
+    section_of,
 )
 from tui.view.campaign.tracks import level_order
 
@@ -60,7 +62,10 @@ def list_lines(pack: "Pack", here: str = "", show_optional: bool = True) -> list
     return _lines_without(pack, here, frozenset() if show_optional else foldable_ids(pack))
 
 
-def _lines_without(pack: "Pack", here: str, hidden: frozenset[str]) -> list[ListLine]:
+def _lines_without(
+    pack: "Pack", here: str, hidden: frozenset[str], absent: frozenset[str] = frozenset()
+) -> list[ListLine]:
+    """The `hidden` levels are counted, unless they are `absent` from this list."""
     folds = _is_large(pack)
     lines: list[ListLine] = []
     for chapter in pack.chapters:
@@ -69,28 +74,29 @@ def _lines_without(pack: "Pack", here: str, hidden: frozenset[str]) -> list[List
             lines.append(ListLine())
         lines.append(ListLine(chapter=chapter, folded=folded))
         if not folded:
-            lines += _level_lines(chapter, hidden, not foldable_ids(pack).isdisjoint(chapter.names))
+            lines += _level_lines(pack, chapter, hidden, absent)
     exam = exam_card(pack)
     if exam is not None:
         lines += [ListLine(level=exam)] if lines and lines[-1].folded else [ListLine(), ListLine(level=exam)]
     return lines
 
 
-def _level_lines(chapter: "Chapter", hidden: frozenset[str], can_fold: bool) -> list[ListLine]:
+def _level_lines(
+    pack: "Pack", chapter: "Chapter", hidden: frozenset[str], absent: frozenset[str]
+) -> list[ListLine]:
     """The lines under a chapter's heading. A last line counts the hidden levels."""
     shown = [card for card in chapter.cards if card.id not in hidden]
-    left = len(chapter.cards) - len(shown)
+    left, can_fold = len((hidden - absent) & {*chapter.names}), not foldable_ids(pack).isdisjoint(chapter.names)
     lines: list[ListLine] = []
-    has_optional = False
-    for section in Section:
-        levels = [ListLine(level=card) for card in shown if section_for(chapter, card.id) is section]
-        if levels and section is not Section.MAIN_PATH:
-            lines.append(ListLine(words=section.heading, toggle=can_fold and not left and not has_optional))
-            has_optional = True
-        lines += levels
+    for section, heading in enumerate(SECTIONS):
+        cards = [card for card in shown if section_of(chapter, card.id) == section]
+        if cards and heading:
+            lines.append(ListLine(words=heading, toggle=can_fold and not any(each.toggle for each in lines)))
+        for card in cards:
+            lines.append(ListLine(level=card))
+            lines += [ListLine(words=line)] if (line := teaches(pack, card.id)) else []
     if left:
-        words = f"{left} {'more' if has_optional else 'optional'} level{'s' if left > 1 else ''}"
-        lines.append(ListLine(words=words, toggle=True))
+        lines.append(ListLine(words=f"{left} optional level{'s' if left > 1 else ''}", toggle=True))
     return lines
 
 
@@ -130,9 +136,7 @@ class Road(Static):
         self.cursor = 0
         self.toggle_key = ""
         self.foldable = foldable_ids(pack)
-        self._further = frozenset(id for id in self.foldable if is_further_away(pack.chapter_of(id), id))
-        self._depth = 0
-        """How far the player has unfolded the list: an index of `_folds`."""
+        self._is_unfolded = False
 
     def on_mount(self) -> None:
         self.draw()
@@ -140,6 +144,7 @@ class Road(Static):
     def set_progress(self, progress: "Progress", next_id: str, new: frozenset[str] = frozenset()) -> None:
         """Set the player's progress, the recommended level, and the levels added by an update."""
         self._progress, self._next, self._new = progress, next_id, new
+        self._unlisted = unlisted(self._pack, progress)
 
     @property
     def card(self) -> "Card":
@@ -148,51 +153,37 @@ class Road(Static):
         return card
 
     @property
-    def _folds(self) -> tuple[frozenset[str], ...]:
-        """The hidden levels at each depth: all optional ones, those that are not featured, and none."""
-        return self.foldable, self.foldable & self._further, frozenset()
-
-    @property
-    def _shown_depth(self) -> int:
-        """The list unfolds as far as it must to show the selected level."""
-        return max(self._depth, sum(self.ids[self.cursor] in fold for fold in self._folds if self.ids))
+    def _here(self) -> str:
+        return self.ids[self.cursor] if self.ids else ""
 
     @property
     def _hidden(self) -> frozenset[str]:
-        return self._folds[self._shown_depth]
+        return self._unlisted - {self._here} if self.shows_optional else self.foldable
 
     @property
     def shows_optional(self) -> bool:
-        """Whether any optional levels are listed."""
-        return self._shown_depth > 0
+        """Whether optional levels are listed. They are while one is selected."""
+        return self._is_unfolded or self._here in self.foldable
 
     def show_optional(self, show: bool) -> None:
-        """Show all the optional levels, or hide them."""
-        self._unfold_to(len(self._folds) - 1 if show else 0)
-
-    def _unfold_further(self) -> None:
-        """Show more optional levels, or hide them if all are shown."""
-        self._unfold_to(self._shown_depth + 1 if self._hidden else 0)
-
-    def _unfold_to(self, depth: int) -> None:
         """Also select this chapter's first level that appears, or a visible level if this one disappears."""
-        here, hidden = self.ids[self.cursor], self._folds[depth]
-        if here in hidden:
-            here = next(id for id in reversed(self.ids[: self.cursor]) if id not in hidden)
-        elif here != EXAM:
-            appearing = (self._hidden - hidden).intersection(self._pack.chapter_of(here).names)
+        here = self._here
+        if not show and here in self.foldable:
+            here = next(id for id in reversed(self.ids[: self.cursor]) if id not in self.foldable)
+        elif show and here != EXAM:
+            appearing = (self._hidden - self._unlisted).intersection(self._pack.chapter_of(here).names)
             here = next((id for id in self.ids if id in appearing), here)
-        self._depth, self.cursor = depth, self.ids.index(here)
+        self._is_unfolded, self.cursor = show, self.ids.index(here)
 
     def move_cursor(self, step: int) -> None:
         """Move by `step` levels, skipping hidden ones and stopping at either end."""
-        self._depth, hidden = self._shown_depth, self._hidden
+        self._is_unfolded, hidden = self.shows_optional, self._hidden
         places = [at for at, id in enumerate(self.ids) if id not in hidden]
         self.cursor = places[max(0, min(len(places) - 1, places.index(self.cursor) + step))]
 
     @property
     def _stops(self) -> list[ListLine]:
-        return _lines_without(self._pack, self.ids[self.cursor] if self.ids else "", self._hidden)
+        return _lines_without(self._pack, self._here, self._hidden, self._unlisted)
 
     def line_of(self, id: str) -> int:
         """The line number of a level. Its chapter must be expanded."""
@@ -213,7 +204,7 @@ class Road(Static):
         fresh = sum(id in self._new for id in names)
         after, tone = (f"{fresh} new", "$gold") if fresh else (f"{won} of {len(names)}", "$muted")
         if chapter.names and not names:
-            after = f"{self.toggle_key} show"
+            after = "next tab" if self._unlisted.issuperset(chapter.names) else f"{self.toggle_key} show"
         if complete(chapter, self._progress):
             tone = "$holds"
         return Content.assemble(title.pad_right(max(1, 34 - title.cell_length)), (after, tone))
@@ -223,12 +214,12 @@ class Road(Static):
         if stop.chapter is not None:
             return self._chapter(stop)
         if stop.toggle:
-            arrow = ("+-" if self.ascii else "▸▾")[not self._hidden]
+            arrow = ("+-" if self.ascii else "▸▾")[self.shows_optional]
             return Content.assemble(
                 (f" {rail}", "$line"),
                 (f"  {arrow} {stop.words:<{27 - len(self.toggle_key)}}", "$muted"),
                 (self.toggle_key, "$gold bold"),
-                (" show" if self._hidden else " hide", "$muted"),
+                (" hide" if self.shows_optional else " show", "$muted"),
             )
         if stop.level is None:
             return Content.assemble((f" {rail}", "$line"), (stop.words and f"    {stop.words}", "$muted"))

@@ -4,13 +4,21 @@ from typing import TYPE_CHECKING
 
 from textual.content import Content
 
+from levels.format._tracks import Track
 from levels.format.exam_file import EXAM, exam_seed
 from levels.player_data._marks import SELECTED, marks_of
 from tui.look.rich_text import prose
 from tui.platform import IN_BROWSER, SET_ID
 from tui.screens.campaign.level_list import NUMERALS, stars
 from tui.view.campaign._marks import MARKING, mark_summary, score
-from tui.view.campaign._navigation import INTRODUCTIONS, bug_label, listing_of, next_in_track, preparation
+from tui.view.campaign._navigation import (
+    INTRODUCTIONS,
+    bug_label,
+    current_track,
+    listing_of,
+    next_in_track,
+    preparation,
+)
 from tui.view.campaign._sections import optional_note
 from tui.view.campaign.cards import (
     exam_card,
@@ -20,7 +28,7 @@ from tui.view.campaign.cards import (
     title_of,
 )
 from tui.view.campaign.homework import homework_of
-from tui.view.campaign.tracks import SCORES_LEGEND, is_on_page_track, pages_of, recommended
+from tui.view.campaign.tracks import SCORES_LEGEND, pages_of, recommended
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Chapter
@@ -95,9 +103,9 @@ class Overview:
             Content(""),
             Content(ROLES.get(level.role, "")),
         ]
-        is_listed_as_page = is_on_page_track(self._game.pack, self._game.home)
-        if chapter is not None and level.id in optional_ids(chapter) and not is_listed_as_page:
-            parts.append(Content.styled(optional_note(self._game.pack, chapter, level.id), "$muted"))
+        is_in_lecture = current_track(self._game.pack, self._game.home) is Track.LECTURE
+        if chapter is not None and level.id in optional_ids(chapter) and is_in_lecture:
+            parts.append(Content.styled(optional_note(self._game.pack, level.id), "$muted"))
         if advice := preparation(self._game.pack, level.id):
             parts.append(Content(advice))
         if level.bets:
@@ -165,18 +173,23 @@ class Overview:
         return "Nothing is locked: play in any order.", "muted"
 
     def page_status(self, selected: str) -> "tuple[str, Tone]":
-        """The same, in a list of blank pages."""
+        """The same, in the tracks after the lecture."""
         pack, key = self._game.pack, self._game.keyring.key
         track = listing_of(pack, selected).track
         if not next_in_track(pack, self.progress, track):
-            return f"You have won this track! {SCORES_LEGEND}", "loyal"
+            sequel = f"{next_level(pack, self.next)}." if self.next else ""
+            return f"You have won this track! {SCORES_LEGEND if track.has_pages else sequel}", "loyal"
+        if self.progress.won(selected) and not track.has_pages:
+            return f"{key('encore')} plays its encore." if pack.nights_to_win(selected) else INTRODUCTIONS[
+                track
+            ], "muted"
         if self.progress.won(selected):
             return f"{SCORES_LEGEND} A test is no proof.", "muted"
         if self.unfinished(selected):
             title = title_of(pack, selected)
             return f"{title} is unfinished: {key('open')} resumes where you left off.", "gold"
         if earned := max(map(self.progress.stars, pack.versions(selected))):
-            return f"You earned {earned} of 3 stars in an earlier version of this page.", "gold"
+            return f"You earned {earned} of 3 stars in an earlier version of this level.", "gold"
         if advice := preparation(pack, selected):
             return f"{advice} {key('find-level')} finds any level.", "gold"
         return INTRODUCTIONS.get(track, ""), "muted"

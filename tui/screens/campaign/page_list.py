@@ -71,13 +71,22 @@ class PageList(Road):
     def _line(self, stop: ListLine) -> Content:
         assert stop.level is not None
         on = self.ids[self.cursor] == stop.level.id
-        if stop.words == "goal":
-            margin = self._earlier_stars(stop.level).ljust(_GOAL_COLUMN)
-            line = Content.styled(margin + self._goal_lines(stop.level)[1], "$muted")
-        else:
-            line = self._scores(stop.level) if stop.words else self._heading(stop.level, on)
+        line = self._below(stop.level) if stop.words else self._heading(stop.level, on)
         width = min(_WIDTH, self.app.size.width - 2)
         return line.pad_right(max(0, width - line.cell_length)).stylize("on $chosen") if on else line
+
+    def _below(self, card: "Card") -> Content:
+        if self._progress.won(card.id):
+            return self._scores(card)
+        return Content.styled(
+            self._earlier_stars(card).ljust(_GOAL_COLUMN) + self._goal_lines(card)[1], "$muted"
+        )
+
+    def _topic(self, card: "Card") -> tuple[str, str]:
+        """The text beside a title, and its style."""
+        if self._progress.won(card.id):
+            return pages_of(self._pack)[card.id], "$gold"
+        return self._goal_lines(card)[0], "$muted"
 
     def _earlier_stars(self, card: "Card") -> str:
         """The stars of a retired page that this one replaces, or ""."""
@@ -87,18 +96,18 @@ class PageList(Road):
     def _heading(self, card: "Card", on: bool) -> Content:
         open, done, here = "o@>" if self.ascii else "○●›"
         if self._progress.won(card.id):
-            mark, about = (done, "$holds"), (pages_of(self._pack)[card.id], "$gold")
+            mark = done, "$holds"
             state = (stars(self._progress.stars(card.id), self.ascii).ljust(5), "$gold")
         else:
             is_next = card.id == self._next
-            mark, about = (open, "$gold bold" if is_next else "$line"), (self._goal_lines(card)[0], "$muted")
+            mark = open, "$gold bold" if is_next else "$line"
             is_open = any(each.level_id == card.id for each in self._progress.unfinished)
             state = ("next " if is_next else "open " if is_open else " " * 5, "$holds")
         title = (f" {card.title:<19}", "$gold bold" if on else "$foreground")
         start = Content.assemble(" ", mark, " ", (here if on else " ", "$gold bold"), title, state)
         if (bug := listing_of(self._pack, card.id)).origin:
             return Content.assemble(start, (bug.origin.ljust(_ORIGIN_WIDTH), "$gold"), bug.about)
-        return Content.assemble(start, about)
+        return Content.assemble(start, self._topic(card))
 
     def _scores(self, card: "Card") -> Content:
         best, indent = self._best.get(card.id), " " * 5

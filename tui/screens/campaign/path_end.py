@@ -5,12 +5,14 @@ from collections.abc import Iterator, Sequence
 from textual.app import ComposeResult
 from textual.content import Content
 
+from levels.format._tracks import Track
 from tui.screens.campaign.banner import coloured, landscape
 from tui.screens.campaign.level_list import stars
 from tui.screens.dialogs import Notice
 from tui.view.campaign import path_end
+from tui.view.campaign._navigation import listing_of, next_in_track, switch_track
 from tui.view.campaign.cards import main_path, title_of
-from tui.view.campaign.tracks import choose_track, next_page, pages_of, recommended
+from tui.view.campaign.tracks import next_page, pages_of, recommended
 from tui.view.panels.glyphs import spell
 
 _TALL = 30
@@ -32,7 +34,11 @@ class PathEnd(Notice):
         game = self.game
         path_end.mark_ending_shown(game.pack, game.home)
         progress = game.home.progress()
-        self._next = next_page(game.pack, progress) or recommended(game.pack, progress, game.lesson)
+        self._next = (
+            next_in_track(game.pack, progress, Track.REAL_SYSTEMS)
+            or next_page(game.pack, progress)
+            or recommended(game.pack, progress, game.lesson)
+        )
         # The frame, its padding and a scroll bar take 6 cells.
         self._lines = tuple(self._text(min(80, self.app.size.width) - 6))
         yield from super().compose()
@@ -57,19 +63,19 @@ class PathEnd(Notice):
             yield Content.assemble(first, " " * (cells // 2 - first.cell_length) * len(rest), *rest)
         yield from (
             "",
-            "In free play, you choose the army, and take either side.",
             path_end.what_next(pack, progress),
+            "In free play, you break random armies, or choose your own.",
         )
         if not self._next or progress.played & pages_of(pack).keys() - set(main_path(pack)):
             yield path_end.dare(game.keyring.key("dare-protocol"))
 
     def key_hints(self) -> Sequence[tuple[str, str]]:
         level = [("n", f"next: {title_of(self.game.pack, self._next)}")] if self._next else []
-        return (("enter", "free play"), ("x", "exam"), *level, ("esc", "close"))
+        return (*level, ("enter", "free play"), ("x", "exam"), ("esc", "close"))
 
     def action_continue(self) -> None:
         if self._next:
-            choose_track(self.game.pack, self.game.home, pages=True)
+            switch_track(self.game.pack, self.game.home, listing_of(self.game.pack, self._next).track)
             self.game.select_level(self._next)
         else:
             self.dismiss(None)

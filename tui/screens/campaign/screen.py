@@ -1,4 +1,4 @@
-"""The campaign screen: the title, the three tracks with their levels, and details of the selected one."""
+"""The campaign screen: the title, the tracks with their levels, and details of the selected one."""
 
 from functools import partial
 from typing import TYPE_CHECKING
@@ -20,11 +20,12 @@ from levels.player_data.transcript import TranscriptError
 from tui.input.keymap import bindings
 from tui.screens.base import GameScreen
 from tui.screens.campaign import banner as campaign_banner
+from tui.screens.campaign._second_path import SecondPath
 from tui.screens.campaign._track_tabs import TrackTabs
 from tui.screens.campaign.level_list import Road
 from tui.screens.campaign.overview import Overview, only_once
 from tui.screens.campaign.page_list import PageList
-from tui.view.campaign._navigation import current_track, next_in_track, switch_track, track_of
+from tui.view.campaign._navigation import current_track, next_in_lecture, next_in_track, switch_track, track_of
 from tui.view.campaign.cards import complete, main_ids, title_of
 from tui.view.campaign.homework import heading, homework_of
 from tui.view.campaign.new_levels import mark_seen, unseen
@@ -63,11 +64,14 @@ class CampaignScreen(GameScreen):
         self._progress = game.home.progress()
         self._overview = overview = Overview(game, on_path(self._progress, game.pack.successors))
         new = unseen(game.home, game.pack, game.lesson, overview.progress)
-        self._lecture = Road(game.pack, overview.progress, overview.next, game.ascii, new)
+        following = next_in_lecture(game.pack, overview.progress, overview.next)
+        self._lecture = Road(game.pack, overview.progress, following, game.ascii, new)
         self._pages = {
-            track: PageList(game.pack, game.home, self._progress, game.ascii, track)
-            for track in (Track.REAL_BUGS, Track.WRITE_PROTOCOLS)
-            if game.pack.exams
+            track: (PageList if track.has_pages else SecondPath)(
+                game.pack, game.home, self._progress, game.ascii, track
+            )
+            for track in Track
+            if game.pack.exams and track is not Track.LECTURE
         }
         yield Static(id="banner")
         with Horizontal(id="middle"):
@@ -115,12 +119,15 @@ class CampaignScreen(GameScreen):
         shown = current_track(pack, home)
         if wanted in self._lecture.ids:
             shown = track_of(pack, home, wanted)
-        elif shown is Track.LECTURE:
-            shown = track_of(pack, home, overview.latest)
+        elif shown is Track.LECTURE or not next_in_track(pack, self._progress, shown):
+            following = overview.latest or overview.next
+            shown = track_of(pack, home, following) if following else shown
         # The other tracks open where the player has got to in them.
         for track, road in {Track.LECTURE: self._lecture, **self._pages}.items():
             own = [id for id in (wanted, overview.latest) if track_of(pack, home, id) is track]
-            following = next_in_track(pack, self._progress, track) if track in self._pages else overview.next
+            following = (
+                next_in_track(pack, self._progress, track) if track in self._pages else self._lecture._next
+            )
             road.cursor = next((road.ids.index(id) for id in (*own, following) if id in road.ids), 0)
         self._show_track(shown)
 
@@ -242,10 +249,10 @@ class CampaignScreen(GameScreen):
 
     def do_optional(self) -> None:
         if self.road.foldable:
-            self.road._unfold_further()
+            self.road.show_optional(not self.road.shows_optional)
             self.redraw()
         else:
-            listed = "blank pages" if self._track in self._pages else "levels"
+            listed = "blank pages" if self._track.has_pages else "levels"
             self.announce(f"All the {listed} are already listed.", "muted")
 
     def do_other_track(self) -> None:
@@ -449,8 +456,11 @@ class CampaignScreen(GameScreen):
         self.app.exit()
 
     def on_road_clicked(self, event: Road.Clicked) -> None:
-        place = self.road.ids.index(event.id)
-        if place == self.road.cursor:
+        place, track = self.road.ids.index(event.id), track_of(self.game.pack, self.game.home, event.id)
+        if track is not self._track and self._track is Track.LECTURE:
+            self._show_track(track)
+            self.redraw()
+        elif place == self.road.cursor:
             self.do_open()
         else:
             self.road.move_cursor(0)  # Keeps the list unfolded when the cursor leaves an optional level.

@@ -1,8 +1,8 @@
-"""Which track the player is on, what it lists, and which of its pages comes next."""
+"""Which track the player is on, what it lists, and which of its levels comes next."""
 
 from typing import TYPE_CHECKING, Final
 
-from levels.format._tracks import Listing, Track, listings
+from levels.format._tracks import Listing, Track, extras, listings
 from tui.view.campaign.cards import main_path, title_of
 
 if TYPE_CHECKING:
@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from levels.player_data.progress import Progress
 
 INTRODUCTIONS: Final = {
+    Track.REAL_SYSTEMS: "So how do real systems agree? Play these in order. They need no Python.",
     Track.REAL_BUGS: "Break a small model of a real system, then fix it. The easiest come first.",
     Track.WRITE_PROTOCOLS: "You type a protocol, and the enemy attacks it. The easiest come first.",
 }
@@ -19,10 +20,12 @@ INTRODUCTIONS: Final = {
 _PAGES_SETTING: Final = "page-track"
 _BUGS_SETTING: Final = "bug-track"
 """Chooses between the two tracks of pages. Earlier releases have only one, and ignore it."""
+_SYSTEMS_SETTING: Final = "systems-track"
+"""Chooses between the two paths."""
 
 
 def listing_of(pack: "Pack", id: str) -> Listing:
-    """A level's entry in its track. Homework, and any level that is not a page, has an empty one."""
+    """A level's entry in its track. Homework, and any level of the lecture, has an empty one."""
     found = listings().get(pack.successors.get(id, id)) if pack.exams else None
     return found or Listing(Track.LECTURE)
 
@@ -35,15 +38,19 @@ def track_ids(pack: "Pack", track: Track) -> list[str]:
 
 
 def current_track(pack: "Pack", home: "Home") -> Track:
-    if not pack.exams or home.settings.get(home.personal(_PAGES_SETTING)) is not True:
-        return Track.LECTURE
-    return Track.REAL_BUGS if home.settings.get(home.personal(_BUGS_SETTING)) is True else Track.WRITE_PROTOCOLS
+    def is_set(name: str) -> bool:
+        return pack.exams and home.settings.get(home.personal(name)) is True
+
+    if is_set(_PAGES_SETTING):
+        return Track.REAL_BUGS if is_set(_BUGS_SETTING) else Track.WRITE_PROTOCOLS
+    return Track.REAL_SYSTEMS if is_set(_SYSTEMS_SETTING) else Track.LECTURE
 
 
 def switch_track(pack: "Pack", home: "Home", track: Track) -> None:
     if pack.exams and track is not current_track(pack, home):
         choice = {
-            home.personal(_PAGES_SETTING): track is not Track.LECTURE,
+            home.personal(_PAGES_SETTING): track.has_pages,
+            home.personal(_SYSTEMS_SETTING): track is Track.REAL_SYSTEMS,
             home.personal(_BUGS_SETTING): track is Track.REAL_BUGS,
         }
         home.save_settings({**home.settings, **choice})
@@ -61,6 +68,14 @@ def next_in_track(pack: "Pack", progress: "Progress", track: Track, won: str = "
     ids, won = track_ids(pack, track), pack.successors.get(won, won)
     later = ids[ids.index(won) :] if won in ids else []
     return next((id for id in (*later, *ids) if id != won and not progress.won(id)), "")
+
+
+def next_in_lecture(pack: "Pack", progress: "Progress", recommended: str) -> str:
+    """The recommended level. If that is in another track, the first extra that is not won, or else ""."""
+    if listing_of(pack, recommended).track is Track.LECTURE:
+        return recommended
+    is_shared = recommended in main_path(pack)
+    return recommended if is_shared else next((id for id in extras() if not progress.won(id)), "")
 
 
 def bug_label(pack: "Pack", id: str) -> str:

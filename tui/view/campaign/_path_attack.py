@@ -23,7 +23,7 @@ def is_path_attack(pack: "Pack", home: "Home", match: "Session") -> bool:
     level = match.level
     if not (level and level.is_page and pack.exams and level.id in main_path(pack)):
         return False
-    return level.play_digest == pack.level(level.id).play_digest and current_track(pack, home) is Track.LECTURE
+    return level.play_digest == pack.level(level.id).play_digest and not current_track(pack, home).has_pages
 
 
 def record_attack(home: "Home", match: "Session") -> int:

@@ -1,54 +1,35 @@
-"""Groups the levels of a chapter, so that the optional ones that add the most are offered first."""
+"""Which optional levels the lecture's list has, and what it says about them."""
 
-from enum import IntEnum
 from typing import TYPE_CHECKING
 
-from levels.format._tracks import listings
-from tui.view.campaign.cards import section_of, title_of
+from levels.format._tracks import extras, listings
+from tui.view.campaign.cards import optional_ids
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Chapter, Pack
+    from levels.format.campaign import Pack
+    from levels.player_data.progress import Progress
 
 
-class Section(IntEnum):
-    """The groups, in the order of the list."""
-
-    MAIN_PATH = 0
-    OPTIONAL = 1
-    MORE = 2
-    REVISION = 3
-    EXERCISES = 4
-    IN_OTHER_TRACKS = 5
-
-    @property
-    def heading(self) -> str:
-        return self.name.lower().replace("_", " ")
+def unlisted(pack: "Pack", progress: "Progress") -> frozenset[str]:
+    """The levels of the other tracks, and the exercises that the player has neither won nor left unfinished."""
+    begun = {each.level_id for each in progress.unfinished}
+    return frozenset(
+        id
+        for chapter in (pack.chapters if pack.exams else ())
+        for id in optional_ids(chapter) - chapter.featured
+        if id in listings() or not (progress.won(id) or id in begun)
+    )
 
 
-def section_for(chapter: "Chapter", id: str) -> Section:
-    """A level's group. Only a chapter with featured levels divides its optional ones."""
-    basic = (Section.MAIN_PATH, Section.OPTIONAL, Section.EXERCISES)[section_of(chapter, id)]
-    if basic is not Section.OPTIONAL or not is_further_away(chapter, id):
-        return basic
-    if id in listings():
-        return Section.IN_OTHER_TRACKS
-    return Section.REVISION if id in dict(chapter.repeats) else Section.MORE
+def teaches(pack: "Pack", id: str) -> str:
+    """The line below an extra; "" for any other level."""
+    return extras().get(id, "") if pack.exams else ""
 
 
-def is_further_away(chapter: "Chapter", id: str) -> bool:
-    """Whether an optional level stays hidden when the chapter's featured ones are first shown."""
-    featured = getattr(chapter, "featured", ())
-    return bool(featured) and id in chapter.curious and id not in featured
-
-
-def optional_note(pack: "Pack", chapter: "Chapter", id: str) -> str:
+def optional_note(pack: "Pack", id: str) -> str:
     """A sentence on what an optional level offers."""
-    match section_for(chapter, id):
-        case Section.EXERCISES:
-            return "An exercise: practise what you know."
-        case Section.REVISION:
-            return f"Optional: revisits “{title_of(pack, dict(chapter.repeats)[id])}”."
-        case Section.IN_OTHER_TRACKS:
-            return f"In the track “{listings()[id].track.value}”."
-        case _:
-            return "Optional: not on the main path."
+    if not pack.exams:
+        return "Optional: not on the main path."
+    if id in listings():
+        return f"In the track “{listings()[id].track.value}”."
+    return f"An extra. {line}." if (line := teaches(pack, id)) else "An exercise: practise what you know."

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from levels.format._tracks import unnumbered
+from levels.format._tracks import Track, listings, unnumbered
 from levels.format.exam_file import BEFORE, EXAM, exam_seed
 from levels.format.today_file import short_level, today_day
 from levels.player_data._attacks import on_path
@@ -116,7 +116,8 @@ def section_of(chapter: "Chapter", id: str) -> int:
 
 def next_level(pack: "Pack", id: str) -> str:
     """Announce the next level, and say whether it is optional."""
-    optional = any(id in optional_ids(chapter) for chapter in pack.chapters)
+    is_second_path = pack.exams and id in listings() and listings()[id].track is Track.REAL_SYSTEMS
+    optional = not is_second_path and any(id in optional_ids(chapter) for chapter in pack.chapters)
     return f"{'Next (optional)' if optional else 'Next up'}: {title_of(pack, id)}"
 
 

@@ -56,6 +56,8 @@ REAL_NAMES: Final = {
     "granary-key": "Leases and fencing tokens",
     "same-page": "Total-order broadcast",
     "three-scribes": "Paxos",
+    "one-consul": "Raft's leader election",
+    "old-consul": "Raft's replication",
     "road": "Consensus, from a blank page",
 }
 """Each must be true of every way to win its level."""
@@ -109,6 +111,8 @@ def still_to_play(pack: "Pack", progress: "Progress") -> str:
 
 
 def what_next(pack: "Pack", progress: "Progress") -> str:
+    if not all(map(progress.won, track_ids(pack, Track.REAL_SYSTEMS))):
+        return f"So how do real systems agree? A second path, “{Track.REAL_SYSTEMS.value}”, finds out."
     tracks = {each: track_ids(pack, each) for each in (Track.REAL_BUGS, Track.WRITE_PROTOCOLS)}
     left = [
         f"“{track.value}” ({sum(map(progress.won, ids))} of {len(ids)} won)"

@@ -5,7 +5,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from levels.codex.entries import entries
-from levels.format._tracks import listings
+from levels.format._tracks import extras, listings
 from tui.view.campaign._navigation import bug_label, listing_of
 from tui.view.campaign.cards import cards, main_path
 from tui.view.campaign.path_end import REAL_NAMES
@@ -21,7 +21,7 @@ _STEM: Final = 8
 def find_levels(pack: "Pack", query: str) -> "list[Card]":
     """The levels that have every word of the query, best first. Equal hits are in the order of the tracks."""
     wanted = [(word.removesuffix("s") if len(word) > 3 else word)[:_STEM] for word in _words(query).split()]
-    order = [*(id for id in main_path(pack) if id not in pages_of(pack)), *listings(), *pack.ids]
+    order = [*(id for id in main_path(pack) if id not in pages_of(pack)), *listings(), *extras(), *pack.ids]
     hits = []
     for card in cards(pack) if wanted else ():
         known = ""

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
-from levels.format._tracks import Track
+from levels.format._tracks import Track, extras, listings
 from levels.format.campaign import page_topics
 from levels.player_data._attacks import on_path
 from tui.view.campaign._navigation import (
@@ -12,10 +12,10 @@ from tui.view.campaign._navigation import (
     listing_of,
     next_in_track,
     switch_track,
+    track_ids,
     track_of,
 )
-from tui.view.campaign._sections import Section, is_further_away, section_for
-from tui.view.campaign.cards import main_path
+from tui.view.campaign.cards import main_path, section_of
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Pack
@@ -32,7 +32,7 @@ def pages_of(pack: "Pack") -> Mapping[str, str]:
 
 
 def is_on_page_track(pack: "Pack", home: "Home") -> bool:
-    return current_track(pack, home) is not Track.LECTURE
+    return current_track(pack, home).has_pages
 
 
 def choose_track(pack: "Pack", home: "Home", pages: bool) -> None:
@@ -41,14 +41,14 @@ def choose_track(pack: "Pack", home: "Home", pages: bool) -> None:
 
 def level_order(pack: "Pack") -> list[str]:
     """All level ids in cursor order: within a chapter, the main path comes before optional levels."""
-    return [id for chapter in pack.chapters for id in sorted(chapter.names, key=partial(section_for, chapter))]
+    return [id for chapter in pack.chapters for id in sorted(chapter.names, key=partial(section_of, chapter))]
 
 
 def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], besides: str = "") -> str:
     """The id of the level to play next, or "" if all are won.
 
-    The lesson comes first, then the main path, then optional levels. `besides` is a level that was just won,
-    even if saving that failed. The levels after it take priority over any that were skipped earlier.
+    The lesson comes first, then both paths, the extras, the pages and the exercises. `besides` is a level that
+    was just won, even if saving that failed. The levels after it take priority over any that were skipped.
     """
     ids, besides = level_order(pack), pack.successors.get(besides, besides)
     main, progress = main_path(pack), on_path(progress, pack.successors)
@@ -62,14 +62,8 @@ def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], bes
         order = [*(id for id in main if id in later), *lesson, *main]
     else:
         order = [*lesson, *main]
-    order += sorted(ids, key=partial(_priority, pack))
+    order += [*track_ids(pack, Track.REAL_SYSTEMS), *extras(), *listings(), *ids] if pack.exams else ids
     return next((id for id in order if id in ids and id != besides and not progress.won(id)), "")
-
-
-def _priority(pack: "Pack", id: str) -> Section:
-    """Puts the featured levels of all chapters before the other optional ones."""
-    chapter = pack.chapter_of(id)
-    return section_for(chapter, id) if is_further_away(chapter, id) else Section.OPTIONAL
 
 
 def next_page(pack: "Pack", progress: "Progress", besides: str = "") -> str:
@@ -83,9 +77,11 @@ def level_after_win(pack: "Pack", home: "Home", lesson: tuple[str, ...], won: st
     """The id of the level that a win leads to, or "" if its whole track is won."""
     progress, track = home.progress(), track_of(pack, home, won)
     if track is not Track.LECTURE:
-        return next_in_track(pack, progress, track, won)
+        sequel = listing_of(pack, won).leads_to
+        return sequel if sequel and not progress.won(sequel) else next_in_track(pack, progress, track, won)
     following = recommended(pack, progress, lesson, won)
-    return following if following and _priority(pack, following) is not Section.IN_OTHER_TRACKS else ""
+    is_offered = following in (*main_path(pack), *track_ids(pack, Track.REAL_SYSTEMS), *extras())
+    return following if is_offered or not pack.exams else ""
 
 
 def score_cells(card: "Card", best: "Best") -> list[tuple[str, bool]]:
