@@ -161,7 +161,8 @@ def campaign(
         daily = "today for the question of the day, or " if pack.exams else ""
         question = f"Which level? Or type w for the war room, {daily or 'or '}the line that a friend sent you."
         if pack.exams and not game.scripted:
-            question += " For a track, type lecture, systems, bugs or protocols. To find a level, type search and a topic."
+            question += " For a track, type lecture, systems, bugs or protocols."
+            question += " To find a level, type search and a topic."
         browse = partial(_browse, game, matches, home, pack, student)
         picked = game.number(question, texts, partial(_handle_code, game, home, pack, sent, browse))
         if picked < 0:

@@ -90,7 +90,7 @@ class Defaults(Argument):
         attacks = tuple(_attack(order, defaults, traitor) for traitor in range(3))
         answer = frozenset(attack.traitor for attack in attacks if attack.works)
         return Night(
-            story=f"New defaults, and the order is {shown(order)}. Who is worth bribing tonight, if anyone?",
+            story=f"Check the defaults. The order is {shown(order)}. Who is worth bribing tonight, if anyone?",
             targets=names,
             answer=answer,
             lesson=_lesson(names, answer, order),

@@ -1,4 +1,4 @@
-"""At 80x24, whatever a verdict of the main path names is on the screen with it."""
+"""At 80x24, whatever a verdict of either path names is on the screen with it."""
 
 import re
 from asyncio import to_thread
@@ -11,23 +11,24 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.session import moves
 from tests.levels.stages import at_stage
+from tests.paths import BOTH_PATHS, SECOND_PATH
 from tests.soak import scaled, soak
 from tests.tui.screens.player import PlayScreen, player
 from tui.view._columns.cards.entries import LETTERS
 from tui.view._columns.description import SELECT_ONLY
-from tui.view.campaign.cards import main_path
 from tui.view.game_board import board_of
 from tui.view.scenes.orders.listing import place_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-PATH = [each for each in map(shipped().level, main_path(shipped())) if not each.is_page]
+PATH = [each for each in map(shipped().level, BOTH_PATHS) if not each.is_page]
 WRITTEN = [
     (level.id, night.number)
     for level in PATH
     if level.has_nights
     for night in nights_of(level)
     if night.open and not night.attack_wins
+    if level.id not in SECOND_PATH or night.number <= (shipped().nights_to_win(level.id) or night.number)
 ]
 OTHERS = [(each.id, n + 1) for each in PATH if not each.has_nights for n in range(len(each.stages))]
 OLD_NAMES = re.compile(r"\b(L\d|Primus|Secundus|Tertius|Quartus|Quintus|Sextus|Septimus)\b")

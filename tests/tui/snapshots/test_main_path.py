@@ -1,15 +1,15 @@
-"""Snapshots of each level of the main path: its opening, a failure and its win, and one of them at 120x36."""
+"""Snapshots of each level of both paths: its opening, a failure and its win, and one of them at 120x36."""
 
 from pathlib import Path
 
 import pytest
 
 from levels.format.campaign import shipped
+from tests.paths import BOTH_PATHS
 from tests.tui.screens.player import Player
 from tests.tui.screens.test_main_path import win
 from tests.tui.snapshots.shots import LARGE, SMALL, Shot
 from tests.tui.snapshots.states import blank_page, board, failed, solved, tried
-from tui.view.campaign.cards import main_path
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -67,6 +67,14 @@ FAILURES = {
     "post-office": (board("post-office", 1, tried("run")),),
     "pay-once": (board("pay-once", 1, tried("run")),),
     "the-siege": (board("the-siege", 3, tried("run")),),
+    "march-at-dawn": (board("march-at-dawn"), "enter"),
+    "watchtowers": (board("watchtowers", 2), "enter"),
+    "chain-of-seals": (board("chain-of-seals"), "enter"),
+    "group-chat": (board("group-chat", 4), "enter"),
+    "granary-key": (board("granary-key", 2), "enter"),
+    "three-scribes": (board("three-scribes"), "enter"),
+    "one-consul": (board("one-consul"), "enter"),
+    "old-consul": (board("old-consul", 2), "enter"),
 }
 """For each level, the steps to a typical failure."""
 
@@ -91,7 +99,7 @@ def shot_of(id, moment, size):
 
 CASES = {
     f"{id}-{moment}-{size[0]}x{size[1]}": (id, moment, size)
-    for id in main_path(shipped())
+    for id in BOTH_PATHS
     for moment, size in (
         ("opening", SMALL),
         ("failure", SMALL),
@@ -106,7 +114,7 @@ def test_level(name, compare):
     compare(shot_of(*CASES[name]))
 
 
-def test_the_stored_snapshots_are_those_of_the_main_path(pytestconfig):
+def test_the_stored_snapshots_are_those_of_the_paths(pytestconfig):
     if pytestconfig.getoption("update_snapshots"):
         pytest.skip("snapshots are written after this run")
     stored = {file.stem for file in Path(__file__).with_name("__snapshots__").glob("test_main_path/*")}

@@ -48,7 +48,7 @@ def test_values_that_differ_in_the_middle_look_different_in_a_small_table(first,
 
 def test_entries_keep_their_brackets_if_only_those_differ():
     assert list(entry_labels([("owl",), "owl"], 20).values()) == ["[owl]", "owl"]
-    assert entry_labels([()], 20) == {(): "empty list"}
+    assert entry_labels([()], 20) == {(): "empty"}
 
 
 @pytest.mark.parametrize(

@@ -51,7 +51,7 @@ def chart(sight: Visibility) -> Chart | None:
         tuple(_person(sight, p, p in down) for p in sight.processes),
         tuple(events),
         tuple(rows.items()),
-        "at dawn" if over else "if nobody else crashes" if sight.ahead.over else "before this round",
+        "at dawn" if over else "if nobody else crashes" if sight.ahead.over else "so far",
         (Line(outcome, "loyal" if sight.scene.holds else "muted"),) if sight.ahead.over and not over else (),
         news=news,
         headline=outcome if over else "",

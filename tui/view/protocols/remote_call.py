@@ -39,7 +39,7 @@ class RemoteCallNarrator(Narrator):
             )
         requests = [line for line in self.day.lines if line.message.sender == CLIENT]
         if next((step.line for step in self._work if step.line), None) in requests[1:2]:
-            text = f"the first request did not reach {server} in time, so the second was new and he paid once"
+            text = f"{server} had not acted on the first request, so the second was new and he paid once"
             return Cause(text, self._payments)
         receipts = [step.line for step in self.steps if step.process == CLIENT and step.line]
         if len(requests) == 1 and receipts and self.machine.table and not self.states[SERVER].table:

@@ -78,7 +78,7 @@ def test_a_list_that_only_grows_has_lost_nothing():
         line for part in report(ruling_on("the-audit")) if isinstance(part, list) for line in part
     )
     assert "[0 7 0]" in board
-    assert "gone from" not in board
+    assert "removed from" not in board
 
 
 def test_the_post_that_is_cited_is_the_one_on_the_board_that_is_wrong():

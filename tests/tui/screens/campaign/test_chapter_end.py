@@ -68,7 +68,7 @@ async def test_after_the_last_required_level_an_optional_one_can_be_chosen(monke
         app, pilot = there.app, there.pilot
         app.show_board(won("reliable"))
         await pilot.pause()
-        await pilot.press("enter")
+        await pilot.press("s")
         await pilot.pause()
         assert isinstance(app.screen, ChapterEnd)
         # The cursor begins below the table, where enter goes on; its last open line is the nearest.

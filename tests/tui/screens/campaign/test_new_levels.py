@@ -50,7 +50,7 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await somebody.play("long-lunch")
         await somebody.press("space")
-        assert somebody.says("ASK: held")
+        assert somebody.says("║")
         await somebody.press("escape enter")
         await somebody.play("one-last-letter")
         await somebody.press("x enter")
@@ -61,12 +61,10 @@ async def test_an_unfinished_next_level_is_resumed(tmp_path: Path) -> None:
         await somebody.onwards()
         await win_stage(somebody)
         await somebody.press("enter")
-        assert "Two Armies" in somebody.shown()
-        await somebody.press("enter")
         assert isinstance(somebody.screen, CampaignScreen)
         assert f"{shipped().level('long-lunch').title} is unfinished" in somebody.sentence
         await somebody.press("enter")
-        assert somebody.says("ASK: held")
+        assert somebody.says("║")
 
 
 @pytest.mark.soak
@@ -76,6 +74,6 @@ async def test_after_a_level_the_campaign_names_the_next_one(tmp_path: Path) -> 
     async with player(tmp_path) as somebody:
         somebody.app.show_campaign(FIRST_LESSON[1])
         await somebody.settled()
-        assert somebody.sentence == "Next up: Your own lies; l starts it."
+        assert somebody.sentence == "Next up: Your own medicine; l starts it."
         await somebody.press("l")
         assert somebody.match.level.id == "own-medicine"

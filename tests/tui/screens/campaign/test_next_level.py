@@ -15,7 +15,7 @@ ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not i
     ("left", "words"),
     [
         ("post-office", "Next up: The post office."),
-        ("", "You have won the whole main path! a opens free play. Next (optional): One more receipt"),
+        ("", "You have won the whole main path! a opens free play. Next up: March at dawn"),
     ],
 )
 @pytest.mark.usefixtures("unpainted", "no_campaign")

@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from levels.format.campaign import Pack, page_topics, shipped
+from levels.format._tracks import extras
+from levels.format.campaign import Pack, shipped
 from levels.format.exam_file import EXAM
 from levels.player_data.progress import Progress
 from levels.session import opening
@@ -17,6 +18,7 @@ from tui.input.own_keys import validate_bindings
 from tui.plain import Ended, PlainGame, campaign
 from tui.screens.campaign.level_list import Road, foldable_ids
 from tui.view.campaign.cards import complete, main_ids, main_path
+from tui.view.campaign.search import find_levels
 from tui.web.page.buttons import buttons_of
 
 
@@ -31,41 +33,58 @@ def test_the_cursor_visits_the_main_path_and_then_the_exam() -> None:
 async def test_a_key_or_its_button_shows_and_hides_the_optional_levels(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
         road = you.screen.road
-        assert "7 optional levels" in you.shown()
-        assert "Twenty messengers" not in you.shown()
+        assert "1 optional level" in you.shown()
         assert ("o", "optional") in buttons_of(you.app).actions
         await you.press("o")
-        assert road.card.id == "one-more-receipt"
-        await you.press("up")
-        assert "Twenty messengers" in you.shown()
-        assert "4 more levels" in you.shown()
-        assert "revision" not in you.shown()
-        await you.press("o")
         assert road.card.id == "the-pedlar"
-        await you.press("down down")
-        assert "revision" in you.shown()
-        assert "Optional: revisits" in you.shown()
+        assert "A proof covers only what it assumes" in you.shown()
+        assert "Twenty messengers" not in you.shown()
         await you.press("o")
         assert road.card.id == "one-last-letter"
-        assert "Twenty messengers" not in you.shown()
+        assert "A plan with a proof" not in you.shown()
 
 
 @pytest.mark.soak
 async def test_an_unfinished_optional_level_is_listed_and_selected(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-pedlar") as you:
-        await you.press("x")
+    async with player(tmp_path, start="twenty-envoys") as you:
+        await you.press("space")
     async with player(tmp_path) as you:
-        assert you.screen.road.card.id == "the-pedlar"
+        assert you.screen.road.card.id == "twenty-envoys"
         assert "Twenty messengers" in you.shown()
 
 
-@pytest.mark.parametrize("chapter", shipped().chapters, ids=lambda chapter: chapter.title)
-def test_a_chapter_features_two_or_three_optional_levels_that_do_not_repeat_the_path(chapter) -> None:
-    repeats, optional = dict(chapter.repeats), chapter.curious - chapter.exercises - set(page_topics())
-    assert len(chapter.featured) in (2, 3)
-    assert chapter.featured <= optional - set(repeats)
-    assert set(repeats) <= optional
-    assert set(repeats.values()) <= set(main_path(shipped()))
+def visited(progress):
+    road, seen = Road(shipped(), progress, "", False), set()
+    road.show_optional(True)
+    road.move_cursor(-len(road.ids))
+    for _ in road.ids:
+        seen.add(road.card.id)
+        road.move_cursor(1)
+    return seen - {EXAM, *main_path(shipped())}
+
+
+def test_the_list_has_the_extras_and_the_exercises_that_are_won() -> None:
+    assert visited(Progress()) == set(extras())
+    assert len(extras()) <= 20
+    assert max(map(len, extras().values())) <= 37
+    assert visited(Progress((), {"dominoes": 2, "watchtowers": 3})) == {*extras(), "dominoes"}
+
+
+def test_every_exercise_is_still_found_by_its_id() -> None:
+    for id in (id for chapter in shipped().chapters for id in chapter.exercises):
+        assert find_levels(shipped(), id)[0].id == id
+
+
+@pytest.mark.parametrize("id", extras())
+async def test_in_an_extra_space_changes_and_enter_runs(tmp_path: Path, id: str) -> None:
+    async with player(tmp_path, start=id) as you:
+        await you.predict()
+        before = you.shown()
+        assert you.footer["enter"] == "run"
+        await you.press("space")
+        assert you.shown() != before
+        await you.press("enter")
+        assert you.match.run.picks
 
 
 def test_hiding_a_chapter_of_optional_levels_selects_the_last_level_of_the_path() -> None:

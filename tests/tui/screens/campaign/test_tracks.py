@@ -15,12 +15,12 @@ from levels.session import moves, opening
 from levels.session.best_scores import Best, best_scores
 from levels.session.move_rules import Refused
 from tests.levels.page.ids import PAGES
+from tests.paths import BOTH_PATHS
 from tests.tui.keyboard_input import Typed
 from tests.tui.screens.pages.test_blank_page import run
 from tests.tui.screens.player import player
 from tui.capture.screenshots import MemoryHome
 from tui.plain import Ended, PlainGame, campaign
-from tui.screens.campaign.path_end import PathEnd
 from tui.view.campaign._navigation import switch_track, track_ids
 from tui.view.campaign.cards import card_of, main_path
 from tui.view.campaign.search import find_levels
@@ -65,6 +65,7 @@ def test_the_harder_half_of_a_track_is_prepared_by_levels_that_do_not_come_later
 
 async def test_real_bugs_are_listed_with_system_and_year_and_the_track_is_remembered(tmp_path):
     async with player(tmp_path) as you:
+        await you.press("tab")
         assert you.footer["tab"] == "real bugs"
         await you.press("tab")
         assert all(you.says(listings()[id].origin) for id in BUGS)
@@ -77,18 +78,18 @@ async def test_real_bugs_are_listed_with_system_and_year_and_the_track_is_rememb
 
 async def test_a_key_or_a_click_switches_tracks_and_leaving_a_page_returns_to_its_track(tmp_path):
     async with player(tmp_path, size=(60, 20)) as you:
-        assert you.says(f"The lecture 0/{len(MAIN)} Real bugs 0/{len(BUGS)} Write protocols 0/{len(PROTOCOLS)}")
+        assert you.says("The lecture Real systems Real bugs Write protocols")
         assert list(you.footer) == ["enter", "tab", "/", "q", "?"]
         assert you.screen.road.card.id == FIRST_LESSON[0]
         await you.press("left")
         assert you.says("The first page next Every bill")
         assert not you.says("Exactly-once")
         row = next(y for y, line in enumerate(you.shown().split("\n")) if "The lecture" in line)
-        for x, ids in ((25, BUGS), (45, PROTOCOLS), (10, MAIN)):
+        for x, ids in ((20, ["march-at-dawn"]), (35, BUGS), (50, PROTOCOLS), (8, MAIN)):
             await you.pilot.click(offset=(x, row))
             await you.settled()
             assert you.screen.road.card.id == ids[0]
-        await you.press("tab right enter enter")
+        await you.press("tab tab right enter enter")
         assert you.match.level.id == "first-page"
         you.screen.do_leave()
         await you.settled()
@@ -152,7 +153,11 @@ async def test_enter_on_a_won_page_leads_to_the_next_page(tmp_path, keys):
         (Track.WRITE_PROTOCOLS, PROTOCOLS, ""),
         (Track.LECTURE, ["bad-sensor"], "swordfish"),
         (Track.LECTURE, ["pay-once", "the-siege"], MAIN[0]),
-        (Track.LECTURE, [*MAIN, *PACK.chapters[0].featured], "retreat-to-be-safe"),
+        (Track.LECTURE, [*MAIN, "the-pedlar"], "march-at-dawn"),
+        (Track.LECTURE, [*BOTH_PATHS, "the-pedlar"], "ask-them-twice"),
+        (Track.LECTURE, ["watchtowers"], "chain-of-seals"),
+        (Track.REAL_SYSTEMS, ["old-consul"], "stale-read"),
+        (Track.REAL_SYSTEMS, ["stale-read", "old-consul"], "march-at-dawn"),
         (Track.LECTURE, [id for id in PACK.ids if id in MAIN or id not in PAGES], ""),
     ],
 )
@@ -160,16 +165,6 @@ def test_a_win_leads_to_an_unwon_level_of_the_same_track(track, won, then):
     home = MemoryHome(dict.fromkeys(won, 1))
     switch_track(PACK, home, track)
     assert level_after_win(PACK, home, FIRST_LESSON, won[-1]) == then
-
-
-async def test_the_end_of_the_main_path_leads_to_the_next_page(tmp_path):
-    with_released_game(tmp_path, "first-page")
-    async with player(tmp_path) as you:
-        await you.app.push_screen(PathEnd())
-        await you.settled()
-        assert you.says("n next: The ticket office")
-        await you.press("n")
-        assert you.match.level.id == "ticket-office"
 
 
 @pytest.mark.parametrize(
@@ -182,8 +177,8 @@ async def test_the_end_of_the_main_path_leads_to_the_next_page(tmp_path):
         ("HBase 2010", ["expired-lease"]),
         ("kafka", ["high-watermark"]),
         ("zookeeper", ["catching-up"]),
-        ("Raft", ["lost-entry", "chronicle"]),
-        ("paxos", ["road", "three-scribes"]),
+        ("Raft", ["one-consul", "old-consul", "lost-entry", "chronicle"]),
+        ("paxos", ["three-scribes", "road"]),
         ("CRDTs", ["head-count"]),
         ("mutual exclusion", ["one-gate"]),
         ("snapshot", ["the-audit"]),
@@ -212,7 +207,7 @@ async def test_search_and_the_palette_open_a_level_by_its_topic(tmp_path, key):
         await you.app.workers.wait_for_complete()
         await you.press("enter")
         await you.settled()
-        assert you.match.level.id == "lost-entry"
+        assert you.match.level.id == "one-consul"
 
 
 @pytest.mark.parametrize(("track", "query", "id"), [("tab", "exam", "exam-"), ("left", "etcd", "stale-read")])
@@ -239,7 +234,7 @@ def dialogue(folder, lines):
         ("bugs", "Real bug: etcd, 2014 (a key-value store) 4 The high watermark"),
         ("Write protocols", "Hard: “The chronicle” prepares you for it. 18 The senate"),
         ("pages", "16 The stale read:"),
-        ("lecture", "4 Twenty messengers Chapter 1 · Two Armies (optional) 5 Three worlds"),
+        ("lecture", "(optional): A proof covers only what it assumes 3 Three worlds"),
         ("search Kafka", "1 The high watermark Real bug: Kafka, 2016"),
         ("protocols\n/exam", "back. 1 The exam"),
         ("lecture\nsearch real bug", "3 The stale read Real bug"),

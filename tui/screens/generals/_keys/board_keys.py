@@ -89,12 +89,19 @@ def inactive_commands(screen: "BoardScreen") -> set[str]:
     return (ids - {"act"}) | REPLAY_COMMANDS | {id for id, can in acts.items() if not can}
 
 
+def _runs_to_the_end(screen: "BoardScreen") -> bool:
+    """Whether enter plays a whole run, as it does on a board in columns."""
+    level = screen.match.level
+    task = level and level.stages[screen.match.stage].task
+    return bool(task and task.kind in ("plan", "day") and not screen.match.step.position.claimant)
+
+
 def footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     """The most relevant (key, label) pairs that fit in the footer."""
     view, idle = screen.view, screen.inactive_commands() | screen.unoffered_commands()
     long, brief = tab_labels(view)
     words = {
-        "act": screen._act() or screen.board.act,
+        "act": screen._act() or ("run" if _runs_to_the_end(screen) else screen.board.act),
         "next-panel": brief,
         "leave": "close" if view.opened else "",
     }

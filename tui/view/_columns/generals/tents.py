@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from engine.actions import Choose
+from engine.actions import Choose, Delay
 from engine.model import Model
 from engine.run import Run
 from levels.option_text import option_text
@@ -54,7 +54,14 @@ def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -
         place_of(key): controls.cycling(f"To {name_of(sight.name(key.receiver))}", e) for key, e in own.items()
     }
     keys: dict[Place, tuple[Key, ...]] = {place_of(key): (key,) for key in own}
-    messages = letters.rows_of(sight, sight.visible_messages, is_run, own)
+    # A delay leaves no trace in the messages of a run, so a win still shows it from the player's answers.
+    delays = {key: e for key, e in answers.open.items() if isinstance(e.choice.option(e.label).action, Delay)}
+    messages = letters.rows_of(sight, sight.visible_messages, is_run, own or ({} if is_example else delays))
+    if is_closed:
+        messages = tuple(
+            row._replace(letters=tuple(e._replace(at=None, is_open=False) for e in row.letters))
+            for row in messages
+        )
     if len(own) > len(sight.processes):
         messages = tuple(_with_row_control(each, rows, keys) for each in messages)
     tables = *_votes(sight, is_run or (answers.is_whole and snapshot.forecast)), army.outcome(sight, is_run)

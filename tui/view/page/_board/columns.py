@@ -30,7 +30,7 @@ from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import ASCII, Glyphs
 from tui.view.panels.lines import InkLine, Span, plain, width_of
 
-REMOVED: Final = "gone from", "lie bold"
+REMOVED: Final = "removed from", "lie bold"
 """The key of a column of entries that have just been removed. The variable's title follows it."""
 _MAX_ENTRIES: Final = 80
 _MAX_TEXT: Final = 600

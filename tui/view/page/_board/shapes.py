@@ -141,7 +141,7 @@ def entries_by_key(value: Any) -> dict[Any, Any]:
 def compact(value: Any) -> str:
     """A value as short text. A record or tuple without signatures has no punctuation, as in "1 47 owl"."""
     if value == ():
-        return "empty list"
+        return "empty"
     if _is_record(value):
         value = tuple(value.values())
     if isinstance(value, tuple) and value and not has_seals(value):

@@ -56,8 +56,8 @@ class Report:
         name, does = self.sight.name(process), f"{decided[process]}s"
         why = self._why(process)
         if not self.broken:
-            lead = ("No lies work: if " if self._told else "") + (self._how and f"{self._how}, ")
-            if lead and not self._told:
+            lead = ("No lies work. In this try, " if self._told else "") + (self._how and f"{self._how}, ")
+            if lead:
                 lead += "but "
             others = " with the others" if len(self._account.followers) > 1 else ""
             return upper(f"{lead}{name} still {why}, and {does}{others}.")
