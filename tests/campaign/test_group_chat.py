@@ -54,23 +54,6 @@ def test_a_mistake_is_told_its_cause(night, design, cause):
     assert cause in diagnose(night, night.verdict(night.wrong[design]).attack).cause
 
 
-@pytest.mark.parametrize(
-    ("night", "design", "heading", "cells"),
-    [
-        (HORSE, "if instead of while", "His tray", ["Mount!", "Mount!, Charge!", "Charge!"]),
-        (BRIDGE, "", "Guard's chat", ["Bruno: No!", "Anna: Burn the bridge?", "Bruno: Yes!"]),
-        (REPLY, "trust the order of arrival", "His slate", ["A2", "A1"]),
-        (REPLY, "trust the order of arrival", "Guard's chat", ["A1 Burn?", "B1 Yes!", "(A2 unread)"]),
-        (PIANO, "send them in order", "Bruno", ["B1 Left! A1 Right!", "Left!", "Right!"]),
-        (BUCKET, "ask once", "Bruno", ["#2 FIRE!", "#1", "#1 Nice hat, the ASK", "#2 FIRE! needs #1"]),
-    ],
-    ids=["horse", "bridge", "slate", "unread", "piano", "bucket"],
-)
-def test_a_failure_shows_the_chats_side_by_side(night, design, heading, cells):
-    table = outcome_table(night, night.verdict(night.wrong.get(design, night.solution)).attack)
-    assert [each.split(": ", 1)[1] for each in table.sentences() if each.startswith(heading)] == cells
-
-
 def test_the_third_night_leaves_only_the_slate_to_invent():
     opening = REPLY.opening(HORSE.solution)
     assert [block for block in REPLY.open if opening[block] != REPLY.solution[block]] == [

@@ -205,7 +205,7 @@ CLAIMS = [
     Claim("written-in-pencil", 2, WON, "Your A1 was never committed", why("Anna had to erase A1")),
     Claim("already-chosen", 1, WON, "ATTACK was already final", why("accepted ATTACK at 1")),
     Claim("already-chosen", 2, WON, "RETREAT was already final", why("accepted RETREAT at 2")),
-    Claim("spot-the-mutant", 1, WON, "Nobody missed line 4", plan("line 4")),
+    Claim("spot-the-mutant", 1, WON, "Nobody misses line 4", plan("line 4")),
     Claim("echo-ready", 1, WON, "The other is still waiting", why("has delivered an order, and L. never does")),
     # These questions assume that the attack changed nothing, or that a certain trick was not used.
     Claim("retreat-to-be-safe", 1, LOST, "votes can you change", same_decision),

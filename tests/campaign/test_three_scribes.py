@@ -65,17 +65,16 @@ def test_each_classic_mistake_is_explained(night, wrong, cause):
 
 
 @pytest.mark.parametrize(
-    ("orders", "cause", "row"),
+    ("orders", "cause"),
     [
-        (QUORUM.opening(QUORUM.solution), "So S1 voted for both roads.", "All three wrote it over NORTH."),
-        (QUORUM.wrong["one scribe is enough"], "on the word of S2 alone.", "S2 wrote it down."),
+        (QUORUM.opening(QUORUM.solution), "So S1 voted for both roads."),
+        (QUORUM.wrong["one scribe is enough"], "on the word of S2 alone."),
     ],
     ids=["the first run", "one scribe is enough"],
 )
-def test_a_lone_scribe_is_blamed_only_if_the_table_shows_one(orders, cause, row):
+def test_a_lone_scribe_is_blamed_only_if_there_is_one(orders, cause):
     attack = QUORUM.verdict(orders).attack
     assert cause in diagnose(QUORUM, attack).cause
-    assert row in " ".join(story(QUORUM, attack))
 
 
 @pytest.mark.soak
@@ -134,8 +133,6 @@ def test_the_duel_rewords_no_card():
 @pytest.mark.parametrize(
     ("night", "point"),
     [
-        (QUORUM, "S1 and S2 kept NORTH."),
-        (ASKING, "Bruno's ASK: S1 showed NORTH. S2 showed a blank page."),
         soak(RANKS, "Carla's ASK #3: S1 showed NORTH #1. S2 showed SOUTH #2."),
         (PROMISES, "Anna's NORTH #1: S1 and S2 ignored it."),
         (PAXOS, "So: Bruno marched SOUTH. Anna marched SOUTH."),

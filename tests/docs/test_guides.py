@@ -11,18 +11,20 @@ from pathlib import Path
 import pytest
 import tomli
 
+from levels.format._tracks import extras
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.stage_tables import RUN_ROLES
 from levels.format.task_tables import task_forms
 from tests.docs.pages import GUIDES, ROOT, File, example_levels, save, steps, text
+from tests.paths import SECOND_PATH
 from tests.soak import soak
 from tests.tui.test_app import settled
 from tui.capture.screenshots import _draw_generals
 from tui.cli import launch
 from tui.cli.entry import run
 from tui.screens.base import GameScreen
-from tui.view.campaign.cards import cards, main_path
+from tui.view.campaign.cards import main_path
 
 pytestmark = pytest.mark.usefixtures("few_random_plays", "shared_answers", "short_attacks")
 
@@ -94,10 +96,15 @@ def test_the_examples_work(guide, tmp_path, monkeypatch, capsys, request):
 
 
 def test_the_readme_and_the_guide_to_playing_describe_the_campaign():
-    levels = [card for card in cards(shipped()) if not card.id.startswith("exam")]
     main, readme = main_path(shipped()), " ".join(text("README.md").split())
     assert f"The main path has {len(main)} levels" in readme
-    assert f"{len(levels) - len(main)} optional levels and exercises" in readme
+    exercises = sum(len(chapter.exercises) for chapter in shipped().chapters)
+    assert f"{len(extras())} extras, and {exercises} exercises" in readme
+    assert f"a second path of {len(SECOND_PATH)} levels" in readme
+    assert (
+        re.findall(r"^\| `([\w-]+)`", text("docs/playing.md").partition("### Real systems")[2], re.M)[:8]
+        == SECOND_PATH
+    )
     table = text("docs/playing.md").partition("| topic | levels |")[2].partition("\n\n")[0]
     listed = {id: bool(bold) for bold, id in re.findall(r"(\*\*)?`([\w-]+)`", table)}
     assert listed == {each.id: each.has_nights for each in map(shipped().level, main)}

@@ -2,6 +2,8 @@
 
 from levels.certification.reference_play import _stage
 from levels.format.campaign import shipped
+from levels.format.level import Level
+from levels.format.load import loads
 from levels.session import moves
 from levels.session.level_session import LevelSession
 from levels.tasks.cases import NEXT, Cases, CasesState
@@ -34,3 +36,8 @@ def typed_answers(id: str, number: int) -> str:
     # If several targets can be marked, each has two lines in the menu: "no" and "yes".
     lines = 1 + task.argument.several
     return f"{NEXT}\n".join("".join(f"{lines * (at + 1)}\n" for at in each) + "submit\n" for each in answers)
+
+
+def old_gate() -> Level:
+    """A gate without `board.overview`, as in an author's file. It takes its letters turn by turn."""
+    return loads(shipped().source("the-pedlar").read_text("utf-8").replace("overview = true", ""))

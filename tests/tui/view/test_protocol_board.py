@@ -61,9 +61,9 @@ def voting(first="set()", add="box.add(sender)", test="len(box) >= 3"):
 def test_a_list_is_a_row_of_cells_in_which_a_conflict_and_a_loss_stand_out():
     assert text(turning_point_picture(scripted(USURPERS, OVERWRITE), 79, ASCII)).split("\n")[1:] == [
         "           role      term  copies  log [0]        removed from log  seen",
-        " (O_O) S1  leader    1     0       [1 47 owl +]#                  .   [47]",
-        ">(o_o) S2  follower  1    *2      *[1 12 fox  ]# x[1 47 owl +]    .    .",
-        " (O_O) S3  leader    1     0       [1 12 fox  ]#                 [12]  .",
+        " (O_O) S1  leader    1     0       [1 47 owl +]#                     .   [47]",
+        ">(o_o) S2  follower  1    *2      *[1 12 fox  ]# x[1 47 owl +]       .    .",
+        " (O_O) S3  leader    1     0       [1 12 fox  ]#                    [12]  .",
     ]
 
 

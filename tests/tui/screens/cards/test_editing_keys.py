@@ -2,12 +2,13 @@
 
 import pytest
 
+from tests.levels.stages import old_gate
 from tests.tui.screens.hands import routes
 from tests.tui.screens.player import player
 
 
 async def test_a_second_enter_only_skips_the_animation_and_a_third_sends_the_next_round(tmp_path):
-    async with player(tmp_path, start="the-pedlar") as you:
+    async with player(tmp_path, level=old_gate()) as you:
         you.screen.animator.manual = True
         await you.press("enter")
         assert you.screen.animator.running

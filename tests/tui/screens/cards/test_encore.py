@@ -70,7 +70,7 @@ async def test_the_title_screen_starts_the_encore_and_resumes_it(tmp_path):
     async with player(tmp_path) as you:
         you.app.show_campaign(LEVEL.id)
         await you.settled()
-        assert "E plays the encore." in you.shown()
+        assert "E plays its encore." in you.shown()
         await you.press("E")
         assert you.match.stage == 3
         await you.press("escape E")

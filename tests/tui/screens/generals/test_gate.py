@@ -4,11 +4,12 @@ from pathlib import Path
 
 import pytest
 
+from tests.levels.stages import old_gate
 from tests.tui.screens.player import player
 
 
 async def test_each_answer_shows_immediately_and_enter_submits(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-pedlar") as city:
+    async with player(tmp_path, level=old_gate()) as city:
         await city.press("c")
         assert city.match.drafts == {0: "let through"}
         assert [row.cells[-1] for row in city.body("dispatches").rows[:2]] == ["let through", "at the gate"]
@@ -32,7 +33,7 @@ async def test_each_answer_shows_immediately_and_enter_submits(tmp_path: Path) -
 
 
 async def test_enter_lets_undecided_letters_through(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-pedlar") as city:
+    async with player(tmp_path, level=old_gate()) as city:
         await city.press("x")
         assert city.footer["enter"] == "go"
         await city.press("enter")
@@ -40,7 +41,7 @@ async def test_enter_lets_undecided_letters_through(tmp_path: Path) -> None:
 
 
 async def test_a_hint_after_a_capture_names_the_letter_by_its_number_on_the_board(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-pedlar") as city:
+    async with player(tmp_path, level=old_gate()) as city:
         await city.press("x enter")
         # Letter 3 answers letter 1, and is never sent.
         assert "letter 4" in city.shown().lower()
@@ -49,7 +50,7 @@ async def test_a_hint_after_a_capture_names_the_letter_by_its_number_on_the_boar
 
 @pytest.mark.soak
 async def test_undo_after_a_loss_reopens_every_letter(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-pedlar") as city:
+    async with player(tmp_path, level=old_gate()) as city:
         await city.press("enter*4")
         assert city.match.status == "lost"
         await city.press("u")

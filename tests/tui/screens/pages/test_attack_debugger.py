@@ -91,7 +91,7 @@ async def test_the_fast_track_shows_every_variable_and_ends_at_the_line_that_giv
             assert "─ State and Votes ─" in you.shown()
         await make(you, Decision("timeout", ("N3",)))
         await make(you, Decision("talk", ("N2", "N3")))
-        for text in ("  vote  ", "  propose()", "[N1 fox][N2 owl][N3 owl]"):
+        for text in ("  vote  ", "  did propose", "[N1 fox][N2 owl][N3 owl]"):
             assert text in you.shown()
         await you.press("u u")
         await make(you, last)

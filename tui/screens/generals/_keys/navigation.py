@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from tui.screens.dialogs import Find
+from tui.view._columns.scene import InColumns
 from tui.view.board_queries import adjacent_node
 from tui.view.panels.chronicle import Chronicle
 from tui.view.panels.timeline import Timeline
@@ -54,7 +55,7 @@ class Navigation:
             screen.cursor_moved()
         elif panel.cursor is None:
             screen.say("There is nothing more to see in that direction.", "gold")
-        else:
+        elif not isinstance(screen.board.scene, InColumns):  # There, a reply would hide the verdict.
             way = {(-1, 0): "to the left", (1, 0): "to the right", (0, -1): "above", (0, 1): "below"}[dx, dy]
             screen.say(f"There is nothing to select {way}.", "gold")
 

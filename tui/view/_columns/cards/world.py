@@ -75,7 +75,7 @@ def _cast(
         tone = {"general-attacks": "attack", "general-fallen": "attack", "general-retreats": "retreat"}.get(
             sprite, tone
         )
-        is_down = person.process in (*picture.crashed, *picture.asleep)
+        is_down = person.process in picture.crashed
         own = notes[at] if notes else ()
         cast.append(
             Figure(

@@ -18,7 +18,7 @@ Values = Mapping[str, Any]
 PLAIN_DEEDS: Final = "has done"
 """The name of the pseudo-variable that lists a process's outputs (deeds) without arguments.
 
-Each other output has one of its own, such as "did decide".
+Each other output has one of its own, such as "decide()".
 """
 TIMERS: Final = "running timers"
 """The name of the pseudo-variable that holds a process's running timers. An unnamed timer is None."""
@@ -100,7 +100,7 @@ def shown_values(program: Program, role_id: str, state: Variables) -> dict[str, 
     values = {name: value for name, value in every.items() if name in own or name in role.inputs}
     for name, deed in role.deeds.items():
         if deed.fields:
-            values[f"did {name}"] = every.get(name, ())
+            values[f"{name}()"] = every.get(name, ())
         else:
             values[PLAIN_DEEDS] = (*values.get(PLAIN_DEEDS, ()), *(name for _ in every.get(name, ())))
     return values
@@ -112,5 +112,5 @@ def service_deeds(program: Program, role_id: str, process: int, history: History
     for who, (kind, values) in history.entries if history and deeds else ():
         if who == process and kind in deeds:
             latest = unboxed(values) if values[1:] else (*values, kind)[0]
-            found[f"did {kind}" if values else PLAIN_DEEDS] = (latest,)
+            found[f"{kind}()" if values else PLAIN_DEEDS] = (latest,)
     return found

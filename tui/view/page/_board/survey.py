@@ -58,7 +58,8 @@ class Variable:
     def title(self) -> str:
         if self.name == TIMERS:
             return "timers"
-        return self.name if self.part is None else f"{self.name}[{self.part}]"
+        name = f"did {self.name.removesuffix('()')}" if self.name.endswith("()") else self.name
+        return name if self.part is None else f"{name}[{self.part}]"
 
     def value(self, values: Values) -> Any:
         value = values.get(self.name)
