@@ -287,9 +287,10 @@ def _box(telling: Telling, box: Box, index: int) -> Message:
     return Message(telling.columns[envelope.sender], envelope.letter.kind, (letter,), remark, "gold")
 
 
-def with_round_captions(rows: tuple[Message, ...]) -> Iterator[Message]:
+def with_round_captions(rows: tuple[Message, ...], rounds: int) -> Iterator[Message]:
     shown = rows[0].arrives if len({each.arrives for each in rows}) == 1 else 0
     for row in rows:
         if row.arrives != shown:
-            yield Message(0, f"round {(shown := row.arrives)}", rank=CAPTION)
+            shown = row.arrives
+            yield Message(0, f"round {shown}" if shown <= rounds else "too late", rank=CAPTION)
         yield row

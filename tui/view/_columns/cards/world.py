@@ -148,7 +148,8 @@ def run_world(telling: Telling) -> World:
     first, last = _picture_in(run, 0), _picture_in(run, len(run.frames))
     has_boxes = telling.is_open and found is not None and bool(found.table.boxes)
     rows = with_boxes(telling, found) if found and has_boxes else messages_of(telling)
-    rows = tuple(with_round_captions(rows)) if run.trace.world.setup.rounds else rows
+    if rounds := run.trace.world.setup.rounds:
+        rows = tuple(with_round_captions(rows, rounds))
     shown = last if telling.is_run and len(first.people) == len(last.people) else first
     kept, changed = list[tuple[str, ...]](), list[str]()
     for before, now in zip(first.people, shown.people, strict=True):
