@@ -30,20 +30,25 @@ GUESSERS: Final = 5
 FAILURES: Final = 100
 SLOW_FAILURES: Final = 25
 """The losses and wrong answers that a guesser allows at one stage, and in a level with `slow = true`."""
+MOVES: Final = 300
+"""The answers that a guesser gives to one series of cases, counting those that they replay."""
 METHOD: Final = (
     f"for “guessing earns”, {GUESSERS} simulated students choose at random, take no hint, and give up after "
-    f"{FAILURES} failures at one stage ({SLOW_FAILURES} in slow levels). The figure is their median mark. "
-    "A student with more patience can earn more"
+    f"{FAILURES} failures at one stage ({SLOW_FAILURES} in slow levels). Except with cards, they then "
+    "try as often again, "
+    f"repeating no failure, and learn a series of cases in up to {MOVES} moves, over several attempts. "
+    "The figure is their median mark. A student with more patience can earn more"
 )
 
 
 @dataclass(frozen=True)
 class Guessed:
-    """The median mark of the guessers, and the share of them that won the whole level."""
+    """The guessers' median mark, and the share of them that won the whole level, without memory and with."""
 
     points: float
     maximum: float
     wins: float
+    wins_with_memory: float
 
     @property
     def summary(self) -> str:
@@ -60,25 +65,34 @@ def guessed(pack: Pack, level: Level, limits: Limits) -> Guessed | None:
         return None
     game, homework = LevelGame(level), Homework(pack.title, pack.ids, pack)
     try:
-        attempts = [
-            _attempt(game, Random(seed), limits, PackFormat(pack.format).gives_shares)
-            for seed in range(GUESSERS)
-        ]
+        attempts, forgetful = zip(
+            *(
+                _attempt(game, Random(seed), limits, PackFormat(pack.format).gives_shares)
+                for seed in range(GUESSERS)
+            ),
+            strict=True,
+        )
     except Stopped:
         return None
     wins = sum(each.solved for each in attempts) / GUESSERS
-    return Guessed(median(map(homework.points_of, attempts)), pack.max_points_of(level.id), wins)
+    points = median(map(homework.points_of, attempts))
+    return Guessed(points, pack.max_points_of(level.id), sum(forgetful) / GUESSERS, wins)
 
 
-def _attempt(game: LevelGame, random: Random, limits: Limits, has_shares: bool) -> Attempt:
+def _attempt(game: LevelGame, random: Random, limits: Limits, has_shares: bool) -> tuple[Attempt, bool]:
+    """A guesser's result, and whether they won without remembering anything."""
     level = game.level
     if level.is_page:
         wins = tuple(_attacks(level, random, limits.agents)) if has_attack(level) else None
-        return Attempt(level.id, "ok", "", solved=bool(wins) and not has_fix(level), wins=wins)
+        is_solved = bool(wins) and not has_fix(level)
+        return Attempt(level.id, "ok", "", solved=is_solved, wins=wins), is_solved
+    failures, remembers = SLOW_FAILURES if level.slow else FAILURES, False
     score, stars = Score((0,) * level.first_stage, bet=level.bet.answer if level.bet else ""), list[int]()
     for number in range(level.first_stage, len(level.stages)):
         with limits.stage(number):
-            won = best_guess(game, number, SLOW_FAILURES if level.slow else FAILURES, random, limits.agents)
+            won = best_guess(game, number, failures, random, limits.agents)
+            if won is None and not level.has_nights:  # Orders are too many for a try to be repeated.
+                won, remembers = best_guess(game, number, failures, random, limits.agents, MOVES), True
         if won is None:
             break
         score = replace(score, spent=(*score.spent, won.spent[number]), wins=score.wins + won.wins)
@@ -93,7 +107,7 @@ def _attempt(game: LevelGame, random: Random, limits: Limits, has_shares: bool) 
         stages=len(level.stages),
         stage_stars=tuple(stars) if has_shares else (),
         wins=score.wins if level.is_marked_by_night else None,
-    )
+    ), is_solved and not remembers
 
 
 def _attacks(level: Level, random: Random, limits: SearchLimits) -> Iterator[NightWin]:

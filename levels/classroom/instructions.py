@@ -42,6 +42,9 @@ Late uploads may lose points. If your course keeps several, the best counts."""
 
 _STARS: Final = "The stars are for the goal, for the best possible solution, and for using no help."
 _FREE_ANSWERS: Final = "Wrong answers and undo cost nothing."
+_FALSE_CLAIMS: Final = (
+    "In {levels}, falsely claiming that a goal is impossible costs the second star, but only in that attempt."
+)
 _COSTLY_ANSWERS: Final = "In {levels}, a wrong {what} costs the second star, but only in that attempt."
 _BETS: Final = "If a level starts with a bet, losing it costs the third star."
 _SHARES: Final = "Each {stage} that you win earns its share, even if you do not finish the level."
@@ -158,6 +161,8 @@ def _mistakes(pack: Pack) -> Iterator[str]:
             yield _COSTLY_ANSWERS.format(levels=join_words(costly, "and"), what=what)
     if levels and all(level.free is True for level in levels):
         yield _FREE_ANSWERS
+    if claims := [level.id for level in levels if any(stage.claim for stage in level.stages)]:
+        yield _FALSE_CLAIMS.format(levels=join_words(claims, "and"))
 
 
 def _set_nights(pack: Pack) -> Iterator[str]:

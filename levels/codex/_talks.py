@@ -8,11 +8,15 @@ from levels.codex.entries import FOLDER, Entry
 
 
 class Slide(NamedTuple):
-    """`level` is the id of a level whose first stage the audience votes on, if any."""
+    """`level` is the id of a level whose first stage the audience votes on, if any.
+
+    A vote that `stands_alone` has only its question, without that level's story, rules and controls.
+    """
 
     text: str
     head: str = ""
     level: str = ""
+    stands_alone: bool = False
 
 
 def slides_of(entry: Entry) -> list[Slide]:

@@ -76,6 +76,20 @@ def test_the_estimate_for_guessing_is_what_a_real_guesser_is_given(id, points, c
     assert guessed(pack, pack.level(id), Limits()).points == graded(capsys)["points"] == points
 
 
+def test_a_guesser_learns_a_series_of_cases_by_starting_over():
+    pack = week("the-fourth-general")
+    found = guessed(pack, pack.level("the-fourth-general"), Limits())
+    assert (found.points, found.wins, found.wins_with_memory) == (10, 0, 1)
+
+
+def test_the_handout_says_what_a_false_claim_costs():
+    assert "In three-all, falsely claiming" in course_instructions(week("three-all", "pay-once"), Access())
+
+
+def test_solve_says_that_an_impossible_stage_is_won_by_a_claim(capsys):
+    assert "claim that it is impossible, and answer the cases" in printed(capsys, "solve", "the-fourth-general")
+
+
 def test_pack_reports_what_guessing_earns_with_the_method_and_warns(capsys):
     week("sealing-wax")
     out = printed(capsys, "pack", "week")

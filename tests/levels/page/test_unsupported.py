@@ -1,5 +1,7 @@
 """All of a file's unsupported Python is reported at once."""
 
+import pytest
+
 from levels.page._notes.unsupported import further_unsupported
 from levels.page.rulings import rule, tidied
 from tests.levels.page import treaty
@@ -61,3 +63,26 @@ async def test_the_editor_lists_them_and_goes_to_the_first(tmp_path):
         assert all(you.says(f"Line {line}: ") for line in ADVICE)
         await you.press("escape")
         assert you.screen.editor.cursor_location[0] == 0
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "def all_of(votes):\n    return map(lambda each: each, votes)\n\ncity, on start():\n    try:\n"
+            "        x = all_of([1])\n    except KeyError:\n        x = 1 / 2\n",
+            [(2, "map"), (5, "exceptions"), (8, "//")],
+        ),
+        (
+            "import math\ncity, memory:\n    a = b = False\n    c = defaultdict(set)\n"
+            "city, on start():\n    if type(a) == 1 / 2:\n        x = map(lambda each: each, [b])\n",
+            [(1, "import"), (3, "line of its own"), (4, "defaultdict"), (6, "type"), (6, "//"), (7, "map")],
+        ),
+    ],
+    ids=["inside a refused statement", "under memory, and twice in a line"],
+)
+def test_one_run_lists_every_refusal(text, expected):
+    ruling = rule(treaty.PAGE, tidied(text))
+    found = [ruling.mistake, *further_unsupported(treaty.PAGE, ruling.text, ruling.mistake)]
+    assert len(found) == len(expected)
+    assert all(any(each.line == line and words in str(each) for each in found) for line, words in expected)

@@ -10,7 +10,7 @@ from levels._formats import PackFormat
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import warnings_of
 from levels.certification.limits import Limits
-from levels.classroom._guessers import METHOD, guessed
+from levels.classroom._guessers import METHOD, MOVES, guessed
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.file_names import misnamed_levels
 from levels.classroom.pack import PACK_FILE, Pack, open_pack
@@ -88,6 +88,8 @@ def write_pack(
             "format": pack.format,
             "notes": notes,
             "random_wins": {id: each.wins for id, each in marks.items()},
+            "wins_with_memory": {id: each.wins_with_memory for id, each in marks.items()},
+            "guessing_moves": MOVES,
             "first_try_wins": {id: each.share for id, each in guessing.items()},
             "guessed_points": {id: each.points for id, each in marks.items()},
         }

@@ -161,6 +161,20 @@ def text(file: str, number: int, solution: Solution) -> str:
     return "\n".join(lines)
 
 
+def _how_to_claim(playing: PlayableStage, solution: Solution) -> Iterator[str]:
+    """What the game asks of a player whose goal is impossible."""
+    if solution.verdict == "impossible" and (claim := playing.stage.claim):
+        proof = (
+            ""
+            if claim.shown
+            else ", and answer the cases that follow"
+            if claim.play
+            else ", and give the number"
+        )
+        first = "try your best plan, and then " if claim.shown else ""
+        yield f"  To win, {first}claim that it is impossible{proof}."
+
+
 def solve_files(
     names: Sequence[str],
     *,
@@ -183,7 +197,7 @@ def solve_files(
                 if as_json:
                     print_json(record(file, number, solution, taken), out)
                 else:
-                    print(text(file, number, solution), file=out)
+                    print(text(file, number, solution), *_how_to_claim(playing, solution), sep="\n", file=out)
         except (LevelErrors, ValueError) as error:
             code = 2
             errors = error.errors if isinstance(error, LevelErrors) else (whole_file_error(name, str(error)),)

@@ -21,7 +21,7 @@ from tui.view.hall.show import _setting_name
 class _Vote:
     """The vote on a level's first stage."""
 
-    def __init__(self, level: Level) -> None:
+    def __init__(self, level: Level, stands_alone: bool) -> None:
         playing = LevelCache(level, 0).make(0)
         ballot = ballot_of(playing)
         assert ballot is not None
@@ -29,8 +29,11 @@ class _Vote:
         self.outcomes = compared(playing, ballot, [outcome(playing, each) for each in ballot.options])
         # A question that is written for the hall does not come with the rules.
         rules = first_position(level, 0).visible_snapshot.rules if level.stages[0].hall else ""
-        question = with_evidence(Page("vote", vote=level.id, ballot=ballot), stage_evidence(level, 0))
-        self.pages = (*paragraphs(level.text.before), *paragraphs(rules), *question)
+        page = Page("vote", vote=level.id, ballot=ballot)
+        question = with_evidence(page, stage_evidence(level, 0))
+        self.pages = (
+            (page,) if stands_alone else (*paragraphs(level.text.before), *paragraphs(rules), *question)
+        )
 
 
 class Talk(Presentation):
@@ -38,7 +41,9 @@ class Talk(Presentation):
         pack = shipped()
         super().__init__(replace(pack.level(pack.ids[0]), id=entry.id))  # Only its id is read.
         self._title, self._slides = entry.title, slides_of(entry)
-        self._votes = {each.level: _Vote(pack.level(each.level)) for each in self._slides if each.level}
+        self._votes = {
+            each.level: _Vote(pack.level(each.level), each.stands_alone) for each in self._slides if each.level
+        }
         saved = str(home.settings.get(_setting_name(self.level, home)) or "")
         self._resume(saved, {id: each.ballot for id, each in self._votes.items()})
         self.refresh_pages()

@@ -1,7 +1,6 @@
 """The result of a typed protocol as plain text and as JSON."""
 
 from collections.abc import Iterator, Sequence
-from itertools import accumulate
 from textwrap import wrap
 from typing import Final
 
@@ -16,6 +15,7 @@ from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
 from tui.view.page._board.recorded import turning_point_picture
 from tui.view.page._notes import enemy_note, mistake_list, never_ran, never_ran_note, scope_note
+from tui.view.page._why.opening import first_link, opening_of
 from tui.view.page._why.subjects import promise_answer
 from tui.view.page._why.text import answer_objects, finding_lines, follow, hanging_indent
 from tui.view.page.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
@@ -72,20 +72,20 @@ def _failure(ruling: Ruling, narrator: Narrator, width: int, has_links: bool) ->
         findings = list(map("".join, finding_lines(answer)))
     else:
         findings = ["  " * each.depth + each.text for each in answer.findings]
-    heights = accumulate(len(wrap(each, width, subsequent_indent=hanging_indent(each))) for each in findings)
-    first = max(1, sum(each < _MAX_EXPLANATION for each in heights))
-    yield from findings[:first]
-    if has_links and answer.links:
-        more = " There is more below the run." if findings[first:] else ""
-        yield f"To ask about [#1], use --why 1.{more}"
+    heights = [len(wrap(each, width, subsequent_indent=hanging_indent(each))) for each in findings]
+    opening = opening_of(answer, heights, _MAX_EXPLANATION - 1, narrator.story.is_violation)
+    rest = [each for at, each in enumerate(findings) if at not in opening]
+    yield from (findings[at] for at in opening)
+    if has_links and (link := first_link(answer, opening)):
+        yield f"To ask about [#{link}], use --why {link}.{' There is more below the run.' if rest else ''}"
     yield [""]
     yield from _survived(ruling)
     yield f"{ruling.weather.title}: fails. {ruling.weather.rule}"
     yield from filter(None, [effort_note(ruling)])
     yield from _failing_run(narrator, width)
-    if findings[first:]:
+    if rest:
         yield [""]
-        yield from findings[first:]
+        yield from rest
 
 
 def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:

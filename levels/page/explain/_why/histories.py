@@ -204,7 +204,15 @@ def origin(say: Phrases, found: Trail) -> Phrase:
     if is_local(place.name):
         return [f"from the {step.event} in ", steps_named([step])]
     kind = "input" if is_input else "first value of"
-    return [f"from {who}'s {kind} ", Part(place.name, place)]
+    # An input can be a different one after each restart.
+    has_changed = is_input and say.record.read(whole) != say.record.read(
+        replace(whole, step=len(say.story.steps))
+    )
+    return [
+        f"from {who}'s {kind} ",
+        Part(place.name, place),
+        f", as it was in step {place.step}" if has_changed else "",
+    ]
 
 
 def _unchanged(say: Phrases, value: Value, since: int, change: Change | None) -> Iterator[Finding]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import product
+from itertools import islice, product
 from typing import Any, Final
 
 from engine.checker.parse.syntax import Template
@@ -84,7 +84,8 @@ def summarise(
     losses = interference.losses(say, living(story) if found.waiting else (), found.entry)
     faults = [*losses, *interference.lies(say, told), *interference.other_faults(say)]
     if not found.waiting:
-        findings = [*_in_order(found.findings, crashes), *faults]
+        needed = [each for each in crashes if each.step in found.causes or not found.causes]
+        findings = [*_in_order(found.findings, needed), *(e for e in crashes if e not in needed), *faults]
     elif found.entry is not None:  # Who has the missing value, and then where it was lost.
         findings = [found.findings[0], *crashes, *faults, *found.findings[1:]]
     elif len(crashes + faults) <= _FEW_FAULTS:  # A few faults set the scene for a stall.
@@ -219,6 +220,7 @@ def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
         found.entry, found.findings = loss.entry, loss.findings
         if loss.step:
             found.step, found.label = record.step(loss.step), "an entry is lost"
+    found.stoppage = list(_granted_twice(say, acts))
     found.findings += setbacks(say, causes)
     if earlier := outputs[:-_MAX_OUTPUTS]:
         links = step_links({record.step_of(each).number: Ran(each) for each in earlier})
@@ -230,6 +232,34 @@ def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
         steps = f"steps {record.step_of(pair.one).number} and {record.step_of(pair.other).number}"
         found.further.append(finding("You can also ask ", Part(f"why {steps} differ", pair), "."))
     return found
+
+
+def _granted_twice(say: Phrases, acts: Sequence[Scene]) -> Iterator[Finding]:
+    """Two steps in which a process gives the same answer to two others, whose outputs then conflict.
+
+    Two votes in one term are such a pair. An answer without values would be the same to everybody.
+    """
+    actors, answers = {each.process for each in acts}, dict[object, dict[int, Execution]]()
+    for step in (each for each in say.story.steps if each.letter and each.process not in actors):
+        for each in say.record.commands(step):
+            to = [sent.envelope for sent in say.record.letters.get(each, ())]
+            if (
+                len(to) == 1
+                and step.letter
+                and to[0].receiver == step.letter.envelope.sender
+                and to[0].letter.values
+            ):
+                answers.setdefault((step.process, each.site, to[0].letter), {}).setdefault(to[0].receiver, each)
+    pairs = ([e for to, e in own.items() if to in actors] for own in answers.values())
+    for one, other, *_ in islice((each for each in pairs if each[1:]), 1):
+        first, second = map(say.record.step_of, (one, other))
+        both = (
+            say.does(one),
+            f" in step {first.number}, and also ",
+            say.does(other),
+            f" in step {second.number}.",
+        )
+        yield finding(f"{say.names[first.process]} ", *both, step=second.number, line=other.line)
 
 
 def _pair(say: Phrases, outputs: Sequence[Execution]) -> Differ | None:
@@ -263,7 +293,7 @@ def _disagreement(say: Phrases, pair: Differ) -> Summary | None:
         *origins(say, first),
     ]
     step = say.record.step(parting_step(say.record, first) or first.other.step)
-    return Summary(step, "where they differ", findings, list(interference.ignored(say, readers)))
+    return Summary(step, "where they differ", findings, further=list(interference.ignored(say, readers)))
 
 
 def _output(say: Phrases, output: Execution, is_alone: bool) -> Iterator[Finding]:

@@ -37,7 +37,8 @@ def finding_lines(answer: Answer) -> Iterator[tuple[str, str]]:
 
 def hanging_indent(paragraph: str) -> str:
     """What the further lines of a report's paragraph begin with."""
-    return " " * 5 if paragraph.startswith(" ") else ""
+    is_step = paragraph.partition(". ")[0].isdecimal()  # A number of three digits leaves no space before it.
+    return " " * 5 if paragraph.startswith(" ") or is_step else ""
 
 
 def answer_objects(inquiry: Inquiry, first: Answer) -> list[dict[str, object]]:
