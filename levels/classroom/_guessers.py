@@ -35,9 +35,8 @@ MOVES: Final = 300
 METHOD: Final = (
     f"for “guessing earns”, {GUESSERS} simulated students choose at random, take no hint, and give up after "
     f"{FAILURES} failures at one stage ({SLOW_FAILURES} in slow levels). Except with cards, they then "
-    "try as often again, "
-    f"repeating no failure, and learn a series of cases in up to {MOVES} moves, over several attempts. "
-    "The figure is their median mark. A student with more patience can earn more"
+    f"try as often again, repeating no failure, and learn a series of cases in up to {MOVES} moves, over "
+    "several attempts. The figure is their median mark. A student with more patience can earn more"
 )
 
 

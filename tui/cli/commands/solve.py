@@ -164,15 +164,11 @@ def text(file: str, number: int, solution: Solution) -> str:
 def _how_to_claim(playing: PlayableStage, solution: Solution) -> Iterator[str]:
     """What the game asks of a player whose goal is impossible."""
     if solution.verdict == "impossible" and (claim := playing.stage.claim):
-        proof = (
-            ""
-            if claim.shown
-            else ", and answer the cases that follow"
-            if claim.play
-            else ", and give the number"
-        )
-        first = "try your best plan, and then " if claim.shown else ""
-        yield f"  To win, {first}claim that it is impossible{proof}."
+        if claim.shown:
+            yield "  To win, try your best plan, and then claim that it is impossible."
+        else:
+            proof = "answer the cases that follow" if claim.play else "give the number"
+            yield f"  To win, claim that it is impossible, and {proof}."
 
 
 def solve_files(

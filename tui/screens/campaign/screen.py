@@ -66,7 +66,7 @@ class CampaignScreen(GameScreen):
         new = unseen(game.home, game.pack, game.lesson, overview.progress)
         following = next_in_lecture(game.pack, overview.progress, overview.next)
         self._lecture = Road(game.pack, overview.progress, following, game.ascii, new)
-        self._pages = {
+        self._pages: dict[Track, PageList] = {
             track: (PageList if track.has_pages else SecondPath)(
                 game.pack, game.home, self._progress, game.ascii, track
             )
