@@ -26,7 +26,7 @@ def opening(level):
 
 def test_the_last_step_stays_and_the_middle_goes():
     link = (Part("it", Question()),)
-    answer = Answer("", (Finding(()), *(Finding(link, step) for step in range(1, 9)), Finding(link)))
+    answer = Answer("", (Finding(()), *(Finding(link, step) for step in range(1, 9)), Finding(link)), 8)
     assert opening_of(answer, [1, 9, *[1] * 8], 4, True) == [0, 2, 7, 8]
     assert first_link(answer, [0, 2, 7, 8]) == 2
     assert opening_of(answer, [1] * 10, 4, False) == [0, 1, 2, 3]
