@@ -5,7 +5,7 @@ from typing import Final
 from engine._versions import Since
 from engine.checker._releases import Release
 
-NEWEST_PACK: Final = 7
+NEWEST_PACK: Final = 8
 
 
 class PackFormat(int):
@@ -26,6 +26,8 @@ class PackFormat(int):
     has_compiled_enemy = Since(5)
     has_display_keys = Since(6)
     """Its copies of the campaign's levels have the keys that 0.6.0 rejects."""
+    has_corrected_goals = Since(8)
+    """Its copies of `high-watermark` and `expired-lease` accept the harmless protocols that 0.8.0 refutes."""
 
     @property
     def releases(self) -> tuple[Release, ...]:
@@ -40,6 +42,7 @@ _RELEASES: Final[dict[int, tuple[Release, ...]]] = {
     5: (Release.V0_6,),
     6: (Release.V0_7,),
     7: (Release.V0_8,),
+    8: (Release.V0_9,),
 }
 
 

@@ -41,6 +41,9 @@ class _Capabilities:
 
     attacks_with_stale_replies = Since(8)
 
+    reaches_its_bounds = Since(9)
+    """Some runs use every client and every crash that a fault model allows."""
+
 
 class Release(_Capabilities, IntEnum):
     V0_4 = 4
@@ -48,6 +51,7 @@ class Release(_Capabilities, IntEnum):
     V0_6 = 6
     V0_7 = 7
     V0_8 = 8
+    V0_9 = 9
 
     def __str__(self) -> str:
         return f"0.{self.value}.0"

@@ -182,7 +182,7 @@ def one_request(day):
     assert [len(day.sent(by=0)), len(day.got(to=0)), len(day.states[1].debits)] == [1, 1, 1]
 
 
-@says("the first request did not reach the clerk in time, so the second was new and he paid once")
+@says("the clerk had not acted on the first request, so the second was new and he paid once")
 def second_request(day):
     assert day.got(to=1)[0].serial == day.sent(by=0)[1].serial
     assert len(day.states[1].debits) == 1

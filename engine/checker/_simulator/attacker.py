@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Literal, Protocol
 
 from engine.checker.replay.counterexample import Counterexample
+from engine.checker.search._reach import Reach
 from engine.checker.setup import Setup
 
 EnemyKind = Literal["compiled", "python"]
@@ -17,6 +18,10 @@ class Attacker(Protocol):
     @property
     def steps(self) -> int:
         """The number of steps simulated so far."""
+
+    @property
+    def reach(self) -> Reach:
+        """How far its runs have got, or all zeros if that is not known."""
 
     @property
     def saturated(self) -> set[str]:

@@ -19,6 +19,7 @@ from engine.checker.replay.counterexample import Counterexample, simulated_world
 from engine.checker.replay.plans import Plan, PlannedStep
 from engine.checker.replay.recovery import SERVICE_HURRY, TIMEOUTS_PER_STEP
 from engine.checker.run.typed_machine import TypedMachine
+from engine.checker.search._reach import Reach
 from engine.checker.search.asynchronous.progress import (
     MAX_LETTERS,
     MAX_TIMEOUTS,
@@ -81,11 +82,12 @@ class CompiledAttacker:
         self._unreached = dict(enumerate(translation.lines))
         self._setup_data, self._seeds = cache(setup_data), count(1)
         self._own_seeds = dict.fromkeys(schedule.TARGETED_SHARES, count(-1, -1)) | {
-            "staleReplies": count(2**30)
+            "staleReplies": count(2**30),
+            "marathons": count(2**29),
         }
         """Separate seeds for each release's new strategies, so that the older ones keep theirs."""
         self._has_tried_outages = False
-        self.steps, self.saturated = 0, set[str]()
+        self.steps, self.reach, self.saturated = 0, Reach(), set[str]()
 
     @property
     def never_ran(self) -> tuple[int, ...]:
@@ -140,6 +142,7 @@ class CompiledAttacker:
         )
         for job, reply in zip(jobs, self._workers.results(messages), strict=False):
             self.steps += reply["steps"]
+            self.reach = self.reach.joined(Reach(**reply["reach"]))
             self.saturated.update(reply["saturated"])
             for block in reply["blocks"]:
                 self._unreached.pop(block, None)

@@ -50,7 +50,10 @@ ballots, in the fault model whose traitors can tell any lie.
 TARGETED_SHARES: Final = {"races": 0.2, "stalling": 0.15, "underLoad": 0.15, "lookalikes": 0.15}
 """The steps of each strategy that follows the longer attack, as a share of that attack's steps."""
 STALE_REPLIES_SHARE: Final = 0.05
-"""The same for the strategy "staleReplies", which comes last."""
+"""The same for the strategy "staleReplies", which follows them."""
+MARATHON_STAGES: Final = 150
+MARATHON_STEPS: Final = 800
+"""The most stages (clients or crashes) of a marathon that one job contests, and its steps for each."""
 STRINGS_PER_STEP: Final = 200
 LONGER_STRINGS_PER_STEP: Final = 2
 """How many extra strings a job may make for each step that it was given, before it ends.
@@ -76,8 +79,8 @@ CONTINUATION_STEPS: Final = 25_000
 class Job(NamedTuple):
     """A worker's unit of work: attack a setup for some steps, with a strategy of `js/search/strategies.js`.
 
-    A job of outages tries only one `part` of them. With `shorter_than`, a job returns the shortest failure that
-    it finds, instead of the first.
+    A job of outages or marathons tries only one `part` of them. With `shorter_than`, a job returns the shortest
+    failure that it finds, instead of the first.
     """
 
     setup: Setup
@@ -141,7 +144,17 @@ def targeted(weather: Weather, effort: int, has_failed: bool = False) -> list[Jo
     if weather[0].enemy.asynchronous and weather[0].release.attacks_with_stale_replies:
         each = int(steps * STALE_REPLIES_SHARE) // len(weather)
         jobs += _in_turn(_jobs(setup, "staleReplies", each) for setup in weather)
-    return jobs
+    return jobs + _in_turn(map(_marathons, weather))
+
+
+def _marathons(setup: Setup) -> list[Job]:
+    """The jobs that use every client and crash. Edge cases get them in full, since they set the bounds."""
+    enemy, clients = setup.enemy, len(setup.service.requests) if setup.service else 0
+    if not setup.release.reaches_its_bounds or not (clients or (enemy.asynchronous and enemy.crashes)):
+        return []
+    stages = max(clients, enemy.crashes)
+    parts = -(-stages // MARATHON_STAGES)
+    return [Job(setup, "marathons", MARATHON_STEPS * stages // parts, part, parts) for part in range(parts)]
 
 
 def _targeted_strategies(weather: Weather) -> tuple[str, ...]:

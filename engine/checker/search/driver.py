@@ -321,4 +321,5 @@ class _Driver:
             results=results,
             simulated=self._attacker.steps,
             never_ran=self._attacker.never_ran if tested and not failure else (),
+            reach=self._attacker.reach if self._attacker.reach.steps else None,
         )

@@ -10,6 +10,7 @@ from engine.checker.run.typed_machine import TypedMachine
 from engine.checker.seals import Seal
 from engine.checker.search._edge_cases import EdgeSetup, edge_weather
 from engine.checker.search._few_clients import FewClients, with_clients
+from engine.checker.search._reach import Reach
 from engine.checker.search.verdicts import Result, Verdict
 from engine.checker.setup import Letter, Narrow, Orders, Setup
 from engine.checker.values import FrozenDict, items_of
@@ -34,6 +35,8 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
         data |= {"results": list(verdict.results), "simulated": verdict.simulated}
     if verdict.never_ran:
         data["never ran"] = list(verdict.never_ran)
+    if verdict.reach:
+        data["reach"] = list(verdict.reach)
     if error := verdict.error:
         data["error"] = [str(error), error.line, error.origin]
     if attack := verdict.attack:
@@ -63,6 +66,7 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
             results=tuple(data.get("results", ())),
             simulated=int(data.get("simulated", 0)),
             never_ran=tuple(map(int, data.get("never ran", ()))),
+            reach=Reach(*map(int, data["reach"])) if "reach" in data else None,
         )
         if not set(verdict.results) <= set(get_args(Result)):
             return None

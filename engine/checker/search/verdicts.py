@@ -9,6 +9,7 @@ from typing import Final, Literal
 
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search._helpers import Helpers, has_helpers
+from engine.checker.search._reach import Reach
 from engine.checker.search._symmetry import is_mirror_image
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
 from engine.checker.search.random_runs import random_attack
@@ -48,6 +49,7 @@ class Verdict:
         results: one for each fault model, up to the first that fails.
         simulated: the number of steps that the simulator has taken.
         never_ran: of a win that is only tested, the lines of the protocol that no simulated run has reached.
+        reach: how far the simulator's runs have got, if that is known.
     """
 
     holds: bool | None
@@ -60,6 +62,7 @@ class Verdict:
     results: tuple[Result, ...] = ()
     simulated: int = 0
     never_ran: tuple[int, ...] = ()
+    reach: Reach | None = None
 
 
 @contextmanager

@@ -11,10 +11,10 @@ from engine.checker._by_hand.position import Position
 from engine.checker._by_hand.rules import decide, follow, readers
 from engine.checker.parse.program import Program
 from engine.checker.search.rounds.forgery import situations
-from engine.checker.setup import Setup
+from engine.checker.setup import Goal, Setup
 from engine.grammar import quantity
 from levels.format._art import SpriteName
-from levels.format.field_types import Prose, Sentence, Table, Title
+from levels.format.field_types import Id, Prose, Sentence, Table, Title
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.tables import Names
 
@@ -66,6 +66,10 @@ class AttackTable(Table):
     solution: str = Field("", description="A winning attack. Packs leave it out.")
     par: _Count = Field(description="The fewest moves known.")
     limit: _Count = Field(description="The most moves in an attack.")
+    starter_goals: tuple[Id, ...] = Field(
+        (),
+        description="Goals that only the attack on the starter can break. In other code they may do no harm.",
+    )
     fix: bool = Field(True, description="Whether the player must then fix the code.")
     guide: Sentence | None = Field(None, description="Shown below the editor until the first run.")
     cursor: Annotated[int, Field(ge=1)] = Field(1, description="The line at which the editor opens.")
@@ -78,7 +82,8 @@ class AttackTable(Table):
 
     def gameplay(self) -> dict[str, Any]:
         """What affects play, for the play digest."""
-        return self.model_dump(include={"traitors", "situation", "without", "opening", "limit", "fix"})
+        keys = {"traitors", "situation", "without", "opening", "limit", "fix"}
+        return self.model_dump(include=keys | {"starter_goals"} if self.starter_goals else keys)
 
 
 @dataclass(frozen=True, eq=False)
@@ -96,7 +101,8 @@ class Target:
 
     def start(self, fix: Program | None = None) -> Position:
         """The position after the opening. Each has a world of its own, so threads need not share one."""
-        setup = situations(fix, self.setups)[self.situation] if fix else self.setup
+        is_changed = fix and fix.text != self.starter.text
+        setup = situations(fix, self.setups)[self.situation] if fix and is_changed else self.setup
         opened = follow(Position.start(setup, (fix or self.starter).orders), self.opening)
         return replace(
             opened,
@@ -107,8 +113,10 @@ class Target:
         )
 
 
-def target_of(table: AttackTable, starter: Program, weather: int, setups: tuple[Setup, ...]) -> Target:
-    """Raises `CodeError`. Only `check` plays the solution."""
+def target_of(
+    table: AttackTable, starter: Program, weather: int, setups: tuple[Setup, ...], goals: tuple[Goal, ...]
+) -> Target:
+    """`goals` include the `starter_goals`. Raises `CodeError`. Only `check` plays the solution."""
     fitting = [at for at, each in enumerate(setups) if set(each.enemy.traitors) == set(table.traitors)]
     if setups[0].enemy.twins:
         refuse(("attack", "weather"), "a player cannot be limited to twins: name a weather with any lies")
@@ -126,7 +134,10 @@ def target_of(table: AttackTable, starter: Program, weather: int, setups: tuple[
     for verb in table.without:
         known(verb, USAGE.keys() - {"deliver"}, "optional move", ("attack", "without"))
     situation = fitting[table.situation - 1]
-    setup, opening = situations(starter, setups)[situation], _script(table.opening, "opening")
+    for id_ in table.starter_goals:
+        known(id_, [each.id for each in goals], "goal", ("attack", "starter_goals"))
+    setup = situations(starter, [replace(each, goals=goals) for each in setups])[situation]
+    opening = _script(table.opening, "opening")
     if played(Position.start(setup, starter.orders), opening, "opening").is_over:
         refuse(("attack", "opening"), "the run is over before the player's first move: shorten the opening")
     if table.forecast:

@@ -114,11 +114,13 @@ class _Reader:
             limits=PROTOCOL_LIMITS,
         )
         self._goals = tuple(goal_of(id_, table, self._goal_words) for id_, table in file.goals.items())
+        only_starter = file.attack.starter_goals if file.attack else ()
+        goals = tuple(each for each in self._goals if each.id not in only_starter)
         roles = {id_: self._role(id_, table) for id_, table in file.roles.items()}
         is_large = len(page.cast) > _SMALL_CAST
         road = _WIDE_ROAD if is_large or any(each.links for each in file.weather) else _ROAD
         calm = Setup(
-            page.cast, roles, {}, {}, self._constants, self._goals, Enemy(), page.rounds, road,
+            page.cast, roles, {}, {}, self._constants, goals, Enemy(), page.rounds, road,
             prompt=False, sealed=False, loopback=True, typed=True, links=self._links(),
             drops_bad_lies=page.drops_bad_lies,
         )  # fmt: skip
@@ -309,7 +311,7 @@ class _Reader:
             setups = weathers[at].setups
             if scored.service and not table.fix and table.situation > len(setups):  # A dare with an edge case.
                 setups += tuple(edge_setups(setups))
-            return target_of(table, starter, at, setups)
+            return target_of(table, starter, at, setups, self._goals)
         except CodeError as error:
             if error.origin[:1] in ((), (IN_PROTOCOL,)):
                 refuse(("page", "starter"), f"in line {error.line} of this protocol: {error}")

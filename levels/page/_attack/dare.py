@@ -124,7 +124,7 @@ def dare_file(level: Level, dare: Dare, origin: str, title: str) -> dict[str, An
     weather, setup = page.weathers[dare.weather], setups_in(page, dare.weather)[dare.situation]
     table = {key: each for key, each in level.data["page"].items() if key != "cards"}
     alike = [each for each in weather.setups if each.enemy.traitors == setup.enemy.traitors]
-    cases = {}
+    cases, only_starter = {}, page.target.table.starter_goals if page.target else ()
     if isinstance(setup, EdgeSetup) and setup.service:  # Only an edge case can have the ticket 0.
         cases["edge_case"] = [level.data["edge_case"][setup.case]]
         alike.append(setup)
@@ -135,6 +135,7 @@ def dare_file(level: Level, dare: Dare, origin: str, title: str) -> dict[str, An
         **puzzle_head(level, digest, title, f"From “{level.title}”.", "this protocol"),
         **{key: level.data[key] for key in _COPIED if key in level.data},
         **cases,
+        "goals": {id_: each for id_, each in level.data["goals"].items() if id_ not in only_starter},
         "page": {**table, "starter": dare.protocol},
         "attack": {
             "goal": shorten(f"Break “{page.file.page.goal}”", _MAX_GOAL),

@@ -52,7 +52,8 @@ def with_own_attack(ruling: Ruling, attack: Sequence[Decision]) -> Ruling:
     if not (target and attack and ruling.program) or ruling.passed < target.weather:
         return ruling
     end = rematch(target, attack, ruling.program).end
-    if not end.is_broken:
+    failure = end.trace.failure if end.is_broken else None
+    if failure is None or failure.goal in target.table.starter_goals:
         return ruling
     setup = ruling.setups[sum(len(each.setups) for each in page.weathers[: target.weather]) + target.situation]
     results = *ruling.verdict.results[: target.weather], "fails"

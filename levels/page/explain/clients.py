@@ -18,6 +18,7 @@ from levels.page.explain.story import Scene, Story
 
 _MAX_NODES: Final = 5_000
 _MAX_REPLIES: Final = 2
+_BATCH: Final = 20
 
 
 class Reply(NamedTuple):
@@ -68,13 +69,15 @@ class ClientView:
         """The indices in the history of the outputs that are needed to break a goal.
 
         Each output is erased in turn, and stays erased if the last step breaks the goal for the same item.
-        One may be needed only until a later one is gone, so there are two passes.
+        One may be needed only until a later one is gone, so there are two passes. In a long run, they are
+        first erased in batches, which is quicker.
         """
         entries, last = self._history.entries, self._story.steps[-1]
         outputs = [at for at, each in enumerate(entries) if each.letter.kind not in CLIENT_EVENTS]
         kept, item = list(range(len(entries))), self._broken_for(goal, list(entries))
-        for erased in (at for at in (*outputs, *outputs) if at in kept):
-            fewer = [at for at in kept if at != erased]
+        batches = [outputs[at : at + _BATCH] for at in range(0, len(outputs) - _BATCH, _BATCH)]
+        for erased in (each for each in batches + [[at] for at in outputs] * 2 if each[0] in kept):
+            fewer = [at for at in kept if at not in erased]
             earlier = [entries[at] for at in fewer if self._steps[at] is not last]
             is_same = item is not None and self._broken_for(goal, [entries[at] for at in fewer]) == item
             if is_same and self._broken_for(goal, earlier) is None:

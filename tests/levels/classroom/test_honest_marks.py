@@ -31,7 +31,7 @@ def desk(tmp_path, monkeypatch):
 
 def week(*ids, points="solved = 4\nper_star = 2"):
     Path("week").mkdir()
-    head = f'format = 7\nid = "week"\ntitle = "Week"\norder = {list(ids)}\n[points]\n{points}\n'
+    head = f'format = 8\nid = "week"\ntitle = "Week"\norder = {list(ids)}\n[points]\n{points}\n'
     Path("week/pack.toml").write_text(head, encoding="utf-8")
     return open_pack("week")
 

@@ -3,7 +3,7 @@
 from itertools import groupby
 from typing import Final
 
-from engine.grammar import full_stop, join_names
+from engine.grammar import full_stop, join_names, quantity
 from levels.page._judging.enemies import is_stand_in, slower_warning
 from levels.page._notes.inputs import counted_inputs, proof_limit, proof_scope
 from levels.page._notes.unsupported import further_unsupported
@@ -30,6 +30,17 @@ def never_ran_note(ruling: Ruling) -> str:
     if len(lines) == 1:
         return f"Line {lines[0]} never ran, so it is untested."
     return f"Lines {join_names(ranges)} never ran, so they are untested."
+
+
+def reach_note(ruling: Ruling) -> str:
+    """Says how far the simulated runs have got; "" if proofs cover every run, or if it is not known."""
+    reach = ruling.verdict.reach
+    if not (reach and ruling.tested):
+        return ""
+    counts = (reach.clients, "client"), (reach.crashes, "restart"), (reach.deaths, "death")
+    most = join_names([quantity(count, noun) for count, noun in counts if count])
+    longest = f"The longest run had {reach.steps:,} steps."
+    return f"{longest} Runs had up to {most}." if most else longest
 
 
 def mistake_list(ruling: Ruling) -> list[str]:

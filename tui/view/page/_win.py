@@ -6,7 +6,7 @@ from engine.grammar import upper
 from levels.page.briefing import bounds, measure_meanings
 from levels.page.caveats import caveats
 from levels.page.rulings import Ruling
-from tui.view.page._notes import never_ran_note, scope_note
+from tui.view.page._notes import never_ran_note, reach_note, scope_note
 from tui.view.page.results import amounts, longer_offer, mark, score_note, score_table, search_limit, unbroken
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, wrap
@@ -57,7 +57,7 @@ def detail_lines(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: 
     for row in (verdicts[:4], verdicts[4:]):  # Wrapping could separate a mark from its weather.
         yield from paragraph(" ".join(row), width, "gold" if ruling.tested else "loyal")
     yield from paragraph(scope_note(ruling), width)
-    limits = unbroken(ruling), search_limit(ruling), *caveats(ruling), longer_offer(ruling)
+    limits = unbroken(ruling), reach_note(ruling), search_limit(ruling), *caveats(ruling), longer_offer(ruling)
     yield from paragraph(" ".join(limits), width)
     yield from paragraph(never_ran_note(ruling), width, "gold")
     if table := list(score_table(ruling, winners, width, glyphs)):

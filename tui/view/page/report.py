@@ -14,7 +14,7 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
 from tui.view.page._board.recorded import turning_point_picture
-from tui.view.page._notes import enemy_note, mistake_list, never_ran, never_ran_note, scope_note
+from tui.view.page._notes import enemy_note, mistake_list, never_ran, never_ran_note, reach_note, scope_note
 from tui.view.page._why.opening import first_link, opening_of
 from tui.view.page._why.subjects import promise_answer
 from tui.view.page._why.text import answer_objects, finding_lines, follow, hanging_indent
@@ -52,7 +52,7 @@ def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) ->
         yield tried(ruling)
     if ruling.verdict.holds:
         yield " ".join((tried(ruling), *caveats(ruling)))
-        yield from filter(None, (never_ran_note(ruling), enemy_note(ruling)))
+        yield from filter(None, (reach_note(ruling), never_ran_note(ruling), enemy_note(ruling)))
         if ruling.best:
             yield _scores(ruling)
         if ruling.name:
@@ -183,6 +183,7 @@ def as_object(level: str, ruling: Ruling, why: Sequence[int] = ()) -> dict[str, 
         "inputs": proved_inputs(ruling.page),
         "undecided": [each.title for each in ruling.tested],
         "simulated": ruling.verdict.simulated,
+        "reach": ruling.verdict.reach and ruling.verdict.reach._asdict(),
         "never_ran": list(never_ran(ruling)),
         "enemy": ruling.enemy,
         "caveats": list(caveats(ruling)),

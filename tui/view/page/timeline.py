@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from engine.checker._abbreviations import shortened, shortened_together
+from engine.grammar import quantity
 from levels.page.explain.clients import Client, ClientView
 from levels.page.explain.story import DEATH, Story
 from tui.view.panels.canvas import Canvas
@@ -11,6 +12,8 @@ from tui.view.panels.cells import cell_len
 from tui.view.panels.glyphs import Glyphs
 from tui.view.panels.lines import InkLine, fit, wrap
 
+_MAX_CLIENTS: Final = 16
+"""Before the latest clients, only those without a reply, or with a conflicting one, get a row."""
 _MAX_STRIDE: Final = 6
 _TICKS: Final = (1, 2, 5, 10, 20, 50, 100, 200, 500, 1000)
 
@@ -63,7 +66,12 @@ class Timeline:
 
         Each belongs to the step in which its client first asks, or in which a server dies.
         """
-        for client in self._clients:
+        recent = self._clients[-_MAX_CLIENTS:]
+        shown = [each for each in self._clients if each in recent or not _is_unremarkable(each)]
+        if hidden := len(self._clients) - len(shown):
+            text = f"({quantity(hidden, 'earlier client')} left out)"
+            yield _Row(self._clients[0].asked[0][0], ((f"  {text}", "muted"),))
+        for client in shown:
             yield from (_Row(client.asked[0][0], line) for line in self._lines(client))
         for step in (each for each in self._story.steps if each.event == DEATH and self._selected):
             canvas, text = Canvas(self._width, 1), f"{self._story.names[step.process]} stops for good"
@@ -101,6 +109,10 @@ class Timeline:
         for y, (step, text, tone) in enumerate(notes, 1):
             canvas.put(max(9, self._x(step) + 1 - cell_len(text)), y, text, tone)
         return canvas.lines()
+
+
+def _is_unremarkable(client: Client) -> bool:
+    return bool(client.replies) and not any(each.conflicts for each in client.replies)
 
 
 def _where(client: Client) -> str:

@@ -7,6 +7,7 @@ from engine.checker._earlier.enemy.shrinking import replayed, shrunk
 from engine.checker._earlier.enemy.simulator import Simulator
 from engine.checker._simulator.attacker import Weather
 from engine.checker.replay.counterexample import Counterexample, simulated_world
+from engine.checker.search._reach import Reach
 from engine.checker.search.fault_models import is_timely
 from engine.checker.setup import Orders, Setup
 
@@ -26,6 +27,7 @@ class PythonAttacker(Simulator):
     """An `Attacker`."""
 
     never_ran: tuple[int, ...] = ()
+    reach = Reach()
 
     def __init__(self, orders: Orders, is_cancelled: Callable[[], bool]) -> None:
         super().__init__(orders, is_cancelled)

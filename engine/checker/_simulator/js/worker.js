@@ -68,7 +68,7 @@ function attack(world, { strategy, steps, seed, part, parts, shorter_than: short
     shorterThan &&= failure?.run.length ?? 0;
   } while (shorterThan);
   const blocks = [...coverage.blocks.keys()].filter((block) => coverage.blocks[block]);
-  return { plan, steps: budget.steps, blocks, saturated: [...world.goals.saturated] };
+  return { plan, steps: budget.steps, reach: budget.reach, blocks, saturated: [...world.goals.saturated] };
 }
 
 /** @param {() => void} search */

@@ -303,9 +303,25 @@ def _output(say: Phrases, output: Execution, is_alone: bool) -> Iterator[Finding
     """
     step = say.record.step_of(output)
     yield _described(say, output, say.does(output))
-    yield from indented(copied_seals(say, step))
+    yield from indented([*copied_seals(say, step), *_other_tallies(say, output)])
     if step.letter and (sender := say.record.cause_of(step)) and (is_alone or not _variables(say, output)):
         yield _described(say, sender, Part(f"sends that {step.event}", Ran(sender)))._replace(depth=1)
+
+
+def _other_tallies(say: Phrases, output: Execution) -> Iterator[Finding]:
+    """A collection to which a handler adds its sender, but on which its output does not depend.
+
+    That is how a missing check for a quorum looks.
+    """
+    record, step = say.record, say.record.step_of(output)
+    if not step.letter or step.letter.envelope.sender < 0:
+        return
+    sender, read = say.names[step.letter.envelope.sender], {each.name for each in all_inputs(record, output)}
+    for name in (each for each in say.story.role(step.process).variables if each not in read):
+        now = Value(step.process, name, step.number, output.time)
+        before, after = record.read(replace(now, time=0)), record.read(now)
+        if isinstance(before, frozenset) and isinstance(after, frozenset) and sender in after - before:
+            yield finding("It has just counted that sender: ", say.value(now), ".", step=step.number)
 
 
 def _value_of(say: Phrases, output: Execution) -> Iterator[Finding]:

@@ -1,4 +1,4 @@
-"""The strategies and the limit on strings that the rules of 0.7.0 and 0.8.0 add to the search."""
+"""The strategies and the limit on strings that the rules since 0.7.0 add to the search."""
 
 from pathlib import Path
 
@@ -58,7 +58,7 @@ def test_paxos_without_the_bug_wins():
     ("id", "added"),
     [
         ("hung-vote", {"races", "stalling"}),
-        ("high-watermark", {"underLoad", "staleReplies"}),
+        ("high-watermark", {"underLoad", "staleReplies", "marathons"}),
         ("town-crier", {"lookalikes"}),
     ],
 )

@@ -42,7 +42,8 @@ def test_a_step_of_three_digits_has_a_hanging_indent():
     ("level", "first", "told"),
     [
         ("council", r"calls retreat\(\)", "They differ"),
-        ("archive", "In step 12", "input password [#8], as it was in step 3"),
+        ("archive", "In step 12", "input password [#9], as it was in step 3"),
+        ("archive", "In step 12", "It has just counted that sender: acks = {S1}"),
         soak("head-count", "In step", ") again, and calls post("),
         soak("ticket-office", "In step", "In step 256 [#"),
         soak("five-scribes", r"sends VOTE\(theirs=\d\) to S\d", "and also sends VOTE"),

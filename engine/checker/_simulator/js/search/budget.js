@@ -15,6 +15,8 @@ export class Budget {
   longestRun = Infinity;
   /** The limit on new strings. Making one counts as one operation, but takes as long as dozens of others. */
   maxStrings = Infinity;
+  /** The most that any one run has used, as in `_reach.py`. */
+  reach = { steps: 0, clients: 0, crashes: 0, deaths: 0 };
 
   /**
    * @param {import("../model/machine.js").Machine} machine

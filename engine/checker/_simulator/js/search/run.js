@@ -107,6 +107,7 @@ export class Run {
     if (world.faults.asynchronous) network.noteSent(earlier);
     this.lastStep = { event, crash, before: this.lastStep };
     this.length++;
+    this.#noteReach(event);
     if (event.type === DEATH || event.type === PARTITION) network.take((each) => !state.canArrive(each));
     else if (
       crash === NO_CRASH &&
@@ -121,6 +122,17 @@ export class Run {
     }
     if (state.later.length > world.setup.capacity || this.length > this.budget.longestRun) throw ABANDONED;
     return sent;
+  }
+
+  /** @param {Event} event the latest */
+  #noteReach(event) {
+    const { budget: { reach }, state: { history, crashes, down } } = this;
+    reach.steps = Math.max(reach.steps, this.length);
+    reach.crashes = Math.max(reach.crashes, crashes);
+    if (history) reach.clients = Math.max(reach.clients, history.clients.length);
+    if (event.type === DEATH) {
+      reach.deaths = Math.max(reach.deaths, this.world.processes.filter((each) => has(down, each)).length);
+    }
   }
 
   /** Runs the handlers that are due at once: at the start, after a crash, and at dawn. */

@@ -13,6 +13,7 @@ import { Race, stall, supportIn } from "./delays.js";
 import { Episodes } from "./episodes.js";
 import { perform, talkLength } from "./instructions.js";
 import { warmUp, withBurst } from "./load.js";
+import { marathon } from "./marathon.js";
 import { BLACKOUT, deliverInOrder, during, partialOutages } from "./outages.js";
 import { edited, renamed } from "./playbook.js";
 import { probe, probeWithOldConversations, probeWithOldMessages } from "./probes.js";
@@ -36,7 +37,7 @@ import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES } f
 /**
  * @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" |
  *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "harassment" | "races" | "stalling" |
- *   "underLoad" | "lookalikes" | "staleReplies"} Strategy
+ *   "underLoad" | "lookalikes" | "staleReplies" | "marathons"} Strategy
  */
 
 export class Strategies {
@@ -48,7 +49,7 @@ export class Strategies {
    * @param {World} world
    * @param {Budget} budget
    * @param {Random} random
-   * @param {(index: number) => boolean} isOwn which of the outages are this job's
+   * @param {(index: number) => boolean} isOwn which of the outages, or of a marathon's stages, are this job's
    */
   constructor(world, budget, random, isOwn) {
     this.world = world;
@@ -224,7 +225,35 @@ export class Strategies {
     }
   }
 
+  // Any network.
+
+  /** Plays runs that use up every client and crash, and contests each of their stages, from the last one back. */
+  marathons() {
+    for (let hasFavourites = false;; hasFavourites = !hasFavourites) {
+      /** @type {Run[]} */
+      const stages = [];
+      unlessAbandoned(() => {
+        for (const stage of marathon(this.#newRun(), this.random, hasFavourites)) stages.unshift(stage);
+      });
+      for (const stage of stages.filter((_, at) => this.isOwn(at))) {
+        unlessAbandoned(() => this.#contend(stage));
+      }
+    }
+  }
+
   // What they are made of.
+
+  /**
+   * Goes on with a short run of the kind that suits the network, and checks that it recovers.
+   * @param {Run} run
+   */
+  #contend(run) {
+    const { world, random, steering } = this;
+    if (world.faults.asynchronous) this.#playEpisodes(run, new Archive(world));
+    else if (world.isTimely) timelyRun(run, random, steering);
+    else new Schedule(run, random, this.traitors).play(steering);
+    this.#checkRecovery(run);
+  }
 
   #newRun() {
     this.budget.spend();

@@ -262,6 +262,12 @@ export const LOAD = {
   chanceOfProbe: 0.7,
 };
 
+export const MARATHON = {
+  /** Outside a service: how many messages arrive between two crashes, and the chance that one is lost. */
+  deliveries: [0, 1, 1, 2, 4],
+  chanceOfLoss: 0.3,
+};
+
 export const LIES = {
   /** How many lies are drawn, to find one that its receiver does not ignore. */
   tries: 6,
