@@ -136,7 +136,7 @@ def target_of(
     situation = fitting[table.situation - 1]
     for id_ in table.starter_goals:
         known(id_, [each.id for each in goals], "goal", ("attack", "starter_goals"))
-    setup = situations(starter, [replace(each, goals=goals) for each in setups])[situation]
+    setup = situations(starter, tuple(replace(each, goals=goals) for each in setups))[situation]
     opening = _script(table.opening, "opening")
     if played(Position.start(setup, starter.orders), opening, "opening").is_over:
         refuse(("attack", "opening"), "the run is over before the player's first move: shorten the opening")
