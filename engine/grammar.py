@@ -21,6 +21,10 @@ def with_verb(names: Sequence[str], singular: str, plural: str) -> str:
     return f"{join_names(names)} {plural if len(names) > 1 else singular}"
 
 
+def without_article(name: str) -> str:
+    return name.removeprefix("the ")
+
+
 def with_article(noun: str) -> str:
     """The noun after “a” or “an”. It goes by the spelling, with a few exceptions such as “user”."""
     takes_an = noun.startswith((*"aeiou", "hour", "heir")) and not noun.startswith(("uni", "us", "eu"))

@@ -12,6 +12,7 @@ from pathlib import Path
 import grimp
 import pytest
 
+from levels.format.campaign import shipped
 from tests.sources import nodes_of
 
 ROOT = Path(__file__).parents[1]
@@ -140,15 +141,46 @@ def test_only_the_compatibility_tests_use_old_names():
 
 
 READS_OUTSIDE_TEXT = (
-    "engine/checker/run/call_frame.py",  # Python's own errors
-    "levels/classroom/challenge/",  # students' programs, and their tracebacks
-    "levels/classroom/exchange.py",  # a lecturer's story
-    "levels/classroom/grading/history.py",  # results that earlier releases wrote
-    "levels/format/poke_text.py",  # what a player types
-    "levels/io/toml_syntax.py",  # tomli's errors
-    "tui/capture/",  # Rich's SVG
-    "tui/web/page/clients.py",  # npm's output
-    "engine/protocols/two_generals/messengers.py",  # shortens its own letters
+    # What a player or a student types.
+    "engine/checker/_by_hand/decisions.py",
+    "engine/checker/parse/outline.py",
+    "levels/cards/text/file.py",
+    "levels/format/poke_text.py",
+    "levels/page/_notes/unsupported.py",
+    "levels/page/cheats.py",
+    "levels/page/rulings.py",
+    "levels/session/earlier_orders.py",
+    "levels/tasks/cluster.py",
+    "tui/plain/_attack.py",
+    "tui/plain/_level_lists.py",
+    "tui/view/page/highlight.py",
+    "tui/widgets/code_editor.py",
+    # What an author writes: names, stories, hints, and the captions of their own protocols.
+    "engine/grammar.py",
+    "levels/format/_nudges.py",
+    "levels/phrases.py",
+    "tui/plain/_words.py",
+    "tui/view/_columns/names.py",
+    "tui/view/panels/lines.py",
+    "tui/view/scenes/orders/focus.py",
+    "tui/view/scenes/ring/picture.py",
+    # Lecturers' files, learning platforms' exports, students' programs, and results of earlier releases.
+    "levels/classroom/",
+    "levels/player_data/backup.py",
+    "tui/cli/commands/grade.py",
+    # The output of other programs.
+    "engine/checker/run/call_frame.py",
+    "levels/format/validation_messages.py",
+    "levels/io/toml_syntax.py",
+    "tui/capture/",
+    "tui/look/glyphs.py",
+    "tui/web/",
+    "engine/protocols/two_generals/messengers.py",  # It shortens its own letters.
+)
+NOT_ENGLISH = re.compile(
+    r"\(\?P?<\w+>|\\[a-zA-Z]|\[[^]]*\]"  # The syntax of a regular expression.
+    r"|\{[\w-]+\}|\|pointing"  # A key in a text.
+    r"|[._/-]\w+|\w+[._/-](?!\s)|strategikon"  # Part of an ID, a file name or a command.
 )
 SEARCHES = {
     "replace",
@@ -174,14 +206,52 @@ def searched_for(node):
     return None
 
 
-def test_no_module_searches_the_text_of_another_for_a_phrase(sources):
+def words_searched_for(nodes):
+    """The literals with an English word that the nodes look for in a text.
+
+    `"word" in x` is left out, since `x` is usually a collection.
+    """
+    for node in nodes:
+        for each in ast.walk(part) if (part := searched_for(node)) else ():
+            text = NOT_ENGLISH.sub("#", each.value) if type(getattr(each, "value", 0)) is str else ""
+            if re.search(r"\b[a-z]{2,} [a-z“]" if isinstance(node, ast.Compare) else r"[A-Za-z][a-z]{2}", text):
+                yield each.value
+
+
+def test_no_module_searches_the_text_of_another(sources):
     found = {
-        (str(file), each.value)
+        (str(file), text)
         for file, nodes in sources.items()
         if not file.as_posix().startswith(READS_OUTSIDE_TEXT)
-        for part in filter(None, map(searched_for, nodes))
-        for each in ast.walk(part)
-        if isinstance(each, ast.Constant) and re.search(r"\b[a-z]{2,} [a-z“]", str(each.value))
+        for text in words_searched_for(nodes)
+    }
+    assert not found
+
+
+@pytest.mark.parametrize(
+    ("code", "is_found"),
+    [
+        ('line.startswith("can")', True),
+        ('line.endswith(" running")', True),
+        ('line.partition("consistency: ")', True),
+        ('re.compile(r"(\\d+) (?:votes|hours)")', True),
+        ('"is lost" in line', True),
+        ('name.endswith(".toml") or id.startswith("panel-") or "key" in table', False),
+    ],
+)
+def test_the_search_for_english_finds_words_and_patterns(code, is_found):
+    assert bool(list(words_searched_for(ast.walk(ast.parse(code))))) is is_found
+
+
+def test_the_board_and_the_title_screen_name_no_level(sources):
+    ids = {each for each in (*shipped().ids, *shipped().successors) if "-" in each}
+    found = {
+        (str(file), word)
+        for file, nodes in sources.items()
+        if file.as_posix().startswith(("tui/view/_columns/", "tui/view/campaign/", "tui/screens/campaign/"))
+        for node in nodes
+        if isinstance(node, ast.Constant)
+        for word in ids.intersection(re.findall(r"[\w-]+", str(node.value)))
     }
     assert not found
 

@@ -9,9 +9,9 @@ import subprocess
 import sys
 
 FOLDER = ".venv"
-MIN_WIDTH = (3, 11)
+OLDEST_PYTHON = (3, 11)
 PYTHON = os.path.join(FOLDER, *(("Scripts", "python.exe") if os.name == "nt" else ("bin", "python")))
-ASKS = "import sys, pip; sys.exit(sys.version_info < %r)" % (MIN_WIDTH,)
+ASKS = "import sys, pip; sys.exit(sys.version_info < %r)" % (OLDEST_PYTHON,)
 
 
 def problem():
@@ -27,7 +27,7 @@ def problem():
     said = done.communicate()[1].decode("ascii", "replace")
     if done.returncode == 0:
         return ""
-    return "it has no pip" if "pip" in said else "its Python is older than %d.%d" % MIN_WIDTH
+    return "it has no pip" if "pip" in said else "its Python is older than %d.%d" % OLDEST_PYTHON
 
 
 def create_with_recent_pip():
@@ -49,10 +49,10 @@ def main():
     found = problem()
     if found == "":
         return
-    if sys.version_info < MIN_WIDTH:
+    if sys.version_info < OLDEST_PYTHON:
         version = "%d.%d" % sys.version_info[:2]
         text = "Strategikon needs Python %d.%d or later, and this is %s: try make play PYTHON=python3.13"
-        sys.exit(text % ((MIN_WIDTH[0], MIN_WIDTH[1], version)))
+        sys.exit(text % ((OLDEST_PYTHON[0], OLDEST_PYTHON[1], version)))
     if found:
         print("%s is made anew: %s." % (FOLDER, found))
         shutil.rmtree(FOLDER)

@@ -22,7 +22,7 @@ jobs:
       - run: make play PYTHON=python ARGS="page $PACKS -o site"
         env:
           PACKS: ${{ inputs.packs }}
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
   deploy:
@@ -36,4 +36,4 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

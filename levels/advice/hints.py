@@ -13,6 +13,7 @@ from engine.configuration import Choice, Subject
 from engine.grammar import upper
 from engine.machine import Machine
 from engine.model import Model
+from engine.oracle.search import EXHAUSTIVE_SEARCH
 from engine.run import Run
 from levels.advice._spoilers import HONESTY_WINS
 from levels.key_text import KeyText
@@ -240,7 +241,7 @@ def _impossible(asked: HintContext, tier: Tier) -> Hint:
             return found or Hint(1, "Look at what stays the same, whatever you choose.")
         case 2:
             # The first line only says that everything was searched, which does not help the player.
-            covered = asked.now.because.rule == "every behaviour covered" and len(proof) > 1
+            covered = asked.now.because.rule == EXHAUSTIVE_SEARCH and len(proof) > 1
             return Hint(2, proof[1] if covered else proof[0])
         case _:
             press = " Claim that it is impossible." if asked.claimable else ""

@@ -65,6 +65,16 @@ def extras() -> Mapping[str, str]:
     return found
 
 
+def real_names() -> dict[str, str]:
+    """A level's ID -> the usual name of its idea."""
+    return dict(_tables()["real-names"])
+
+
+def earlier_paths(chapter: str) -> list[list[str]]:
+    """The main paths that the chapter with this title had in earlier releases."""
+    return list(_tables()["earlier-paths"].get(chapter, ()))
+
+
 def unnumbered() -> tuple[str, ...]:
     """The ids in `levels/unnumbered.toml`."""
     return tuple(tomli.loads((Path(__file__).parents[1] / "unnumbered.toml").read_text("utf-8"))["levels"])

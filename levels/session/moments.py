@@ -19,6 +19,8 @@ MOVE_TITLES: Final = {
 }
 """Moves that change nothing on the board, and the titles of their steps."""
 
+_GOES_BACK = "goes back"
+
 
 @dataclass(frozen=True, slots=True)
 class ReplayStep:
@@ -84,10 +86,10 @@ def replay_steps(match: Session, moves: Sequence[Record]) -> tuple[ReplayStep, .
             found.append(now(f"stage {match.stage + 1}"))
         elif name in (*BACK, "restart", "retry"):
             if match.run is not before:
-                if found[-1].title == "goes back":
+                if found[-1].title == _GOES_BACK:
                     # Merge consecutive undos into one step.
                     found.pop()
-                found.append(now("goes back" if name in BACK else "restarts"))
+                found.append(now(_GOES_BACK if name in BACK else "restarts"))
         elif match.run is not before:
             found.append(now(match.step.position.node.title, match.feedback))
     return tuple(found)

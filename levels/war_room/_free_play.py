@@ -123,11 +123,8 @@ class FreePlayGame(WarRoomGame):
         return replace(super().snapshot(position, common), sentence=goal, promises=())
 
     def verdict_lines(self, position: Position, verdict: Advice) -> tuple[str, ...]:
-        lines = (each.partition("consistency: ")[2] for each in verdict.lines)
-        return (
-            tuple(f"the army {each}" if each.startswith("can") else each for each in lines if each)
-            or verdict.lines
-        )
+        found = (each for each in verdict._findings if each.about == "consistency")
+        return tuple(f"the army {e.words}" if e.is_decided else e.words for e in found) or verdict.lines
 
     def debrief(self, position: Position, limits: SearchLimits) -> Debrief:
         debrief = super().debrief(position, limits)

@@ -1,7 +1,7 @@
 """The oracle in the war room: which properties can still be violated from a position."""
 
-from dataclasses import dataclass, replace
-from typing import Any, Final
+from dataclasses import dataclass, field, replace
+from typing import Any, Final, NamedTuple
 
 from engine.machine import Measure, Timing
 from engine.model import Model
@@ -25,6 +25,14 @@ _SUGGESTED_STATES: Final = 4_000
 """The state limit for `Protocol.suggested`, so that it does not delay the other answers for long."""
 
 
+class _Finding(NamedTuple):
+    """What the oracle says `about` a property, if any. If it `is_decided`, the words go on from a subject."""
+
+    about: str
+    words: str
+    is_decided: bool = False
+
+
 @dataclass(frozen=True, slots=True)
 class Advice:
     """The oracle's answer about a position.
@@ -36,6 +44,7 @@ class Advice:
 
     lines: tuple[str, ...]
     valences: Valences | None
+    _findings: tuple[_Finding, ...] = field(default=(), compare=False, repr=False)
 
 
 def advise(walking: Turns, run: Run[Any], patience: SearchLimits) -> Advice:
@@ -50,36 +59,38 @@ def advise(walking: Turns, run: Run[Any], patience: SearchLimits) -> Advice:
     ):
         short = SearchLimits(min(MAX_WEIGHED, patience.states), patience.stop, patience.on_progress)
         reachable = valences(model, run.now, short)
-    return Advice(_lines(walking, run, patience), reachable)
+    found = _findings(walking, run, patience)
+    return Advice(tuple(f"{e.about}: {e.words}" if e.about else e.words for e in found), reachable, found)
 
 
-def _lines(turns: Turns, run: Run[Any], limits: SearchLimits) -> tuple[str, ...]:
+def _findings(turns: Turns, run: Run[Any], limits: SearchLimits) -> tuple[_Finding, ...]:
     model = turns.protocol
     enemies = _enemies(turns, model)
     if hidden_answers(turns, run):
         bound = secret_bound(Question(run, "agreement", False, enemies, turns.cast))
-        return (
-            f"unknown: {_clause(SECRET_CHOICE.text)}" if bound is None else f"agreement: {_clause(bound.text)}",
-        )
+        return (_Finding("unknown" if bound is None else "agreement", _clause((bound or SECRET_CHOICE).text)),)
     if not enemies:
-        return ("Nobody here can cause faults.",)
+        return (_Finding("", "Nobody here can cause faults."),)
     lines, protocol = [], PROTOCOLS.get(model.machine.id)
     for promise in model.machine.properties():
         question = Question(run, promise.name, False, enemies, turns.cast)
         if promise.kind == "always" and promise.promised:
             measure = "captures" if enemies == {"network"} else attack_measure(model)
-            lines.append(_line(replace(question, measure=measure), limits))
+            lines.append(_finding(replace(question, measure=measure), limits))
         elif protocol is not None and promise.name == protocol.suggested:
-            lines.append(_line(question, replace(limits, states=min(_SUGGESTED_STATES, limits.states))))
-    return tuple(lines) or ("This protocol has no safety property that could be broken.",)
+            lines.append(_finding(question, replace(limits, states=min(_SUGGESTED_STATES, limits.states))))
+    return tuple(lines) or (_Finding("", "This protocol has no safety property that could be broken."),)
 
 
-def _line(question: Question, limits: SearchLimits) -> str:
+def _finding(question: Question, limits: SearchLimits) -> _Finding:
     answer = ask(question, limits)
     if answer.verdict == "unknown" and question.measure is not None and has_known_attack(question):
         why = f" (out of {answer.because.limit})" if answer.because.limit else ""
-        return f"{question.about}: can be broken, lowest cost unknown{why}"
-    return f"{question.about}: {_words(with_probability(question, answer, limits), question.measure)}"
+        return _Finding(question.about, f"can be broken, lowest cost unknown{why}", True)
+    answer = with_probability(question, answer, limits)
+    return _Finding(
+        question.about, _words(answer, question.measure), answer.verdict in ("winnable", "impossible")
+    )
 
 
 def _enemies(turns: Turns, model: Model) -> frozenset[str]:

@@ -1,12 +1,25 @@
-"""The members of the scene that `board_of` gave in 0.7.0, in a level with an overview."""
+"""The scene that `board_of` gave in 0.7.0 in a level with an overview, and its members."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from dataclasses import replace
 from typing import Any, NamedTuple
 
+from levels.stage.snapshot import Snapshot
+from levels.tasks.cases import Cases
 from tui.view._columns.description import World
 from tui.view.panels.drawing import Line
 from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
+
+
+def scene_of(picture: Callable[[], Scene | None], board: Scene | None, snapshot: Snapshot) -> Scene | None:
+    """The board only where 0.7.0 had one, and otherwise the stage's own picture with the board's texts."""
+    model = snapshot.model
+    machine = getattr(getattr(model, "stage", None), "scenario", model)
+    had_board = (snapshot.task or snapshot.part.role == "traitor") and getattr(machine, "processes", 0) != 2
+    if (had_board and not isinstance(model, Cases)) or board is None or (old := picture()) is None:
+        return board
+    return replace(old, headline=board.headline, cause=board.cause, story=board.story)
 
 
 class _Section(NamedTuple):

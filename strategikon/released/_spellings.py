@@ -576,7 +576,7 @@ OLD_SPELLINGS = {
     "tui.view.scenes.exam_pictures": "Evening Fall Read Words",
     "tui.view.scenes.film": "Film MOST_TICKS",
     "tui.view.scenes.hills.gate": "Letter Room sight_of_run",
-    "tui.view.scenes.hills.letters": "Letter sheaves",
+    "tui.view.accounts.letters": "Letter sheaves",
     "tui.view.scenes.knobs": "Room",
     "tui.view.scenes.plans.army": "Ride",
     "tui.view.scenes.plans.post": "Letter listing",

@@ -479,6 +479,9 @@ MOVED = {
     "tui.view.page.logs": "strategikon.released.page_logs",
     "tui.view.scenes.people": "levels.given_names",
     "tui.view.scenes.plans.ballots": "tui.view.protocols.paxos",
+    "tui.view.scenes.hills.letters": "tui.view.accounts.letters",
+    "tui.view.scenes.ring.accounts": "tui.view.accounts",
+    "tui.view.scenes.ring.headline": "tui.view._verdicts.headline",
     "tui.view.scenes.ring._accounts": "tui.view.scenes.ring.accounts",
     "tui.view.scenes.ring._accounts.broadcast": "tui.view.protocols.reliable_broadcast",
     "tui.view.scenes.ring._accounts.computers": "tui.view.protocols.majority_vote",
@@ -596,7 +599,7 @@ SPLIT = {
     "tui.view.panels.lines tui.view.panels.pair tui.view.panels.prose tui.view.panels.rows "
     "tui.view.panels.scene tui.view.panels.timeline levels.stage.snapshot levels.stage.task "
     "levels.session.stars levels.session.debrief",
-    "tui.view.scenes.ring.tents": "tui.view.scenes.ring.headline",
+    "tui.view.scenes.ring.tents": "tui.view._verdicts.headline",
     "tui.web.page.build": "tui.cli.commands.page",
     "tui.view.protocols.lock_service": "tui.view.protocols.ricart_agrawala",
     "tui.view.scenes.schedule.services": "tui.view.protocols.lock_service"
@@ -1676,7 +1679,7 @@ ALIASES = {
     "tui.view.panels.signs": {"Symbol": {"stands_in": "occurs_in"}, "Word": {"stands_in": "occurs_in"}},
     "tui.view.panels.timeline": {"Arrow": {"said": "content_text", "seen": "drawn_column"}},
     "tui.view.scenes.decide.camps": {"Animated": {"next_in_turn": "adjacent_choice"}},
-    "tui.view.scenes.hills.letters": {"LetterGroup": {"way": "fraction_travelled"}},
+    "tui.view.accounts.letters": {"LetterGroup": {"way": "fraction_travelled"}},
     "tui.view.scenes.knobs": {"PlanView": {"hand": "detail_pane", "least_height": "min_height"}},
     "tui.view.scenes.sketch": {"Sketch": {"stand": "sprite_on"}},
     "tui.view.tasks._law_draft": {"Draft": {"does": "decision_of"}},

@@ -235,7 +235,8 @@ def _goal_and_rule(board: Board) -> tuple[str, ...]:
 
 def _story(match: Session) -> str:
     """What the screen shows in place of the story."""
-    board = board_of(match)
+    board, table = board_of(match), match.level and match.level.board
+    board = board.framed if table and table.overview else board
     if match.feedback:
         return board.scene.status(match.feedback) if board.scene else match.feedback
     return (board.scene and board.scene.story) or board.story or without_pointing(board.status)

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from tui.view.scenes.ring.accounts.base import Account
+    from tui.view.accounts.base import Account
 
 
 def missing_reports(account: "Account", process: int, about: tuple[int, ...]) -> dict[int, str]:

@@ -11,7 +11,6 @@ from levels.session.session import Session
 from levels.session.undo import can_undo
 from levels.stage.snapshot import Snapshot
 from levels.stage.task import Task
-from levels.tasks.cases import Cases
 from tui.view import boards, scenes
 from tui.view.board import Board, Panel
 from tui.view.boards.assemble import LazyBoard
@@ -77,13 +76,10 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
 def _released_scene(
     picture: Callable[[], Scene | None], board: Scene | None, snapshot: Snapshot
 ) -> Scene | None:
-    """`Board.scene` in a level with an overview: the board only where 0.7.0 had one, which programs rely on."""
-    model = snapshot.model
-    machine = getattr(getattr(model, "stage", None), "scenario", model)
-    had_board = (snapshot.task or snapshot.part.role == "traitor") and getattr(machine, "processes", 0) != 2
-    if (had_board and not isinstance(model, Cases)) or board is None or (old := picture()) is None:
-        return board
-    return replace(old, headline=board.headline, cause=board.cause, story=board.story)
+    """`Board.scene` in a level with an overview. The game shows `Board.framed` there."""
+    from strategikon.released._overview import scene_of
+
+    return scene_of(picture, board, snapshot)
 
 
 def _in_columns(

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from engine.checker.library import FIND_SEALER, FUNCTIONS, MAKE_SEAL, Misuse, call_method
+from engine.checker.run._guard_advice import GuardAdvice
 from engine.checker.run._place import Place, Value
 from engine.checker.run.call_frame import Frame
 from engine.checker.values import size_of, text_of, total_size
@@ -46,7 +47,9 @@ def unpack(frame: Frame, value: Any, count: int, star: int | None) -> tuple[Any,
     end = star + len(items) - (count - 1)
     if end < star:
         raise Misuse(
-            f"there are too few values here ({len(items)} for {count - 1} names): test their len(…) first"
+            GuardAdvice.of(
+                f"there are too few values here ({len(items)} for {count - 1} names)", "test their len(…) first"
+            )
         )
     return (*items[:star], frame.made(items[star:end]), *items[end:])
 

@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple
 from engine.checker.library import _NUMBER_TOO_LARGE, OPERATORS, Misuse, frozen
 from engine.checker.parse._changes import Extend
 from engine.checker.parse.syntax import CARD_LIMITS, MAX_NUMBER, PROTOCOL_LIMITS, Code, CodeError, Print
+from engine.checker.run._guard_advice import GuardAdvice
 from engine.checker.seals import _MAX_SET_DEPTH
 from engine.checker.values import brief, items_of, nesting, set_depth, size_of, total_size
 
@@ -41,19 +42,22 @@ _TYPE_NAMES: Final = {
     "'NoneType'": "None", "<lambda>()": "the function",
 }  # fmt: skip
 _REMEDIES: Final = {
-    "there is no key": "test with “in” first",
     "'list' and 'set'|'set' and 'list'": "turn the list into a set, with set(…)",
     r"for \+: '(set|dict)'": "join them with |",
     "'set' and '(int|str|bool)'": "put the item in braces, as in {sender}",
     "can only concatenate list": "add a list, as in [item]",
-    "is not in the list": "test with “in” first",
     "'set' object is not subscriptable": "write sorted(…) before the index",
     "'(int|bool)' object is not iterable": "give a list or a set, as in [item], or range(n) to count",
+    "names cannot take": "give one name for each value",
+}
+_GUARDS: Final = {
+    "there is no key|is not in the list": "test with “in” first",
     "empty": "test first that it has an item",
     "index out of range": "test its len(…) first",
-    "names cannot take": "give one name for each value",
     "None": "test for None first, or start with another value",
+    "": "check the values first with if",
 }
+"""The remedies for the other errors, which only guard against a bad value."""
 
 
 _new_tuple: Final = tuple.__new__
@@ -127,12 +131,9 @@ class Frame:
             if self.left < 0:
                 raise self._out_of_work()
         elif isinstance(error, Misuse):
-            raise self.error(str(error)) from None
+            raise self.error(error.args[0]) from None
         elif isinstance(error, TypeError | ValueError | LookupError | ArithmeticError):
-            cause = _cause(error)
-            remedies = (text for pattern, text in _REMEDIES.items() if re.search(pattern, cause))
-            remedy = next(remedies, "check the values first with if")
-            raise self.error(f"this line raises an error ({cause}): {remedy}") from None
+            raise self.error(_with_remedy(_cause(error))) from None
 
     def error(self, message: str) -> CodeError:
         return CodeError(message, self.line, self.code.origin)
@@ -227,6 +228,13 @@ def _added_items(value: Any) -> Any:
     if type(value) is str:
         raise Misuse("in Python, += would add each character of this string: write .append(…)")
     return tuple(value)
+
+
+def _with_remedy(cause: str) -> str:
+    start = f"this line raises an error ({cause})"
+    if remedy := next((text for pattern, text in _REMEDIES.items() if re.search(pattern, cause)), ""):
+        return f"{start}: {remedy}"
+    return GuardAdvice.of(start, next(text for pattern, text in _GUARDS.items() if re.search(pattern, cause)))
 
 
 def _cause(error: Exception) -> str:

@@ -103,7 +103,7 @@ class _Cache:
         watched, meter = self._watch(names), Meter(code.limits.work)
         log, error = logged(code, watched, meter)
         read, touched = _shared(tuple(watched.read), (*watched, *map(_command_of, log)))
-        failure = None if error is None else (error.line, str(error))
+        failure = None if error is None else (error.line, error.args[0])
         return HandlerRun(code, names, read, touched, log, failure, meter.used)
 
     def clear(self) -> None:

@@ -177,7 +177,7 @@ class TypedMachine(OrdersMachine):
         except CodeError as error:
             if error.origin[:1] != (IN_PROTOCOL,):
                 raise
-            kept[ERROR] = kept[ERROR] or (error.line, str(error))
+            kept[ERROR] = kept[ERROR] or (error.line, error.args[0])
             return tuple(kept.get(name, value) for name, value in zip(role.variables, state, strict=True))
 
     def first_values(self, process: int, kept: Kept) -> Variables:
@@ -190,7 +190,7 @@ class TypedMachine(OrdersMachine):
                 names[name] = known[name] if name in known else self._evaluate(code, names)
             except CodeError as error:
                 line = int(code.origin[1]) if code.origin[:1] == (IN_PROTOCOL,) else error.line
-                raise CodeError(str(error), line, code.origin) from None
+                raise CodeError(error.args[0], line, code.origin) from None
         return self.starts.setdefault((process, kept), self.stored(tuple(map(names.get, variables))))
 
     def _evaluate(self, code: Code, names: Mapping[str, Any]) -> Any:

@@ -29,6 +29,7 @@ from engine.oracle.flood_set.explanations import (
 )
 from engine.oracle.flood_set.symmetry import BITS, FloodTransitions, Groups, Move
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
+from engine.oracle.search import EXHAUSTIVE_SEARCH
 from engine.orders import ORDERS, Order
 from engine.properties import find_property
 from engine.protocols.synchronous.flood_set import FloodSet
@@ -206,7 +207,7 @@ class CrashSearch:
     def _impossible(self) -> Answer:
         case = Case(self.question, self.machine, self.left, self.up, self.fallen)
         because, proof = explain_impossible(case, self.states)
-        if not self.question.start.picks and because.rule != "every behaviour covered":
+        if not self.question.start.picks and because.rule != EXHAUSTIVE_SEARCH:
             proof += self._tightness_note()
         return Answer("impossible", because, proof=proof, states=self.states)
 

@@ -4,12 +4,12 @@ The enemy's bookkeeping, such as holding a letter back, is left out. So is a ste
 depend on, unless it changes the variables of a service. `_scenes` builds the full list of steps.
 """
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 from engine.checker._readable import field_texts, readable
 from engine.checker.parse.program import Program, calls_in
+from engine.checker.run._guard_advice import GuardAdvice
 from engine.checker.run.machine import Variables
 from engine.checker.run.prints import Output, printed
 from engine.checker.run.typed_machine import Effect, TypedMachine
@@ -262,7 +262,7 @@ class Story:
         """
         errors = (line.assigned.get(ERROR) for scene in self.scenes for line in scene.lines)
         found = next(filter(None, errors), None) or self.restart_mistake
-        return found and (found[0], re.sub(r"(?<=\)): (test|check) [^:]*$", "", found[1]))
+        return found and (found[0], found[1].cause if isinstance(found[1], GuardAdvice) else found[1])
 
     @property
     def restart_mistake(self) -> tuple[int, str] | None:

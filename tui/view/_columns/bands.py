@@ -95,7 +95,7 @@ class Queue:
         for at, laid in rows.items():
             now = laid if current is None or at < current else self._in_motion(at, current, travelled)
             for x, line, text, style, place in now.pieces:
-                is_plain = style.startswith("plain")
+                is_plain = style.partition(" ")[0] == "plain"
                 (sheet.write if is_plain else sheet.stamp)(x, y + line, text, style)
                 if place:
                     sheet.spots.append(Spot(place, y + line, x, cell_len(text)))

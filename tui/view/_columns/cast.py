@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from itertools import accumulate, pairwise
 from typing import Final, NamedTuple
 
+from engine.grammar import without_article
 from tui.view._columns import pixels
 from tui.view._columns.description import Cell, Figure, Roof
 from tui.view.panels.cells import cell_len
@@ -102,7 +103,7 @@ def draw_cast(sheet: Sketch, cast: Sequence[Figure], lanes: Lanes, top: int, tal
         figure, width = cast[at], lanes.widths[at]
         pixels.paint(sheet, x, y, figure, scale, (min(width, 2 * x + 1), tall))
         tone = figure.tone if figure.tone in ("lie", "gold") else "muted" if figure.is_scenery else "plain"
-        name = figure.name if cell_len(figure.name) <= room[at] else figure.name.removeprefix("the ")
+        name = figure.name if cell_len(figure.name) <= room[at] else without_article(figure.name)
         sheet.centre(x, y, name, f"{tone} bold", max(width - 1, room[at]), tinted=False)
         if figure.control and figure.control.at:
             draw_cell(sheet, lanes, at, y + 1, figure.control)

@@ -30,7 +30,7 @@ def width_of(figure: Figure) -> int:
 def paint(sheet: Sketch, x: int, ground: int, figure: Figure, scale: int, size: tuple[int, int]) -> None:
     """Stand a figure on the line `ground`, centred on `x`. Its feet and its sides are cut to `size`."""
     rows = _cells(figure.sprite, figure.tone, figure.is_down, scale)
-    is_lying = figure.is_down or figure.sprite.endswith("fallen")
+    is_lying = figure.is_down or figure.sprite.endswith("-fallen")
     rows = rows[max(0, len(rows) - size[1]) :] if is_lying else rows[: size[1]]
     full_width = len(rows[0]) if rows else 0
     cut = max(0, full_width - size[0] + 1) // 2

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from levels.format._tracks import Track, listings, unnumbered
+from levels.format._tracks import Track, earlier_paths, listings, unnumbered
 from levels.format.exam_file import BEFORE, EXAM, exam_seed
 from levels.format.today_file import short_level, today_day
 from levels.player_data._attacks import on_path
@@ -13,32 +13,6 @@ if TYPE_CHECKING:
 
 SECTIONS = ("", "optional", "exercises")
 """The headings within a chapter's list of levels. The main path has none."""
-
-_RELEASED_PATHS = {
-    "Two Armies": "last-word chain-of-worlds the-pedlar the-tired-city",
-    "Three Tents": "the-three-tents the-urn",
-    "Notes and Votes": (
-        "the-fourth-general who-lied one-bridge-burns seven-tents the-price, urn who-lied, council"
-    ),
-    "The Silent General": "crashed-or-slow dominoes dead-mans-order keep-them-guessing, night-watch",
-    "Seals": "seal-and-wax shared-seals the-long-road, chain-of-seals, sealed-orders",
-    "Machines that Vote": "four-computers live-with-it",
-    "Eight Fallacies": "reliable instant endless secure one-administrator free by-hand never-changing",
-    "The Messenger Service": (
-        "the-receipt the-directory buried-alive the-crier the-last-hand the-bridge one-bad-day, "
-        "paymaster group-chat granary, pay-once treaty granary-key same-page, expired-lease treaty same-page, "
-        "post-office pay-once first-page"
-    ),
-    "After the Lecture": (
-        "duelling-proposers the-scribe-who-slept echo-ready written-in-pencil, "
-        "scribes split-brain figure-eight, three-scribes road"
-    ),
-}
-"""A chapter's main paths in earlier releases, separated by commas. Each still completes it.
-
-A path that has only grown would end the chapter early for new players. It is listed only together with the
-level that followed it, once that is optional.
-"""
 
 UNNUMBERED = unnumbered()
 """Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
@@ -130,5 +104,5 @@ def complete(chapter: "Chapter", progress: "Progress", besides: str = "") -> boo
         versions = (id, *(old for old, new in successors.items() if new == id))
         return besides in versions or any(map(on_path(progress).won, versions))
 
-    paths = (main_ids(chapter), *map(str.split, _RELEASED_PATHS.get(chapter.title, "").split(",")))
+    paths = (main_ids(chapter), *earlier_paths(chapter.title))
     return not any(paths) or any(all(map(is_won, path)) for path in paths if path)

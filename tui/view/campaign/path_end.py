@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Final
 
-from levels.format._tracks import Track
+from levels.format._tracks import Track, real_names
 from levels.phrases import plural
 from tui.view.campaign._navigation import track_ids
 from tui.view.campaign.cards import complete, main_ids, main_path, title_of
@@ -18,49 +18,7 @@ TITLE: Final = "The end of the road"
 SHOWN_SETTING: Final = "path-end"
 """The setting that records that the ending was shown with every level won."""
 
-REAL_NAMES: Final = {
-    "one-last-letter": "The Two Generals Problem",
-    "the-last-word": "The Two Generals Problem",
-    "one-more-receipt": "The Two Generals proof",
-    "dead-or-slow": "Timeouts and FLP",
-    "the-three-tents": "The three-generals proof",
-    "retreat-to-be-safe": "Fail-safe defaults",
-    "one-of-three": "The three-generals proof",
-    "three-worlds": "The three-generals proof",
-    "long-lunch": "Timeouts and FLP",
-    "own-medicine": "The oral messages algorithm",
-    "the-forgery": "Digital signatures",
-    "the-urn": "Byzantine agreement",
-    "the-voting-urn": "Byzantine agreement",
-    "your-own-lies": "The oral messages algorithm",
-    "sealing-wax": "Digital signatures",
-    "borrowed-seals": "Signature chains",
-    "march-at-dawn": "Coordinated attack",
-    "first-page": "Exactly-once processing",
-    "two-traitors": "The oral messages algorithm",
-    "council": "Interactive consistency",
-    "watchtowers": "Flooding consensus",
-    "ballot-after-ballot": "Bivalence and FLP",
-    "hung-vote": "The FLP impossibility result",
-    "sealed-orders": "Authenticated broadcast",
-    "chain-of-seals": "Dolev-Strong broadcast",
-    "flight-computers": "Redundancy with voting",
-    "bad-sensor": "Redundancy with voting",
-    "open-sesame": "Challenge and response",
-    "swordfish": "Replay protection",
-    "post-office": "Middleware",
-    "pay-once": "Transactions",
-    "the-siege": "Byzantine reliable broadcast",
-    "expired-lease": "Leases and outdated writes",
-    "treaty": "Atomic commit",
-    "granary-key": "Leases and fencing tokens",
-    "same-page": "Total-order broadcast",
-    "three-scribes": "Paxos",
-    "one-consul": "Raft's leader election",
-    "old-consul": "Raft's replication",
-    "road": "Consensus, from a blank page",
-}
-"""Each must be true of every way to win its level."""
+REAL_NAMES: Final = real_names()
 
 
 def unwon(pack: "Pack", progress: "Progress") -> list[str]:

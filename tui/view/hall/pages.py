@@ -96,5 +96,5 @@ def tally(
 
 
 def _grouping_key(outcome: Outcome) -> tuple[str, ...]:
-    """A key that groups outcomes differing only in numbers, such as hours or L1 and L2."""
-    return (outcome.deed, *(re.sub(r"\d+( hours?)?", "#", why) for why in outcome.why))
+    """A key that groups outcomes differing only in numbers and their plurals, such as hours or L1 and L2."""
+    return (outcome.deed, *(re.sub(r"\d+(?:( \w+?)s?\b)?", r"#\1", why) for why in outcome.why))

@@ -62,6 +62,11 @@ def _fate(letter: Sent) -> str:
     return "lost" if letter.lost else _IN_TRANSIT
 
 
+def _when_sent(scene: Scene) -> str:
+    sent = scene.letter and not scene.is_repeat and scene.letter.scene
+    return f" (step {sent.number})" if sent else ""
+
+
 class Row(NamedTuple):
     """One line of the chart. `scene` is the step that it belongs to."""
 
@@ -71,7 +76,7 @@ class Row(NamedTuple):
     @property
     def brief(self) -> InkLine:
         """The line without its note on when the message was sent, such as "(step 2)"."""
-        return self.line[:-1] if self.line[-1][0].startswith(" (step") else self.line
+        return self.line[:-1] if self.line[-1][0] == _when_sent(self.scene) else self.line
 
     def within(self, width: int, glyphs: Glyphs) -> InkLine:
         """Cut the line to `width`. The values in its label are shortened by whole items."""
@@ -219,6 +224,5 @@ class Chart:
         marks = [] if start == end else [(*arrow, colour)]
         marks.append((end, glyphs.bullet, colour))
         note = " again" if scene.is_repeat else " late" if self._story.is_late(scene) else ""
-        sent = f" (step {letter.scene.number})" if letter.scene and not scene.is_repeat else ""
-        label = (words, colour), (note, "lie bold"), (sent, "muted")
+        label = (words, colour), (note, "lie bold"), (_when_sent(scene), "muted")
         return marks, tuple(each for each in label if each[0])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from math import cos, pi, sin
 
+from engine.grammar import without_article
 from tui.view.panels.camps import Camp, Road
 from tui.view.panels.canvas import Canvas
 from tui.view.panels.cells import cell_len
@@ -57,7 +58,7 @@ def draw_ring(canvas: Canvas, camps: Sequence[Camp], roads: Sequence[Road], glyp
 def _label(camp: Camp, width: int, glyphs: Glyphs) -> list[tuple[str, str]]:
     symbol, tone = camp.sign(glyphs)
     room, full_name = max(3, width // 4), spell(camp.name, glyphs)
-    name = fit(full_name if cell_len(full_name) <= room else full_name.removeprefix("the "), room, glyphs)
+    name = fit(full_name if cell_len(full_name) <= room else without_article(full_name), room, glyphs)
     order = tone_of(camp.order, "muted")
     letter = "" if order == "muted" else camp.order[:1].upper()
     who = "lie" if camp.kind == "traitor" else "muted" if camp.kind == "crashed" else "plain"

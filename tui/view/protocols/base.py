@@ -12,12 +12,12 @@ from engine.orders import ORDERS
 from engine.run import Run
 
 if TYPE_CHECKING:
+    from tui.view.accounts.base import Account
+    from tui.view.accounts.letters import LetterGroup
     from tui.view.boards.moves.gate import LetterBundle
     from tui.view.boards.visibility import Visibility
     from tui.view.cluster.details import Details
     from tui.view.panels.scene import Scene
-    from tui.view.scenes.hills.letters import LetterGroup
-    from tui.view.scenes.ring.accounts.base import Account
     from tui.view.scenes.schedule.chart import Chart
 
 NOTHING = frozenset(("", "-", "none", "nobody"))

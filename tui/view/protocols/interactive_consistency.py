@@ -3,9 +3,9 @@
 from engine.ballot import Ballot
 from levels.phrases import shown
 from tui.view._missing_reports import missing_reports
+from tui.view._verdicts.captions import CAMP_WIDTH, Caption, wording_for
+from tui.view.accounts.base import Account, Cause, score, tally
 from tui.view.protocols.base import Presenter
-from tui.view.scenes.ring.accounts.base import Account, Cause, score, tally
-from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption, wording_for
 
 
 class VectorAccount(Account):

@@ -3,9 +3,9 @@
 from typing import Any
 
 from levels.phrases import shown, upper
+from tui.view._verdicts.captions import Caption
+from tui.view.accounts.base import Account, Cause, score, tally
 from tui.view.protocols.base import Presenter, order_counts
-from tui.view.scenes.ring.accounts.base import Account, Cause, score, tally
-from tui.view.scenes.ring.picture import Caption
 
 
 class Computers(Account):

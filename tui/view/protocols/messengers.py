@@ -6,10 +6,10 @@ from itertools import accumulate
 from engine.orders import ATTACK
 from engine.protocols.two_generals.messengers import BundleMessage
 from levels.phrases import number_word, plural, quoted
+from tui.view.accounts.letters import LetterGroup, titles
 from tui.view.boards.moves.gate import LetterBundle, is_chain
 from tui.view.boards.visibility import Visibility
 from tui.view.protocols.base import Presenter
-from tui.view.scenes.hills.letters import LetterGroup, titles
 
 
 class MessengersPresenter(Presenter):

@@ -1,9 +1,9 @@
 """Oral messages on a map: the routes by which an order travels."""
 
 from levels.phrases import join_names, number_word, shown
+from tui.view._verdicts.captions import Caption
+from tui.view.accounts.votes import Votes
 from tui.view.protocols.base import Presenter
-from tui.view.scenes.ring.accounts.votes import Votes
-from tui.view.scenes.ring.picture import Caption
 
 
 class Routes(Votes):

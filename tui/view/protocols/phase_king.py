@@ -5,10 +5,10 @@ from typing import Any
 from engine.orders import ATTACK, RETREAT
 from engine.protocols.synchronous.phase_king import HOLDS, RULES
 from levels.phrases import number_word, shown
+from tui.view._verdicts.captions import Caption
+from tui.view.accounts.base import Account, Cause
 from tui.view.boards.visibility import VisibleMessage
 from tui.view.protocols.base import Presenter, order_counts
-from tui.view.scenes.ring.accounts.base import Account, Cause
-from tui.view.scenes.ring.picture import Caption
 
 
 class Kings(Account):

@@ -8,12 +8,12 @@ from engine.cluster.moment import Change
 from engine.orders import ORDERS
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
 from levels.phrases import number_word, shown
+from tui.view._verdicts.captions import Caption
+from tui.view.accounts.base import Account, Cause
 from tui.view.cluster.claims import Claim
 from tui.view.cluster.details import Details, Look
 from tui.view.panels.lines import InkLine
 from tui.view.protocols.base import Presenter, order_counts
-from tui.view.scenes.ring.accounts.base import Account, Cause
-from tui.view.scenes.ring.picture import Caption
 
 
 class Says(Enum):

@@ -6,9 +6,9 @@ from typing import Any
 from engine.day import TimeoutAction
 from engine.protocols.middleware.remote_call import CLIENT, DEBIT, SERVER
 from levels.phrases import plural, upper
+from tui.view.accounts.letters import CAPTURED, LetterGroup
 from tui.view.boards.visibility import Visibility
 from tui.view.protocols.base import Notes, Presenter
-from tui.view.scenes.hills.letters import CAPTURED, LetterGroup
 from tui.view.scenes.schedule.narrators.base import Cause, Evidence, Narrator
 from tui.view.scenes.schedule.trace import Step
 

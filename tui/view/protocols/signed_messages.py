@@ -4,10 +4,10 @@ from itertools import pairwise
 
 from engine.orders import ATTACK, ORDERS
 from levels.phrases import number_word, order_of, shown
+from tui.view._verdicts.captions import Caption
+from tui.view.accounts.base import Account, Cause
 from tui.view.boards.visibility import VisibleMessage
 from tui.view.protocols.base import Presenter
-from tui.view.scenes.ring.accounts.base import Account, Cause
-from tui.view.scenes.ring.picture import Caption
 
 
 class Seals(Account):

@@ -12,6 +12,7 @@ from engine.checker.values import text_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
+from engine.grammar import without_article
 from levels.cards.journeys import journeys_of, reactions_of
 from levels.format.orders.night import Night
 from levels.key_text import KeyText, template
@@ -76,7 +77,7 @@ class Wording:
         return Words(" ".join(texts).strip(), ", ".join(filter(None, remarks)))
 
     def _name(self, process: object) -> str:
-        return self._night.name(text_of(process)).removeprefix("the ")
+        return without_article(self._night.name(text_of(process)))
 
     def seals(self, chain: tuple[object, ...]) -> str:
         if len(chain) == 1:

@@ -8,10 +8,10 @@ from levels.phrases import shown, upper
 from levels.session._answers import Answer
 from levels.stage.snapshot import Snapshot
 from tui.view._columns.description import OrderBlock, OrderLine
+from tui.view._draft import Dial
 from tui.view.board_queries import cycle_direction
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Place
-from tui.view.scenes.knobs import Dial
 
 
 def cycling(name: str, answer: Answer) -> Row:

@@ -13,9 +13,9 @@ from levels.stage.snapshot import Snapshot
 from tui.view._columns.description import Cell, Columns, World
 from tui.view._columns.generals import army, controls, letters, votes
 from tui.view._columns.scene import ColumnScene
+from tui.view._verdicts.dawn import Dawning
 from tui.view.boards.visibility import Visibility, full_visibility
 from tui.view.protocols import presenter_of
-from tui.view.scenes.decide._reasons import Dawning
 
 DECISION: Final = (0, 0)
 """The cursor position of the decision."""

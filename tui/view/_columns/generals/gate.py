@@ -26,12 +26,12 @@ from tui.view._columns.description import (
 from tui.view._columns.generals import controls
 from tui.view._columns.generals.letters import place_of
 from tui.view._columns.scene import ColumnScene
+from tui.view._verdicts.gate import outcome
+from tui.view.accounts.letters import letters as letter_groups
 from tui.view.boards.letter_keys import letters as letter_keys
 from tui.view.boards.visibility import run_visibility
 from tui.view.panels.lines import Place
 from tui.view.protocols import presenter_of
-from tui.view.scenes.hills import valley
-from tui.view.scenes.hills.letters import letters as letter_groups
 
 
 def world_of(
@@ -122,6 +122,6 @@ def build(snapshot: Snapshot, model: Model, answers: Answers) -> ColumnScene:
         keys={place_of(key): (key,) for key in opened},
         letters=letter_keys([each.choice for each in opened.values()]),
         is_run=is_run,
-        headline=valley.outcome(names, marches) if marches else "",
+        headline=outcome(names, marches) if marches else "",
         cause=cause,
     )

@@ -16,14 +16,14 @@ from tui.view._columns.generals import army, controls, letters, votes
 from tui.view._columns.generals.letters import place_of
 from tui.view._columns.names import name_of
 from tui.view._columns.scene import ColumnScene
+from tui.view._verdicts.evidence import account_of
+from tui.view._verdicts.example import shows_example, with_lies
+from tui.view._verdicts.headline import headline
 from tui.view.boards.letter_keys import letters as letter_keys
 from tui.view.boards.moves import tricks
 from tui.view.boards.visibility import Visibility, full_visibility, run_visibility
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Place
-from tui.view.scenes.ring._ending import shows_example, with_lies
-from tui.view.scenes.ring.headline import headline
-from tui.view.scenes.ring.tents import account_of
 
 _LETTERS = ("word", "fate", "replay")
 

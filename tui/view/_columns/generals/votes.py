@@ -8,9 +8,9 @@ from levels.phrases import shown
 from tui.view._columns.description import UNKNOWN, Cell, Table, TableRow
 from tui.view._columns.generals.army import PROTOCOLS
 from tui.view._columns.names import name_of, renamed, renaming_for
+from tui.view._verdicts.evidence import account_of
 from tui.view.boards.visibility import Visibility
 from tui.view.protocols import presenter_of
-from tui.view.scenes.ring.tents import account_of
 
 
 def counted(sight: Visibility, generals: Sequence[int]) -> Table:

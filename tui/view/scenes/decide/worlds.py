@@ -8,6 +8,7 @@ from engine.model import Model
 from engine.orders import ATTACK, ORDERS
 from engine.run import Run
 from levels.phrases import initial, order_of, received_text, shown
+from tui.view._verdicts.dawn import inbox as inbox
 from tui.view.boards.knowledge.side_by_side import messages_by_key
 from tui.view.boards.visibility import Visibility, VisibleMessage
 from tui.view.panels.body import RenderContext
@@ -32,10 +33,6 @@ def quote(model: Model, payloads: Sequence[Any]) -> Label:
     if seals := ", ".join(model.name(p) for p in model.machine.seals(payloads[0])):
         return Label(f"{short} sealed by {seals}", f"{short} seals {seals}", shortest=short)
     return Label(received_text(model, payloads[0]), short)
-
-
-def inbox(sight: Visibility, general: int) -> list[VisibleMessage]:
-    return [letter for letter in sight.messages_to.get(general, ()) if letter.state == "sent"]
 
 
 def testimony(sight: Visibility, general: int, sender: int) -> list[Label]:

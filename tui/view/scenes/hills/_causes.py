@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from tui.view.accounts.letters import LetterGroup
 from tui.view.boards.visibility import Visibility
 from tui.view.protocols import presenter_of
-from tui.view.scenes.hills.letters import LetterGroup
 
 Cause = tuple[str, Sequence[LetterGroup]]
 

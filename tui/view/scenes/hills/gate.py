@@ -8,6 +8,7 @@ from engine.model import Model
 from engine.orders import ATTACK
 from levels.option_text import option_text
 from levels.stage.snapshot import Snapshot
+from tui.view.accounts.letters import ARRIVED, CAPTURED, GATE, LOST, LetterGroup, letters, titles
 from tui.view.boards.moves import pending
 from tui.view.boards.visibility import run_visibility
 from tui.view.panels.body import Body, RenderContext, Row
@@ -18,7 +19,6 @@ from tui.view.panels.prose import Prose
 from tui.view.panels.scene import Scene
 from tui.view.protocols import presenter_of
 from tui.view.scenes.hills import _causes, plan, valley
-from tui.view.scenes.hills.letters import ARRIVED, CAPTURED, GATE, LOST, LetterGroup, letters, titles
 from tui.view.scenes.hills.valley import Camp
 from tui.view.scenes.sketch import Sketch
 

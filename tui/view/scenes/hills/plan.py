@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 
 from levels.phrases import number_word
+from tui.view.accounts.letters import GATE, UNSENT, LetterGroup
 from tui.view.panels.lines import fit
-from tui.view.scenes.hills.letters import GATE, UNSENT, LetterGroup
 from tui.view.scenes.sketch import Sketch
 
 _NARROW, _WIDE = 15, 19

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from math import cos, pi
 from typing import Final
 
+from tui.view._verdicts.gate import outcome as outcome
 from tui.view.scenes._sky import paint_sky
 from tui.view.scenes.sketch import Sketch
 
@@ -44,14 +45,6 @@ class Camp:
     note: str = ""
     marches: bool | None = None
     sprite: Sprite = TENTS
-
-
-def outcome(names: Sequence[str], marches: Sequence[bool]) -> str:
-    if all(marches):
-        return f"{names[0]} and {names[1]} march together, and the city falls."
-    if any(marches):
-        return f"{names[marches.index(True)]} marches alone and is beaten."
-    return f"{names[0]} and {names[1]} both stay in camp."
 
 
 def summits(width: int) -> tuple[int, int]:

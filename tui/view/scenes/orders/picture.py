@@ -10,15 +10,16 @@ from engine.checker.run.interpreter import Record
 from engine.checker.setup import Enemy, Orders
 from engine.checker.world.state import Envelope, Failure, State
 from engine.checker.world.transitions import World
+from engine.grammar import without_article
 from levels.cards._sprites import sprites_of
 from levels.cards.portraits import Portrait, portraits
 from levels.format._art import PERSON
 from levels.format.orders.night import Night
 from levels.phrases import count
 from tui.view.panels.lines import wrap
+from tui.view.scenes._colours import colour
 from tui.view.scenes.orders._progress import timer_note
 from tui.view.scenes.orders.run import Run
-from tui.view.scenes.schedule.cast import colour
 from tui.view.scenes.sketch import Sketch
 
 HEIGHT: Final = 4
@@ -81,7 +82,7 @@ class Picture:
         """
         for person, (x, size) in zip(self.people, self.columns(sketch.width, split), strict=True):
             face, tone = self._look(person)
-            name = person.name if len(person.name) < size else person.name.removeprefix("the ")
+            name = person.name if len(person.name) < size else without_article(person.name)
             sketch.centre(x, 0, name, f"{tone} bold", size - 1, tinted=False)
             sketch.centre(x, 1, face, f"{tone} bold", tinted=False)
             for y, line in enumerate(_note_lines(person, size, height - 2), 2):

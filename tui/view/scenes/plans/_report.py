@@ -7,10 +7,10 @@ from engine.grammar import with_verb
 from engine.oracle.plans.narrow_roads import describe_congestion
 from engine.orders import ATTACK, ORDERS
 from levels.phrases import amount, join_names, number_word, shown, upper
+from tui.view.accounts.base import Account
 from tui.view.boards.visibility import Visibility, VisibleMessage
 from tui.view.protocols import presenter_of
 from tui.view.scenes.ring import tents
-from tui.view.scenes.ring.accounts.base import Account
 from tui.view.scenes.ring.picture import wording_for
 
 Block = tuple[str, ...]

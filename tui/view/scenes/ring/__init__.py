@@ -9,6 +9,8 @@ from engine.model import Model
 from engine.orders import ATTACK, ORDERS
 from levels.phrases import BOTH, format_sentence, initial
 from levels.stage.snapshot import Snapshot
+from tui.view._verdicts.headline import headline, outcome
+from tui.view.accounts.base import Account
 from tui.view.board import Board
 from tui.view.boards.optional.purse import balance
 from tui.view.boards.visibility import Visibility, run_visibility
@@ -17,9 +19,7 @@ from tui.view.protocols import presenter_of as presenter_of
 from tui.view.scenes.ring import _ending, tents
 from tui.view.scenes.ring._ending import as_example, focused, with_lies
 from tui.view.scenes.ring._letters import letters
-from tui.view.scenes.ring.accounts.base import Account
 from tui.view.scenes.ring.hand import LIST_HEIGHT
-from tui.view.scenes.ring.headline import headline, outcome
 from tui.view.scenes.ring.picture import MAX_AT_TENT, MAX_IN_RING, Rider
 from tui.view.scenes.ring.scene import Ring
 from tui.view.scenes.ring.vote_table import vote_table

@@ -1,11 +1,9 @@
 """What the ring shows of a finished run: the tent to look at, or an example of a lie that fails."""
 
-from dataclasses import replace
-
-from engine.actions import Choose, Say
-from engine.orders import ATTACK, ORDERS
-from levels.stage.snapshot import Snapshot
-from tui.view.scenes.ring.accounts.base import Account, Cause
+from engine.orders import ATTACK
+from tui.view._verdicts.example import shows_example as shows_example
+from tui.view._verdicts.example import with_lies as with_lies
+from tui.view.accounts.base import Account, Cause
 from tui.view.scenes.ring.picture import Tent
 
 _MAX_IN_FULL = 3
@@ -39,36 +37,6 @@ def _odd_one(account: Account) -> int | None:
     return min(
         (p for p in account.followers if decided[p] != usual), key=lambda p: p not in touched, default=None
     )
-
-
-def shows_example(snapshot: Snapshot) -> bool:
-    """Whether the stage has ended with the claim that no lie works."""
-    goal = snapshot.goal
-    return bool(snapshot.over and not snapshot.run.over and goal and goal.expect == "impossible")
-
-
-def with_lies(snapshot: Snapshot) -> Snapshot:
-    """Finish the run with the player lying, to illustrate a correct claim that no lie works.
-
-    A commander lies to every second lieutenant, since the same lie to all would be just another order.
-    """
-    run, seats = snapshot.run, snapshot.part.seats or tuple(snapshot.run.now.traitors)
-    while (choice := run.pending) is not None:
-        pick, subject = choice.honest, choice.subject
-        if subject.kind == "seat":
-            pick = len(choice.options) - 1
-            seats = tuple(o.action.value for o in choice.options[pick:] if isinstance(o.action, Choose))
-        elif (
-            choice.owner.seat in seats
-            and subject.receiver not in seats
-            and (subject.process or subject.receiver % 2)
-        ):
-            lies = (
-                at for at, o in enumerate(choice.options) if isinstance(o.action, Say) and o.label in ORDERS
-            )
-            pick = next((at for at in (*lies, *range(len(choice.options))) if at != choice.honest), pick)
-        run = run.then(pick)
-    return replace(snapshot, run=run, preview=None, matters=None, part=replace(snapshot.part, own_view=False))
 
 
 def as_example(tents: tuple[Tent, ...], account: Account) -> tuple[Tent, ...]:

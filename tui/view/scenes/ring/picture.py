@@ -6,6 +6,9 @@ from typing import NamedTuple
 
 from engine.orders import ATTACK
 from levels.given_names import full_name, given_name
+from tui.view._verdicts.captions import CAMP_WIDTH as CAMP_WIDTH
+from tui.view._verdicts.captions import Caption as Caption
+from tui.view._verdicts.captions import wording_for as wording_for
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
@@ -19,12 +22,8 @@ from tui.view.scenes.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, P
 MAX_IN_RING = 10
 MAX_AT_TENT = 2
 """The number of letters that are shown below a tent. If there are more, the detail pane lists them."""
-CAMP_WIDTH = 26
 _ARMY_REACH = 12
 """The distance from the middle at which soldiers appear."""
-
-Caption = tuple[str, ...]
-"""Alternative wordings of one line, longest first."""
 
 
 class Tent(NamedTuple):
@@ -279,11 +278,6 @@ class Picture:
                 if index:
                     sheet.spots.append(Spot((process, index), y + down, x + 4, 7))
         return sheet.drawing()
-
-
-def wording_for(caption: Caption, width: int) -> str:
-    """The first wording that fits, or else the last one."""
-    return next((text for text in caption if cell_len(text) <= width), caption[-1])
 
 
 def _fitting(caption: Caption, width: int, sheet: art.Siege) -> str:

@@ -1,33 +1,15 @@
 """Describes each process as a `Tent`, from the account of its protocol."""
 
-from engine.machine import Machine
 from engine.orders import ORDERS
 from levels.phrases import shown
+from tui.view._verdicts.evidence import account_of as account_of
+from tui.view._verdicts.evidence import is_army as is_army
+from tui.view.accounts.base import Account
 from tui.view.boards.visibility import Visibility
-from tui.view.protocols import presenter_of
-from tui.view.scenes.ring.accounts.base import Account
-from tui.view.scenes.ring.accounts.facts import Facts
-from tui.view.scenes.ring.accounts.votes import Votes
 from tui.view.scenes.ring.picture import Caption, Tent
 
 DecisionReason = tuple[Caption, ...]
 """The lines below a tent that say why it decides as it does."""
-
-
-def is_army(sight: Visibility) -> bool:
-    return sight.model.machine.names[0] in ("C", "G0", "G1", "L1") and sight.model.machine.verdicts == ORDERS
-
-
-def account_of(sight: Visibility, after: int | None = None) -> Account:
-    """The evidence after a round; by default, as far as the player may look ahead."""
-    machine = sight.model.machine
-    votes = sight.has_commander and type(machine).ballots is not Machine.ballots
-    kind = presenter_of(machine).account or (Votes if votes else Facts)
-    if after is None and kind.recounts and sight.ahead is not sight.run:
-        after = sight.round
-    if after is None:
-        return kind(sight, sight.ahead.now, machine.rounds if sight.ahead.over else sight.rounds_over)
-    return kind(sight, next((c for c in sight.ahead.configurations if c.round > after), sight.ahead.now), after)
 
 
 def tents(sight: Visibility, after: int | None = None) -> tuple[Tent, ...]:

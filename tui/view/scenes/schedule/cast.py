@@ -9,9 +9,10 @@ from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
 from tui.view.panels.glyphs import spell
 from tui.view.panels.lines import Place, fit
+from tui.view.scenes._colours import TONES as TONES
+from tui.view.scenes._colours import colour as colour
 from tui.view.scenes.sketch import Sketch
 
-TONES = ("network", "loyal", "gold", "retreat", "attack")
 HATS = (" ,,, ", "_/^\\_", " === ", " ))) ", "_[_]_")
 MIN_SPRITE_HEIGHT = 20
 """The minimum height at which people are drawn at full size."""
@@ -27,10 +28,6 @@ class Person:
     crashed: bool = False
     traitor: bool = False
     tent: bool = False
-
-
-def colour(process: int) -> str:
-    return TONES[process % len(TONES)]
 
 
 class Sheet(Sketch):

@@ -18,8 +18,8 @@ from tui.view._columns.generals import army, controls, gate, letters, votes, wor
 from tui.view._columns.generals.tasks import proofs, stories
 from tui.view._columns.names import name_of, renaming_for
 from tui.view._columns.scene import ColumnScene
+from tui.view._draft import Dial, Draft
 from tui.view.boards.visibility import Visibility, full_visibility
-from tui.view.scenes.knobs import Dial, Draft
 
 _MOST_LETTERS: Final = 12
 
@@ -83,7 +83,7 @@ def _of_letters(draft: Draft, machine: Any) -> ColumnScene:
                 f"The city took letter {taken[0]}. To {names[sender]}, all looked well, so he marched alone."
             )
         elif len(taken) == len(fates):
-            cause = f"The city took every copy, and thanks you for the horses. {names[sender]} marched alone."
+            cause = f"The city took every copy. {names[sender]} marched alone."
     world, (orders, dials) = (
         gate.world_of(names, gate.needs_of(machine), rows, marches, False),
         controls.of_plan(draft.dials),

@@ -11,7 +11,7 @@ from tui.view._columns.generals import army, controls, worlds
 from tui.view._columns.names import name_of, renamed, renaming_for
 from tui.view._columns.scene import ColumnScene
 from tui.view._columns.worlds import compared
-from tui.view.scenes.knobs import Draft
+from tui.view._draft import Draft
 
 
 def build(draft: Draft) -> ColumnScene | None:

@@ -10,10 +10,10 @@ from tui.view._columns.description import Cell, Columns, Letter, Message, Table,
 from tui.view._columns.generals import army, controls, letters, votes
 from tui.view._columns.names import name_of, renaming_for
 from tui.view._columns.scene import ColumnScene
+from tui.view._draft import Draft
 from tui.view.boards.visibility import Visibility, full_visibility
 from tui.view.panels.body import Row
 from tui.view.panels.lines import Place
-from tui.view.scenes.knobs import Draft
 
 _ALL: Final = -1
 """The column of the cursor position that sets a whole row of letters."""

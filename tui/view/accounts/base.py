@@ -11,8 +11,8 @@ from engine.configuration import Choice
 from engine.orders import ORDERS
 from levels.given_names import given_name
 from levels.phrases import initial, join_names, number_word, shown
+from tui.view._verdicts.captions import Caption
 from tui.view.boards.visibility import Visibility, VisibleMessage
-from tui.view.scenes.ring.picture import Caption
 
 Vote = tuple[int, str]
 """A sender, and the order that is counted for him."""

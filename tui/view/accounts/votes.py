@@ -5,9 +5,9 @@ from engine.orders import ATTACK, RETREAT
 from levels.given_names import given_name
 from levels.phrases import number_word, shown, upper
 from tui.view._missing_reports import missing_reports
+from tui.view._verdicts.captions import CAMP_WIDTH, Caption, wording_for
+from tui.view.accounts.base import Account, Cause, Vote, score, tally
 from tui.view.boards.visibility import VisibleMessage
-from tui.view.scenes.ring.accounts.base import Account, Cause, Vote, score, tally
-from tui.view.scenes.ring.picture import CAMP_WIDTH, Caption, wording_for
 
 
 class Votes(Account):

@@ -1,12 +1,12 @@
-"""The outcome of a run in one line: the ring's headline, and its forecast."""
+"""The outcome of a run in one line: its headline, and its forecast."""
 
 from typing import Any
 
 from engine.orders import ATTACK, RETREAT
 from levels.given_names import given_name
 from levels.phrases import format_sentence, join_names, number_word, shown
+from tui.view._verdicts.evidence import account_of, is_army
 from tui.view.boards.visibility import Visibility
-from tui.view.scenes.ring.tents import account_of, is_army
 
 
 def outcome(sight: Visibility, without: str = "") -> str:
