@@ -258,21 +258,6 @@ def why_not(kind: str, words: Words, trace: Trace) -> str:
     }.get(kind, "You have no move here.")
 
 
-def crash_before(trace: Trace, at: int, possible: Collection[object]) -> Trick | None:
-    """A crash while the process of a step waits for it. That is a crash at the end of its previous step."""
-    reactions = [
-        trace.world.reaction(state, move)
-        for state, move in zip(trace.states, trace.moves[: at + 1], strict=False)
-    ]
-    if (here := reactions.pop()) is None:
-        return None
-    own = [
-        (step, len(each.lines)) for step, each in enumerate(reactions) if each and each.process == here.process
-    ]
-    tricks = (Trick(step, trace.moves[step]._replace(crash=lines)) for step, lines in own[-1:])
-    return next((each for each in tricks if each in possible), None)
-
-
 def possible_part(world: World, moves: Sequence[Move]) -> list[Move]:
     """These moves, up to the first one that cannot be made."""
     state, made = world.initial(), []

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 
-from levels.advice import claims
 from levels.format.stage_tables import Reference
 from levels.session import moves
 from levels.session.level_session import LevelSession
@@ -105,9 +104,3 @@ class _Run:
             if pick != choice.honest or choice.subject.kind in ("seat", "decision", "fate"):
                 found[place] = choice.options[pick].label
         return found
-
-
-def claim_number(match: LevelSession) -> int | None:
-    """The correct number for the claim of the current stage; None unless it asks for one."""
-    claim = match.tables.claim
-    return None if claim is None or claim.asks is None else claims.answer(match.playing, claim)

@@ -227,12 +227,6 @@ def _is_earlier_export(file: Path, pack: Pack, student: str) -> bool:
     )
 
 
-def best_attempts(pack: Pack, home: Home) -> dict[str, Attempt | None]:
-    """The student's best attempt by level ID; None if not started. `home` must have this pack selected."""
-    plays = home.plays()
-    return {id: best_attempt(pack.level(id), plays, home) for id in pack.ids}
-
-
 def best_attempt(level: Level, plays: Mapping[Path, GameSummary], home: Home | None = None) -> Attempt | None:
     """The best of these games when replayed, preferring the latest on a tie; None if there are none.
 

@@ -16,9 +16,6 @@ GROUPS: Final = (
 )
 """(questions per exam, generators) for three topics: unreliable networks, Byzantine generals, middleware."""
 
-OFF_THE_PATH: Final = frozenset({"the_fall", "the_fallacy", "the_least_army", "the_words", "the_address"})
-"""The generators whose subject is taught mainly by optional levels."""
-
 
 def _path_generators() -> Mapping[str, Callable[[SeededRandom], Question]]:
     return dict(import_module("levels.exam.questions._path").GENERATORS)

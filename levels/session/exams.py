@@ -11,9 +11,6 @@ from levels.player_data.progress import Unfinished
 MAX_RANDOM_EXAM: Final = 9_999
 """How many exams a random one is drawn from. Numbers that differ only in four digits are easy to share."""
 
-MAX_OFF_THE_PATH: Final = 3
-"""An upper bound on the questions of a random exam that are about optional levels. It now has none."""
-
 
 def unfinished_exam(home: Home, id: str = "") -> Unfinished | None:
     """The most recent unfinished exam, or None. `id` restricts the search to one exam."""

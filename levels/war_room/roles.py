@@ -16,18 +16,6 @@ _DECIDING: Final[tuple[Controller, ...]] = ("you", "loyal", "flip", "seeded", "o
 _OTHERS: Final[tuple[Controller, ...]] = ("you", "loyal", "seeded", "oracle")
 _COIN: Final[tuple[Controller, ...]] = ("seeded", "you", "loyal")
 
-CONTROLLER_DESCRIPTIONS: Final[Mapping[str, str]] = {
-    "you": "you",
-    "loyal": "does what the protocol says",
-    "silent": "sends nothing",
-    "flip": "sends the opposite order",
-    "split": "ATTACK to one half, RETREAT to the other",
-    "seeded": "chooses at random",
-    "oracle": "the oracle, which plays perfectly",
-    "script": "follows the script in the file",
-}
-"""Who plays a part -> a few words of explanation."""
-
 
 @dataclass(frozen=True, slots=True)
 class PartField:

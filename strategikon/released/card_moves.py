@@ -1,6 +1,6 @@
 """Helpers for the moves of cards that the menus of the frame no longer need."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from engine.checker.setup import Orders
 from engine.checker.world.trace import Trace
@@ -19,3 +19,18 @@ def crash_before_text(night: Night, trace: Trace, trick: Trick) -> str:
     assert reaction is not None
     who = night.name(trace.world.machine.names[reaction.process])
     return f"Make {who} {night.words.crash} while waiting, right after step {trick.at + 1}"
+
+
+def crash_before(trace: Trace, at: int, possible: Collection[object]) -> Trick | None:
+    """A crash while the process of a step waits for it. That is a crash at the end of its previous step."""
+    reactions = [
+        trace.world.reaction(state, move)
+        for state, move in zip(trace.states, trace.moves[: at + 1], strict=False)
+    ]
+    if (here := reactions.pop()) is None:
+        return None
+    own = [
+        (step, len(each.lines)) for step, each in enumerate(reactions) if each and each.process == here.process
+    ]
+    tricks = (Trick(step, trace.moves[step]._replace(crash=lines)) for step, lines in own[-1:])
+    return next((each for each in tricks if each in possible), None)

@@ -522,6 +522,13 @@ MOVED = {
 """Old module or package -> its new name, which may itself be listed. Losing an underscore needs no entry."""
 
 SPLIT = {
+    "levels.certification.reference_play": "strategikon.released.unused",
+    "levels.classroom.export": "strategikon.released.unused",
+    "levels.exam.paper": "strategikon.released.unused",
+    "levels.session.exams": "strategikon.released.unused",
+    "levels.war_room.roles": "strategikon.released.unused",
+    "tui.view.scenes.orders.picture": "strategikon.released.unused",
+    "tui.view.tasks.day": "strategikon.released.unused",
     "tui.screens.cards._attack": "strategikon.released.card_keys",
     "levels.cards.edits": "strategikon.released.card_moves",
     "levels.cards.tricks": "strategikon.released.card_moves",

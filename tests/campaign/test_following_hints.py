@@ -47,7 +47,7 @@ FAILED_RUNS = {
 """An impossible night needs two defeats, and a futile attack one. Those tries still count in the next."""
 
 PROGRESS = r"Thinking …|[\d,]+ positions …"
-SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest"
+SEND = r"Submit|send them|show them|strike\.|end the day|change the leader|Go on to|[Hh]onest|Run it"
 PHRASES = {
     r"Play “(.*)”\.": ("", "{0}"),
     r"Choose (\w+), and see.*": ("", "{0}"),

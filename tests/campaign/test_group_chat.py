@@ -10,7 +10,6 @@ from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
-from levels.cards.outcome_table import outcome_table
 from levels.cards.tricks import tricks
 from levels.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in, random_orders
@@ -142,7 +141,6 @@ def test_the_diagnoses_of_random_orders_are_true(night, count):
     rng = Random(count)
     for orders in dict.fromkeys(random_orders(night, rng) for _ in range(count)):
         if attack := night.verdict(orders).attack:
-            assert outcome_table(night, attack)
             cause = diagnose(night, attack).cause
             for pattern, is_true in claims(attack).items():
                 assert not (found := re.search(pattern, cause)) or is_true(*found.groups()), (cause, orders)

@@ -113,7 +113,8 @@ def _answers(snapshot: Snapshot) -> list[Row]:
     if snapshot.run.now.phase == "count":
         drafts = ((each, snapshot.drafts[place], place) for place, each in enumerate(snapshot.batch))
         return [
-            choice_row((e.subject.text, shown(label)), at, label, e.labels, "", True) for e, label, at in drafts
+            choice_row((e.subject.text, shown(label)), at, label, e.labels, "The majority of this column.")
+            for e, label, at in drafts
         ]
     labels = snapshot.batch[0].labels if snapshot.batch else ()
     chosen = snapshot.drafts.get(0, "")

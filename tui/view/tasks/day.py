@@ -1,9 +1,8 @@
 """The view of the task "day": the letters of a run under the faults chosen so far."""
 
 from dataclasses import replace
-from typing import Literal
 
-from engine.day import Fate, FaultSchedule
+from engine.day import FaultSchedule
 from levels.key_text import KeyText
 from levels.phrases import format_sentence, join_names, shown
 from levels.stage.snapshot import Snapshot
@@ -35,8 +34,6 @@ HELD_HELP = "Each general's vote before the day and, once it is over, after it."
 READ_HELP = "What each reader has read, in order."
 WIDTH = 66
 SPENT = {"delay": "delays", "capture": "captures", "crash": "crashes"}
-LONG_LIST_THRESHOLD = 11
-"""The number of messages at which the list would hide the panels below it on a small screen."""
 TOO_MANY = 20
 """The number of messages at which the list becomes a table with a column for each receiver."""
 MAX_COLUMNS = 5
@@ -46,14 +43,6 @@ KEYS = ("x", "o", "c")
 AGAIN = "The same can follow again and again."
 ENDLESS = KeyText("Everyone is back where they were, so this can repeat. {Act} ends the day.")
 STATUS = KeyText("Choose where things go wrong. {Act} plays out the day.")
-DELIVERY_LABELS: dict[Fate, tuple[Literal["arrives", "waiting", "late", "lost"], str]] = {
-    "arrives": ("arrives", "on time"),
-    "late": ("late", "late"),
-    "captured": ("lost", "captured"),
-    "lost": ("lost", "lost"),
-    "on its way": ("waiting", "on its way"),
-}
-"""The style and label for each delivery status."""
 FAULTS = {"delay": "Delays", "capture": "Captures", "crash": "Crashes"}
 
 

@@ -24,8 +24,6 @@ from tui.view.scenes.sketch import Sketch
 
 HEIGHT: Final = 4
 """The picture's usual height: a line for the names, one for the faces, and two for the notes."""
-FACES: Final = 2
-"""The height without notes."""
 _WALL: Final = (" █▄█▄█ ",)
 _BYSTANDER_WIDTH: Final = 10
 
@@ -153,15 +151,6 @@ def _note_lines(person: Portrait, width: int, most: int) -> list[str]:
         longer = [*lines[:-1], f"{lines[-1]} · {note}"] if shares else lines + wrap(note, width)
         lines = longer if len(longer) <= most or not lines else lines
     return lines[:most]
-
-
-@lru_cache(maxsize=4)
-def heights_in(run: Run, width: int, split: int, most: int) -> tuple[int, int]:
-    """The greatest `heights` of a run's steps, so that the chart below them stays in place."""
-    processes, bystanders = zip(
-        *(picture_in(run, at).heights(width, split, most) for at, _ in run.places), strict=True
-    )
-    return max(processes), max(bystanders)
 
 
 @lru_cache(maxsize=4)
