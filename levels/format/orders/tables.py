@@ -158,7 +158,7 @@ class OutcomeRowTable(Table):
     )
     each: str | None = Field(None, description="Code for the values of `row`, with a row for each.")
     steps: str | None = Field(None, description="A condition on `step`. A cell lists the steps that meet it.")
-    mark: Sentence = Field("{step.sender}", description="The text for such a step. A lie is red, with a “!”.")
+    mark: Sentence = Field("{step.sender}", description="The text for such a step.")
     says: Sentence | None = Field(None, description="The text after those steps.")
     offer: Sentence | None = Field(
         None, description="Gives each possible lie that meets `steps` a box, and describes that `step`."
@@ -169,7 +169,7 @@ class OutcomeTable(Table):
     """`[night.table]`: sums up a run."""
 
     columns: str = Field(description="Code for the values of `column`. If there are none, it is left out.")
-    legend: Sentence | None = Field(None, description="Explains the marks, below the table of a result.")
+    legend: Sentence | None = Field(None, description="For earlier releases. The board does not show it.")
     row: Annotated[tuple[OutcomeRowTable, ...], Field(min_length=1, max_length=8)] = Field(
         description="The rows, from the top."
     )
