@@ -114,7 +114,7 @@ def test_an_old_module_is_found_although_git_has_left_its_packages_cache_behind(
         f"import tui.view.scenes.ring as ring; ring.__path__.append({str(tmp_path)!r});"
         "import tui.view.scenes.ring._accounts.base as base; print(base.__name__)"
     )
-    assert python("-W", "ignore", "-c", code) == "tui.view.scenes.ring.accounts.base\n"
+    assert python("-W", "ignore", "-c", code) == "tui.view.accounts.base\n"
 
 
 @pytest.mark.parametrize("leftover", ["", "standing_orders/world/__pycache__"])

@@ -29,7 +29,8 @@ SERIES = [
     f"{level.id} {number}"
     for level in map(shipped().level, shipped().ids)
     for number, stage in enumerate(level.stages, 1)
-    if (stage.task and stage.task.kind == "cases") or (stage.claim and stage.goal.expect == "impossible")
+    if (stage.task and stage.task.kind == "cases")
+    or (stage.claim and not stage.claim.shown and stage.goal.expect == "impossible")
 ]
 
 

@@ -116,7 +116,7 @@ async def test_a_double_enter_places_no_bet(tmp_path: Path) -> None:
         assert isinstance(you.screen, PlayScreen)
 
 
-FIRST_WIN = "down down x 3 4 1 end 1 2 enter"
+FIRST_WIN = "down down > up 3 4 end 1 2 enter"
 """The keys that win the first stage of `post-office`."""
 
 
@@ -297,6 +297,8 @@ async def test_notice_lasts_until_the_next_non_modifier_key(tmp_path: Path) -> N
 @pytest.mark.parametrize("key", ["j", "down"])
 async def test_a_notice_gives_way_to_the_story(tmp_path: Path, key: str) -> None:
     async with player(tmp_path, start="last-word") as you:
+        you.app.notices._shown[you.screen].timer._callback()  # It has said that it is retired.
+        await you.settled()
         story, picture = you.sentence, you.board.stage.region
         await you.press(key)
         assert (you.sentence != story, you.board.stage.region) == (True, picture)

@@ -386,7 +386,7 @@ class PlayScreen(BoardScreen):
     def _travel(self, move: moves.Move, kind: MoveKind) -> None:
         block = None if self.match.refusal(kind) else self._drafting.block_undo_move(back=kind == "undo")
         if block is not None:
-            self._send(block)
+            self._send(block, partial(self._history.note_repeat, self.match.step.position))
         elif self.match.refusal(kind) or not (
             self._orders and kind == "undo" and self._orders.undo_past_runs()
         ):

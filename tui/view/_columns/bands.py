@@ -14,7 +14,7 @@ from tui.view._columns.description import (
     TableRow,
     World,
 )
-from tui.view._columns.rows import Laid, lay_out
+from tui.view._columns.rows import Laid, lay_out, legend_of
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Spot
 from tui.view.panels.glyphs import spell
@@ -132,7 +132,7 @@ class Queue:
                 sheet.stamp(right, y, f" {text} ", "gold")
                 for place in [each for at in group for each in world.messages[at].stops.values()][:1]:
                     sheet.spots.append(Spot(place, y, right, len(text) + 2, sets=SELECT_ONLY))
-        for entry in dict.fromkeys(each for laid in rows.values() for each in laid.legend):
+        for entry in legend_of(rows.values()):
             if right - len(entry) - 1 >= left:
                 right -= len(entry) + 1
                 sheet.stamp(right, y, f" {entry}", "muted")

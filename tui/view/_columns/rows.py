@@ -1,6 +1,6 @@
 """Lays out one row of Messages: an arrow with its label, or a text under each receiver."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
@@ -47,6 +47,13 @@ class Laid(NamedTuple):
     @property
     def height(self) -> int:
         return 1 + max((each.line for each in self.pieces), default=0)
+
+
+def legend_of(rows: Iterable[Laid]) -> list[str]:
+    """The entries that explain these rows. If several deeds share their symbol, it names none of them."""
+    entries = list(dict.fromkeys(each for row in rows for each in row.legend))
+    deeds = [each for each in entries if each.startswith(ACTS)]
+    return list(dict.fromkeys(f"{ACTS} acts" if deeds[1:] and each in deeds else each for each in entries))
 
 
 def lay_out(

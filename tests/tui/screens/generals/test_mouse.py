@@ -4,6 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from levels.certification.reference_play import follow
+from levels.format.campaign import shipped
+from levels.player_data.home import Home
+from levels.session.opening import open_match
 from tests.tui.screens.player import Player, PlayScreen, player
 from tui.screens.campaign.level_list import Road
 
@@ -25,6 +29,8 @@ async def click_through_cases(you: Player) -> None:
 
 @pytest.mark.soak
 async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
+    # The title screen lists an exercise only once it has been played.
+    follow(open_match(shipped().level("retreat-to-be-safe"), home=Home(tmp_path)))
     async with player(tmp_path) as traitor:
         road = traitor.screen.query_one(Road)
         # A click on a folded chapter opens it.

@@ -19,7 +19,7 @@ async def test_next_level_leads_through_every_real_bug_and_back_to_the_list(tmp_
     monkeypatch.setattr("tui.screens.pages._editor.proof.awaits_proof", lambda _: False)
     ids = track_ids(shipped(), Track.REAL_BUGS)
     async with player(tmp_path) as you:
-        await you.press("tab enter")
+        await you.press("tab tab enter")
         for id in ids:
             assert level_of(you).id == id
             await break_it(you)

@@ -66,6 +66,13 @@ class History:
             undone = now.node.number < before.node.number
             screen.say(f"Undone: {before.node.title}." if undone else f"Redone: {now.node.title}.", "muted")
 
+    def note_repeat(self, before: Position) -> None:
+        """Say why the board has not changed, after a step between two runs of the same wrong answer."""
+        now = self._screen.match.step.position
+        if before.rejected and now.rejected and now.run.now == before.run.now:
+            tries = sum(each.dispatched for each in now.node.back() if each.parent)
+            self._screen.say(f"This is try {tries}, which had the same answer.", "muted")
+
     def redo(self) -> None:
         screen = self._screen
         if screen.match.refusal("redo") and not screen.match.refusal("undo"):
