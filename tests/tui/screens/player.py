@@ -50,6 +50,7 @@ NAMES = {
     "=": "equals_sign",
     "?": "question_mark",
     "/": "slash",
+    ">": "greater_than_sign",
 }
 """Textual's names of keys that a player knows by their sign."""
 
