@@ -71,6 +71,6 @@ def test_commands_say_why_the_student_is_unknown(tmp_path, monkeypatch, capsys, 
 
 @pytest.mark.parametrize("name", ["level.toml", "pack.toml"])
 def test_a_newer_level_or_pack_gets_a_single_error(tmp_path, capsys, name):
-    (tmp_path / name).write_text('format = 8\nweather = "fog"\n', encoding="utf-8")
+    (tmp_path / name).write_text('format = 99\nweather = "fog"\n', encoding="utf-8")
     assert run(["check", str(tmp_path / name), "--json"]) == 2
     assert "newer format: upgrade Strategikon" in json.loads(capsys.readouterr().out)["message"]
