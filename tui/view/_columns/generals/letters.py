@@ -144,11 +144,12 @@ def rows_of(
 def _of_round(
     sight: Visibility, number: int, messages: list[VisibleMessage], is_run: bool
 ) -> Iterator[Message]:
-    loyal = [
-        e
-        for e in messages
-        if sight.kind(e.sender) == "loyal" and e.state != "captured" and e.sender not in sight.seats
-    ]
+    def is_loyal(each: VisibleMessage) -> bool:
+        return (
+            sight.kind(each.sender) == "loyal" and each.state != "captured" and each.sender not in sight.seats
+        )
+
+    loyal = list(filter(is_loyal, messages))
     is_many = len({(each.sender, each.path) for each in loyal}) >= _SMALL and not sight.stepwise
     if is_many:
         relay = _RELAYS.get(number, "") if sight.relays_orders and sight.has_commander else ""
@@ -159,7 +160,7 @@ def _of_round(
             arrives=number,
         )
         messages = (
-            [each for each in messages if each not in set(loyal)]
+            [each for each in messages if not is_loyal(each)]
             if len(messages) < 200
             else [e for e in messages if e.lie]
         )
