@@ -20,6 +20,8 @@ _AGENTS: Final = ("loyal", "silent", "flip", "script")
 """The agents whose behaviour does not depend on the numbers of the generals."""
 _SCRIPTS: Final = ("agent", "says", "crash")
 """The keys of a script that can be exchanged. The others refer to messages by number."""
+_PER_SEAT: Final = ("orders", "words")
+"""The kinds of parameter that may list a value for each seat."""
 _ONE_WAY: Final = 2
 """Up to this round of signed messages a traitor can sign an order in only one way."""
 
@@ -40,6 +42,12 @@ def check_exchangeable(stage: Stage) -> None:
     knobs = {getattr(knob, "sets", None) for knob in getattr(stage.task, "knob", ())}
     if not knobs.isdisjoint(stage.scenario.default_names):
         raise NotExchangeable("its settings are named after generals")
+    if getattr(stage.task, "world", None):
+        raise NotExchangeable("its fixed world refers to generals by seat number")
+    choices = (choice for knob in getattr(stage.task, "knob", ()) for choice in knob.choices)
+    added = (stage.scenario.table.parameter(key) for choice in choices for key in choice.add)
+    if any(each is not None and each.kind in _PER_SEAT for each in added):
+        raise NotExchangeable("its settings build a list in the order of the seats")
     if stage.scenario.table.symmetric_from is None:
         raise NotExchangeable(f"each general has a distinct role in the protocol {protocol}")
     for owner, entry in stage.cast.items():
@@ -152,7 +160,7 @@ def _scenario(table: Mapping[str, Any], stage: Stage, seats: Seats) -> dict[str,
 def _by_kind(kind: str, value: Any, seats: Seats) -> Any:
     if kind == "processes":
         return sorted(seats[seat] for seat in value)
-    if kind in ("orders", "words") and isinstance(value, list):
+    if kind in _PER_SEAT and isinstance(value, list):
         return [value[seats.index(seat)] for seat in range(len(value))]
     if kind == "rows":
         return sorted((_row(row, seats) for row in value), key=str)

@@ -15,9 +15,9 @@ REVIEWED = (
     "twin-worlds", "the-order", "who-lied", "ask-them-twice", "seven-tents", "three-all", "columns-of-truth",
     "count-the-notes", "twenty-five-notes", "another-round", "dominoes", "dead-mans-order", "one-may-fall",
     "seal-and-wax", "shared-seals", "the-long-road", "the-stolen-seal", "broken-wax", "late-letter", "by-hand",
-    "endless", "never-changing", "hold-the-line", "one-of-three", "your-own-lies", "sealing-wax",
-    "borrowed-seals",
+    "endless", "never-changing", "hold-the-line", "borrowed-seals", "own-medicine",
 )  # fmt: skip
+RETIRED = ("one-of-three", "your-own-lies", "sealing-wax")
 
 
 def test_the_texts_of_the_variants_were_reviewed():
@@ -25,7 +25,7 @@ def test_the_texts_of_the_variants_were_reviewed():
     assert {level.id for level in shipped().levels if len(variants(level)) > 1} == set(REVIEWED)
 
 
-@pytest.mark.parametrize("id", REVIEWED)
+@pytest.mark.parametrize("id", REVIEWED + RETIRED)
 def test_a_variant_has_the_same_verdicts_and_pars(id):
     level = shipped().level(id)
     for stages in zip(level.stages, variants(level)[-1].stages, strict=True):
@@ -38,14 +38,14 @@ def case_sizes(level):
     cache = LevelCache(level)
     # A variant does not say which goals are impossible.
     for number, stage in enumerate(shipped().level(level.id).stages):
-        claimed = stage.claim and stage.goal.expect == "impossible"
+        claimed = stage.claim and stage.claim.play and stage.goal.expect == "impossible"
         task = (cache.after_claim(number) if claimed else cache).make(number).model
         if isinstance(task, Cases):
             cases = (task.argument.case(0, at) for at in range(task.length))
             yield [(len(case.targets), len(case.answer) if task.argument.several else 1) for case in cases]
 
 
-@pytest.mark.parametrize("id", REVIEWED)
+@pytest.mark.parametrize("id", REVIEWED + RETIRED)
 def test_every_variant_deals_cases_of_the_same_size(id):
     level, *others = variants(shipped().level(id))
     expected = list(case_sizes(level))

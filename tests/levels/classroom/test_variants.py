@@ -22,7 +22,7 @@ from tests.soak import soak
 
 KEY = b"0123456789abcdef"
 VARIED = (
-    "one-of-three", "twin-worlds", "the-order", "your-own-lies",
+    "one-of-three", "twin-worlds", "the-order", "own-medicine", "your-own-lies",
     "who-lied", "ask-them-twice", "hold-the-line", "seven-tents", "three-all",
     "columns-of-truth", "count-the-notes", "twenty-five-notes", "another-round", "dominoes", "dead-mans-order",
     "one-may-fall", "sealing-wax", "borrowed-seals",
@@ -41,7 +41,8 @@ def level(id: str) -> Level:
 def test_levels_with_variants_and_without():
     assert len(variants(campaign.shipped().level("seven-tents"))) == 6
     levels = campaign.shipped().levels
-    assert tuple(level.id for level in levels if len(variants(level)) > 1) == VARIED
+    retired = {"one-of-three", "your-own-lies", "sealing-wax"}
+    assert {level.id for level in levels if len(variants(level)) > 1} == set(VARIED) - retired
     # A `[hall]` question does not rule out variants: they leave it out.
     assert len(variants(earlier_level("three-tents"))) == 2
     assert all(why_no_variants(level) for level in levels if level.id not in VARIED)
@@ -164,6 +165,17 @@ def _before(text: str) -> tuple[str, str]:
 )  # fmt: skip
 def test_a_level_whose_seats_matter_says_why_it_has_no_variants(changes, why):
     assert why_no_variants(_changed(*changes)) == why
+
+
+@pytest.mark.parametrize("id", ["three-worlds", "the-forgery"])
+def test_a_fixed_world_rules_out_variants(level):
+    assert why_no_variants(level) == "its fixed world refers to generals by seat number"
+
+
+def test_knobs_that_append_a_value_for_each_seat_rule_out_variants():
+    data = dict(campaign.shipped().level("three-worlds").data)
+    level = loads(toml_text(data | {"stage": data["stage"][2:], "hint": []}))
+    assert why_no_variants(level) == "its settings build a list in the order of the seats"
 
 
 def test_groups_and_lists_in_texts_stay_true():
