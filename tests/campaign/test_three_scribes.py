@@ -183,8 +183,9 @@ def test_the_table_of_a_failure_has_what_each_scribe_did_in_order():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("night", NIGHTS, ids=lambda night: night.title)
+@pytest.mark.parametrize("night", [RANKS, PROMISES, PAXOS, DUEL], ids=lambda night: night.title)
 def test_every_classic_mistake_has_a_table_that_fits_a_small_screen(night):
+    """The first two nights have no table, because their runs are short enough for Messages."""
     for name, orders in night.wrong.items():
         attack = night.verdict(orders).attack
         table = outcome_table(night, attack)
