@@ -40,6 +40,8 @@ PLAIN = [
 """The enemy without duplicates is compared in `test_tallies`, on a smaller army."""
 MOST_STATES = 3_000
 """The plain search gives up after this many."""
+LARGE = "one-consul-4"
+"""Its plain search needs more, so it has a test of its own."""
 
 
 def level_of(name, **_):
@@ -61,13 +63,13 @@ def assert_is_a_failing_run(night, attack):
     assert "left out" not in board_text(Run(night, attack))
 
 
-def compared(night, setup, orders):
+def compared(night, setup, orders, most_states=MOST_STATES):
     """Whether the orders hold, after checking that both methods agree. None if the plain one gives up."""
     if any(role.ignores for role in setup.roles.values()):
         setup = replace(setup, road=60)  # Ignored letters leave only the engine's road, so a jam would differ.
     try:
         tick = gcd(5, setup.clock.max_delay) if setup.clock else 1
-        expected = Reference(setup, orders, tick).fewest_tricks(MOST_STATES) is None
+        expected = Reference(setup, orders, tick).fewest_tricks(most_states) is None
     except TooLargeError:
         return None
     found = verdict([setup], orders)
@@ -90,12 +92,21 @@ def within_bounds(night, rng):
 
 
 @pytest.mark.parametrize("count", [4, exhaustive(level_of, 60)])
-@pytest.mark.parametrize("name", soak_except(PLAIN, "march-at-dawn-3", "urn-2", "open-sesame-2"))
+@pytest.mark.parametrize(
+    "name", soak_except([name for name in PLAIN if name != LARGE], "march-at-dawn-3", "urn-2", "open-sesame-2")
+)
 def test_each_night_agrees_with_a_plain_search(name, count):
     night, rng = NIGHTS[name], Random(count)
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
     outcomes = Counter(compared(night, within_bounds(night, rng), orders) for orders in sample)
     assert outcomes[None] < outcomes.total()
+
+
+@pytest.mark.soak
+def test_so_does_a_night_that_needs_a_larger_search():
+    night = NIGHTS[LARGE]
+    [setup], designs = night.setups, (night.solution, night.wrong["count old votes"])
+    assert [compared(night, replace(setup, narrow=()), each, 150_000) for each in designs] == [True, False]
 
 
 def random_enemy(setup, rng):
