@@ -75,7 +75,8 @@ SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "flight-computers", "sw
 def test_the_main_path_is_hard_to_guess(id):
     found = guessability(shipped().level(id), Limits())
     assert found.share <= 0.05
-    assert not found.first_option_wins[-1]
+    last_required = shipped().nights_to_win(id) or len(found.stages)
+    assert not found.first_option_wins[last_required - 1]
 
 
 def test_a_try_at_orders_ends_with_the_first_verdict_on_an_edit():

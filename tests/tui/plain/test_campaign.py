@@ -47,7 +47,7 @@ class Typist(Typed):
             case "dispatch":
                 return board_of(self._match).act
             case "claim":
-                if self._match.tables.claim.play:
+                if self._match.tables.claim.play or self._match.tables.claim.shown:
                     self._moves.insert(0, {"move": "confirm"})
                 return "impossible"
             case "confirm":
