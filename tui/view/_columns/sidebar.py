@@ -79,8 +79,11 @@ def _folded(block: OrderBlock, room: RenderContext) -> list[_Row]:
     """Only the heading, with the number of lines below it."""
     size = sum(each.text != NOTHING for each in block.lines)
     counts = (f" +{quantity(size, 'line')}", f" +{size}") if size else (f" {NOTHING}", " +0")
-    count = counts[cell_len(block.heading + counts[0]) >= room.width]
-    heading = fit(spell(block.heading, room.glyphs), room.width - 1 - len(count), room.glyphs)
+    heading = spell(block.heading, room.glyphs)
+    if cell_len(heading + counts[1]) >= room.width:
+        heading = heading.rpartition(", ")[0] or heading  # The event is enough to find the block by.
+    count = counts[cell_len(heading + counts[0]) >= room.width]
+    heading = fit(heading, room.width - 1 - len(count), room.glyphs)
     first = next((each.at for each in block.lines if each.at), None)
     return [(((f" {heading}", block.style), (count, "muted")), first, SELECT_ONLY)]
 
