@@ -10,6 +10,7 @@ from tests.tui.readable.checks import complaints
 from tests.tui.readable.moments import moments, steps
 from tests.tui.readable.prompts import check_prompts
 from tui.capture.screenshots import studio
+from tui.view._columns.names import renamed, renaming_for
 
 pytestmark = pytest.mark.usefixtures("shared_answers", "unpainted", "no_campaign")
 
@@ -27,3 +28,9 @@ async def test_level_is_readable(id):
             ]
         assert not found, "\n".join(found)
     check_prompts(session, played)
+
+
+def test_a_text_about_a_larger_army_has_names_too():
+    assert (
+        renamed("L3, L4 and L5 attack", renaming_for(["C", "L1", "L2", "L3"])) == "Otho, Remus and Livy attack"
+    )

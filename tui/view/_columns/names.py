@@ -27,7 +27,11 @@ def renaming_for(labels: Iterable[str]) -> Renaming:
     """Nothing is replaced in a cast that already has one of the names, since two men would share it."""
     cast = set(labels)
     own = {each for label in cast for each in (label, given_name(label)) if name_of(each) != each}
-    return () if cast & {name_of(each) for each in own} else tuple(sorted(own))
+    if cast & {name_of(each) for each in own}:
+        return ()
+    if "L1" in cast:  # A text may compare this army with a larger one.
+        own |= {label for label, name in _BY_LABEL.items() if label[0] == "L" and name not in cast}
+    return tuple(sorted(own))
 
 
 @lru_cache(maxsize=16)
