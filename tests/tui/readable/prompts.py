@@ -46,7 +46,7 @@ def check_prompts(session, moments):
         if step.position.status == "lost":
             assert words(ending(step).headline) in screen, name
             continue
-        attacks = session.level.has_nights and session.run.now.phase == "attacking"
+        attacks = session.level.has_nights and session.run.now.phase in ("invited", "attacking")
         attacks = attacks and not session.run.model.night.attack_wins
         goal = "Break these orders" if attacks else step.position.snapshot.sentence
         assert words(f"Goal: {goal}") in screen, name
