@@ -42,7 +42,8 @@ def test_levels_with_variants_and_without():
     assert len(variants(campaign.shipped().level("seven-tents"))) == 6
     levels = campaign.shipped().levels
     retired = {"one-of-three", "your-own-lies", "sealing-wax"}
-    assert {level.id for level in levels if len(variants(level)) > 1} == set(VARIED) - retired
+    listed = [id for id in VARIED if id not in retired]
+    assert [level.id for level in levels if len(variants(level)) > 1] == listed
     # A `[hall]` question does not rule out variants: they leave it out.
     assert len(variants(earlier_level("three-tents"))) == 2
     assert all(why_no_variants(level) for level in levels if level.id not in VARIED)

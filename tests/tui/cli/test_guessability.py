@@ -77,6 +77,7 @@ def test_the_main_path_is_hard_to_guess(id):
     assert found.share <= 0.05
     last_required = shipped().nights_to_win(id) or len(found.stages)
     assert not found.first_option_wins[last_required - 1]
+    assert not found.first_option_wins[-1]
 
 
 def test_a_try_at_orders_ends_with_the_first_verdict_on_an_edit():
