@@ -312,7 +312,7 @@ server, on timer():
 
 
 RELEASED = {"march-at-dawn", "open-sesame", "group-chat", *shipped().successors}
-RELEASED -= {"flight-computers", "the-urn"}
+RELEASED -= {"flight-computers", "the-urn", "dead-or-slow"}  # These came after 1912e0c9.
 ATTACKS = [name for name, night in NIGHTS.items() if night.attack and name.rpartition("-")[0] in RELEASED]
 
 

@@ -126,7 +126,12 @@ def draw_roof(sheet: Sketch, roof: Roof, lanes: Lanes, bottom: int) -> None:
 def shortened(text: str, lanes: Lanes, extra: int = 0) -> str:
     """An order becomes its initial if the columns are too narrow for it, and for `extra` cells."""
     is_narrow = lanes.narrowest < len("RETREAT") + max(1, extra)
-    return text[0] if is_narrow and text.isupper() and tone_of(text) != "plain" else text
+    return initial(text) if is_narrow else text
+
+
+def initial(word: str) -> str:
+    """The first letter of an order, or any other word in full."""
+    return word[0] if word.isupper() and tone_of(word) != "plain" else word
 
 
 def bracketed(text: str, is_selected: bool) -> str:

@@ -23,14 +23,16 @@ def order_stops(board: Columns) -> list[Place]:
 
 
 def neighbour(board: Columns, cursor: Place, dx: int, dy: int, entry: Place | None = None) -> Place | None:
-    """The next position in a direction. From Orders, the arrows come to `entry`, or else to the nearest end."""
+    """The next position in a direction. Arrows leave Orders for the row of `entry`, or else the last row."""
     rows, lines = band_stops(board), order_stops(board)
     into_orders, out_of_orders = ((0, 1), (0, -1)) if board.side == "below" else ((1, 0), (-1, 0))
     if cursor in lines:
         if dy and 0 <= (at := lines.index(cursor) + dy) < len(lines):
             return lines[at]
-        nearest = max if dx else min
-        return entry or rows[-1][nearest(rows[-1])] if rows and (dx, dy) == out_of_orders else None
+        if not rows or (dx, dy) != out_of_orders:
+            return None
+        row = next((each for each in rows if entry in each.values()), rows[-1])
+        return row[max(row) if dx else min(row)]
     for y, row in enumerate(rows):
         for column in (each for each, place in row.items() if place == cursor):
             ahead = {e: at for e, at in row.items() if (e - column) * dx > 0}

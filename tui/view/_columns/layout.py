@@ -27,7 +27,7 @@ from tui.view.scenes.sketch import Sketch, paste
 WIDE: Final = 110
 _ORDERS_WIDTH, _WIDE_ORDERS_WIDTH = 36, 42
 _FEWEST_ROWS: Final = 3
-"""The lines of Messages that even a run without evidence gets."""
+"""The lines of Messages that the sprites leave even to a run without evidence."""
 _MOST_FOR_SCROLLING: Final = 7
 """Sprites do not shrink to give a list that scrolls more lines than this."""
 _TRAVEL: Final = 0.85
@@ -74,8 +74,9 @@ def _draw_worlds(board: Columns, room: RenderContext) -> Drawing:
         one.tables.share_heights(other.tables)
     caption, labels, tables = (max(each) for each in zip(*(part.heights for part in parts), strict=True))
     free = room.height - caption - labels - 1 - tables
-    tall = min(part.sprite_height(free) for part in parts)
-    lines = max(free - tall, min(_FEWEST_ROWS, *(part.queue.height(CAPTION) for part in parts)), 1)
+    fewest = max(1, min(_FEWEST_ROWS, *(part.queue.height(CAPTION) for part in parts)))
+    tall = min(part.sprite_height(free, fewest) for part in parts)
+    lines = free - tall if free > 0 else fewest
     sheet = Sketch(room, caption + tall + labels + 1 + lines + tables)
     for index, part in enumerate(parts):
         left = index * (width + 1)
@@ -99,7 +100,7 @@ class _Measured:
         above = len(self._caption) + (ROOF_HEIGHT if self._world.roofs else 0)
         return above, label_height(self._world.cast, self._lanes), self.tables.height
 
-    def sprite_height(self, free: int) -> int:
+    def sprite_height(self, free: int, fewest: int) -> int:
         """How many of the `free` lines the sprites get. They shrink to heads before evidence is cut."""
         if free >= 2 * pixels.HEIGHT + max(10, self.queue.height(CAPTION)) and can_double(
             self._world.cast, self._lanes
@@ -109,6 +110,7 @@ class _Measured:
         if self._world.is_scrolling:
             helpful = min(self.queue.height(DETAIL), _MOST_FOR_SCROLLING + HEADS)
             evidence = evidence if evidence <= free else min(helpful, _FEWEST_ROWS + 1)
+        helpful, evidence = max(helpful, fewest), max(evidence, fewest)
         return pixels.HEIGHT if free >= pixels.HEIGHT + helpful else HEADS if free >= HEADS + evidence else 0
 
     def draw(

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from tui.view._columns.cast import Lanes, bracketed, shortened
+from tui.view._columns.cast import Lanes, bracketed, initial, shortened
 from tui.view._columns.description import Fate, Letter, Message
 from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import Place, tone_of, wrap
@@ -224,8 +224,10 @@ class _Spread:
         fate, lanes = letter.fate, self._lanes
         text = shortened(text, lanes, 2 * letter.is_open)
         if cell_len(text) > self._room[letter.column]:
-            self._cut.append(text)
-            text = "…"
+            if cell_len(brief := " ".join(map(initial, text.split()))) > self._room[letter.column]:
+                self._cut.append(text)
+                brief = "…"
+            text = brief
         style = f"{tone_of(text)} bold" if tone_of(text) != "plain" else "plain"
         if fate == "ignored":
             text, style = text if letter.is_open else f"({text})", "muted"
