@@ -70,7 +70,7 @@ def _sent(sight: Visibility, message: VisibleMessage, is_run: bool) -> Message:
     if _names_rounds(sight):
         is_plain = not message.lie and fate != "lost"
         kind, remark = f"round {message.round}", "" if is_plain else remark
-        rank = DETAIL if is_plain and message.round > 1 else rank
+        rank = DETAIL if is_plain and tone == "muted" and message.round > 1 else rank
     remark = "from an earlier day" if is_old_letter else remark
     return Message(
         message.sender, kind, (letter,), remark, tone, DETAIL if sight.stepwise else rank, arrives=message.round
