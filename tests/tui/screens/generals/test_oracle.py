@@ -481,7 +481,7 @@ async def test_a_loss_is_shown_at_once_and_undo_waits_for_the_review(tmp_path: P
 @pytest.mark.soak
 async def test_stepping_back_during_the_review_removes_the_result(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "1 enter enter")
+        await quick(traitor, "enter")
         assert await to_thread(slow.started.wait, 20)
         await quick(traitor, "[")
         slow.let.set()
@@ -493,7 +493,7 @@ async def test_stepping_back_during_the_review_removes_the_result(tmp_path: Path
 @pytest.mark.soak
 async def test_leaving_stops_the_review_and_it_can_be_read_later(tmp_path: Path, slow: Slow) -> None:
     async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "1 enter enter")
+        await quick(traitor, "enter")
         assert await to_thread(slow.started.wait, 20)
         await traitor.press("escape")
         assert isinstance(traitor.screen, CampaignScreen)
