@@ -275,7 +275,7 @@ async def test_property_status_is_shown_above_a_long_list(tmp_path: Path) -> Non
         await to_the_desk(somebody, "pbft")
         await somebody.press("p enter")
         assert "✓ agreement  ✓ validity  · answered  · termination" in somebody.shown().splitlines()[0]
-        assert somebody.sentence == "R0 may speak: Choose, then press enter."
+        assert somebody.sentence == "R0 may speak. Choose, then press enter."
         await somebody.press("down")
         assert "R0 may speak: view 0:" in somebody.shown()
 
