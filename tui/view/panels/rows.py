@@ -53,7 +53,7 @@ class Rows(Body):
         rows = []
         for row in self.rows:
             cells = list(row.cells)
-            if row.lie and not any("lie" in cell for cell in cells):
+            if row.lie:
                 cells.append("a lie")
             if row.chosen:
                 cells.append("(chosen)")

@@ -369,3 +369,9 @@ def test_crash_is_drawn_on_its_lane(stepwise, drawn):
     lines = text(diagram, 18, 3)
     assert lines[1] == drawn
     assert "!" in lines[2]
+
+
+def test_plain_text_marks_a_lie_whatever_its_receiver_is_called():
+    rows = Rows((), (Row(("to Charlie", "ATTACK"), lie=True), Row(("to Julie", "RETREAT"))))
+    (table,) = rows.text()
+    assert table.rows == [["to Charlie", "ATTACK", "a lie"], ["to Julie", "RETREAT"]]
