@@ -45,7 +45,7 @@ _RELEASES: Final[dict[int, tuple[Release, ...]]] = {
     6: (Release.V0_7,),
     7: (Release.V0_8,),
     8: (Release.V0_9,),
-    9: (Release.V0_9,),
+    9: (Release.V0_10,),
 }
 
 

@@ -44,6 +44,9 @@ class _Capabilities:
     reaches_its_bounds = Since(9)
     """Some runs use every client and every crash that a fault model allows."""
 
+    attacks_sizes = Since(10)
+    """Runs are aimed at the sizes in a protocol's own code."""
+
 
 class Release(_Capabilities, IntEnum):
     V0_4 = 4
@@ -52,6 +55,7 @@ class Release(_Capabilities, IntEnum):
     V0_7 = 7
     V0_8 = 8
     V0_9 = 9
+    V0_10 = 10
 
     def __str__(self) -> str:
         return f"0.{self.value}.0"

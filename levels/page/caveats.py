@@ -7,6 +7,7 @@ from engine.checker.run.counters import crash_limit, repeat_limit
 from engine.checker.setup import CRASHES, Setup
 from engine.grammar import join_names
 from levels.page._notes.run_caveats import run_caveats
+from levels.page._notes.sizes import size_warnings
 from levels.page.rulings import Ruling
 
 
@@ -14,6 +15,7 @@ def caveats(ruling: Ruling) -> Iterator[str]:
     """Describe each of the checker's limits that may have affected a ruling, in a sentence or two."""
     if ruling.mistake or ruling.verdict.error:
         return
+    yield from size_warnings(ruling)
     yield from _unproved(ruling)
     yield from _counts(ruling)
     yield from run_caveats(ruling.verdict.attack) if ruling.verdict.attack else ()

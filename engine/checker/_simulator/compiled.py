@@ -108,6 +108,18 @@ class CompiledAttacker:
         found = self._first_failure(schedule.longer(weather, effort, has_failed), is_longer=True)
         return found or self._first_failure(schedule.targeted(weather, effort, has_failed), is_longer=True)
 
+    def test_briefly(self, weather: Weather, steps: int) -> Counterexample | None:
+        """Run the strategies of the longer attack for only so many steps in all."""
+        return next(
+            (found for _, found in self._failures(schedule.brief(weather, steps), is_longer=True)), None
+        )
+
+    def stretched(self, setup: Setup, plan: Plan, size: int, small: int, steps: int) -> Counterexample | None:
+        """A failing run, made from a plan that breaks a copy of the protocol with `small` for `size`."""
+        stretches = {"plan": plan_data(plan), "size": size, "small": small}
+        failures = self._failures(schedule.stretching(setup, steps), stretches=stretches)
+        return next((found for _, found in failures), None)
+
     def continuations(self, setup: Setup, steps: Plan, in_flight: Sequence[Envelope]) -> Iterator[Plan]:
         """Short plans that fail if they follow these steps. The caller must let the `World` confirm them."""
         messages = [PlannedStep(0, each.receiver, each, None) for each in in_flight]

@@ -51,6 +51,8 @@ TARGETED_SHARES: Final = {"races": 0.2, "stalling": 0.15, "underLoad": 0.15, "lo
 """The steps of each strategy that follows the longer attack, as a share of that attack's steps."""
 STALE_REPLIES_SHARE: Final = 0.05
 """The same for the strategy "staleReplies", which follows them."""
+PIPELINE_SHARE: Final = 0.5
+"""The steps of the strategy "pipelines" in a brief attack on a service, as a share of the others."""
 MARATHON_STAGES: Final = 150
 MARATHON_STEPS: Final = 800
 """The most stages (clients or crashes) of a marathon that one job contests, and its steps for each."""
@@ -145,6 +147,22 @@ def targeted(weather: Weather, effort: int, has_failed: bool = False) -> list[Jo
         each = int(steps * STALE_REPLIES_SHARE) // len(weather)
         jobs += _in_turn(_jobs(setup, "staleReplies", each) for setup in weather)
     return jobs + _in_turn(map(_marathons, weather))
+
+
+def brief(weather: Weather, steps: int) -> list[Job]:
+    """The jobs of the longer and the targeted attack, with only so many steps in all."""
+    jobs = _in_turn([longer(weather, 1, has_failed=True), targeted(weather, 1, has_failed=True)])
+    jobs = [job for job in jobs if job.steps != FIXED_JOB_STEPS and job.strategy != "marathons"]
+    if weather[0].service and weather[0].enemy.asynchronous:
+        pipelines = _jobs(weather[0], "pipelines", int(PIPELINE_SHARE * sum(job.steps for job in jobs)))
+        jobs = _in_turn([pipelines, jobs])
+    total = max(1, sum(job.steps for job in jobs))
+    repeats = -(-steps // total)
+    return [job._replace(steps=job.steps * steps // (total * repeats)) for job in jobs * repeats]
+
+
+def stretching(setup: Setup, steps: int) -> list[Job]:
+    return list(_jobs(setup, "stretching", steps))
 
 
 def _marathons(setup: Setup) -> list[Job]:

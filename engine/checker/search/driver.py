@@ -8,7 +8,8 @@ A `Weather` is a fault model, with a setup for each input. All of the policy is 
    holds for each milder fault model whose runs are all among those of the harder one.
 3. The simulator attacks for longer wherever a proof is missing, or has bounds.
 4. The edge cases get a shorter attack of their own. A fault model stays proved only if they are proved too.
-5. If the fault-free run was cut, it is only tested, unless a harder fault model has a proof without bounds.
+5. If nothing has failed, the hardest fault model with unproved runs is attacked at the protocol's own sizes.
+6. If the fault-free run was cut, it is only tested, unless a harder fault model has a proof without bounds.
 
 Every limit counts work, and every choice is seeded, so a verdict is the same on every machine.
 """
@@ -21,12 +22,13 @@ from engine.checker._releases import CURRENT, Release
 from engine.checker._simulator import schedule
 from engine.checker._simulator.attacker import Attacker, EnemyKind
 from engine.checker._simulator.attacker import Weather as Weather
-from engine.checker._simulator.compiled import compiled_attacker
+from engine.checker._simulator.compiled import CompiledAttacker, compiled_attacker
 from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.counterexample import Counterexample, trace_of
 from engine.checker.search._edge_cases import EdgeSetup, edge_setups, edge_weather
 from engine.checker.search._few_clients import with_fewest_clients
 from engine.checker.search._judging import judged_from
+from engine.checker.search._sizes.attack import SizeAttack
 from engine.checker.search.calm_runs import abridged
 from engine.checker.search.fault_models import (
     has_as_many_states,
@@ -132,12 +134,14 @@ class _Driver:
         """
         self._gave_up: dict[int, GaveUp] = {}
         """The fault models whose full search has reached its limits."""
+        self._needed_sizes: Sequence[int] = ()
 
     def run(self) -> Verdict:
         self._test_each_weather()
         self._prove_what_is_tested()
         self._attack_for_longer()
         self._check_edge_cases()
+        self._attack_sizes()
         self._settle_calm()
         return self._verdict()
 
@@ -189,6 +193,18 @@ class _Driver:
         if not is_brief and (isinstance(found, GaveUp) or (isinstance(found, Proved) and has_bounds(edges[0]))):
             found = self._attacker.test_longer(edges, options.effort, has_failed=True) or found
         return found
+
+    def _attack_sizes(self) -> None:
+        attacker, unproved = self._attacker, list(filter(self._has_unproved_runs, range(len(self._results))))
+        is_wanted = self._options.release.attacks_sizes and unproved and not self._failure
+        if is_wanted and isinstance(attacker, CompiledAttacker):
+            attack = SizeAttack(
+                attacker, self._weathers[unproved[-1]], self._orders, lambda: self._limits.stopped
+            )
+            if failure := attack.failure():
+                self._record(unproved[-1], failure)
+            else:
+                self._needed_sizes = attack.needed
 
     def _settle_calm(self) -> None:
         """Settle the result of a fault-free run that is only tested so far.
@@ -322,4 +338,5 @@ class _Driver:
             simulated=self._attacker.steps,
             never_ran=self._attacker.never_ran if tested and not failure else (),
             reach=self._attacker.reach if self._attacker.reach.steps else None,
+            needed_sizes=() if failure else tuple(self._needed_sizes),
         )

@@ -37,6 +37,8 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
         data["never ran"] = list(verdict.never_ran)
     if verdict.reach:
         data["reach"] = list(verdict.reach)
+    if verdict.needed_sizes:
+        data["needed sizes"] = list(verdict.needed_sizes)
     if error := verdict.error:
         data["error"] = [str(error), error.line, error.origin]
     if attack := verdict.attack:
@@ -67,6 +69,7 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
             simulated=int(data.get("simulated", 0)),
             never_ran=tuple(map(int, data.get("never ran", ()))),
             reach=Reach(*map(int, data["reach"])) if "reach" in data else None,
+            needed_sizes=tuple(map(int, data.get("needed sizes", ()))),
         )
         if not set(verdict.results) <= set(get_args(Result)):
             return None

@@ -3,7 +3,7 @@
 import gc
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final, Literal
 
@@ -50,6 +50,7 @@ class Verdict:
         simulated: the number of steps that the simulator has taken.
         never_ran: of a win that is only tested, the lines of the protocol that no simulated run has reached.
         reach: how far the simulator's runs have got, if that is known.
+        needed_sizes: of a win, the numbers in the protocol's code with which it fails if they are small.
     """
 
     holds: bool | None
@@ -63,6 +64,7 @@ class Verdict:
     simulated: int = 0
     never_ran: tuple[int, ...] = ()
     reach: Reach | None = None
+    needed_sizes: tuple[int, ...] = field(default=(), kw_only=True)
 
 
 @contextmanager

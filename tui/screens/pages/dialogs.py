@@ -16,6 +16,7 @@ from engine.oracle.question import SearchLimits
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.page._judging.par import par_of
+from levels.page._notes.sizes import size_warnings
 from levels.page.briefing import Section, sections
 from levels.page.explain._edits import Edit
 from levels.page.rulings import Ruling
@@ -266,7 +267,8 @@ class Victory(Reading[Next]):
         for each in self._standing():
             yield from paragraph(each, width, "muted" if each == MARKING else "gold bold")
         yield from paragraph(verdict_line(ruling), width, "gold" if ruling.tested else "loyal")
-        yield from paragraph(enemy_note(ruling), width, "gold bold")
+        for each in (*size_warnings(ruling), enemy_note(ruling)):
+            yield from paragraph(each, width, "gold bold")
         yield from paragraph(self._proof[0], width, self._proof[1])
         if self._finale and self._is_finale_due:
             yield from paragraph(self._finale.story, width, "gold bold")

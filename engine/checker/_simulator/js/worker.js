@@ -30,7 +30,8 @@ import { shortened } from "./shrinking/shrinker.js";
 
 /**
  * @typedef {{ task: "attack", setup: SetupData, strategy: Strategy, steps: number, seed: number, part: number,
- *   parts: number, shorter_than: number, strings: number, opening?: Opening }} Attack
+ *   parts: number, shorter_than: number, strings: number, opening?: Opening,
+ *   stretches?: { plan: PlanData, size: number, small: number } }} Attack
  */
 /** @typedef {{ task: "shorten", setup: SetupData, plan: PlanData, opening?: Opening }} Shortening */
 
@@ -56,14 +57,15 @@ export async function handle(message) {
  * @param {World} world
  * @param {Attack} job
  */
-function attack(world, { strategy, steps, seed, part, parts, shorter_than: shorterThan, strings }) {
+function attack(world, { strategy, steps, seed, part, parts, shorter_than: shorterThan, strings, stretches }) {
   const budget = new Budget(world.machine, steps);
   if (strings) budget.maxStrings = strings;
   const strategies = new Strategies(world, budget, new Random(seed), (index) => index % parts === part);
+  const small = stretches && { ...stretches, plan: planFrom(stretches.plan, world) };
   let plan = null;
   do {
     if (shorterThan) budget.longestRun = BUDGET.shorterRun * shorterThan;
-    const failure = failureOf(() => strategies[strategy]());
+    const failure = failureOf(() => strategies[strategy](small));
     if (failure) plan = planData(planOf(failure.run));
     shorterThan &&= failure?.run.length ?? 0;
   } while (shorterThan);

@@ -15,6 +15,7 @@ import { perform, talkLength } from "./instructions.js";
 import { warmUp, withBurst } from "./load.js";
 import { marathon } from "./marathon.js";
 import { BLACKOUT, deliverInOrder, during, partialOutages } from "./outages.js";
+import { playPipeline } from "./pipelines.js";
 import { edited, renamed } from "./playbook.js";
 import { probe, probeWithOldConversations, probeWithOldMessages } from "./probes.js";
 import { Recovery } from "./recovery.js";
@@ -23,6 +24,7 @@ import { overtake, Schedule, timelyRun } from "./schedules.js";
 import { playStaleReplies } from "./stale.js";
 import { Steering } from "./steering.js";
 import { Confusers, Storytellers } from "./stories.js";
+import { stretched } from "./stretching.js";
 import { Contest } from "./treason/contest.js";
 import { Traitors } from "./traitors.js";
 import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES } from "./tuning.js";
@@ -33,11 +35,12 @@ import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES } f
 /** @import { Budget } from "./budget.js" */
 /** @import { Outage } from "./outages.js" */
 /** @import { Random } from "./random.js" */
+/** @import { SmallFailure } from "./stretching.js" */
 
 /**
  * @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" |
  *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "harassment" | "races" | "stalling" |
- *   "underLoad" | "lookalikes" | "staleReplies" | "marathons"} Strategy
+ *   "underLoad" | "lookalikes" | "staleReplies" | "pipelines" | "marathons" | "stretching"} Strategy
  */
 
 export class Strategies {
@@ -143,6 +146,11 @@ export class Strategies {
     for (;;) unlessAbandoned(() => playStaleReplies(this.#newRun(), this.random));
   }
 
+  /** Plays runs in which the requests of a service overlap. */
+  pipelines() {
+    for (;;) unlessAbandoned(() => playPipeline(this.#newRun(), this.random));
+  }
+
   /** Tries each of the level's known attacks (plays) as it is written, and then with random edits. */
   playbook() {
     const { world, random } = this;
@@ -241,6 +249,23 @@ export class Strategies {
     }
   }
 
+  /**
+   * Stretches the failure of a copy of the protocol with a small number, to reach the real one.
+   * @param {SmallFailure | undefined} failure
+   */
+  stretching(failure) {
+    const { world, random, traitors } = this;
+    world.hasBursts = world.setup.allowsBursts;
+    while (failure) {
+      traitors.begin();
+      unlessAbandoned(() => {
+        for (const [run, goesOn] of stretched(this.#newRun(), failure, random, traitors)) {
+          unlessAbandoned(() => goesOn ? this.#contend(run) : this.#finish(run));
+        }
+      });
+    }
+  }
+
   // What they are made of.
 
   /**
@@ -251,8 +276,19 @@ export class Strategies {
     const { world, random, steering } = this;
     if (world.faults.asynchronous) this.#playEpisodes(run, new Archive(world));
     else if (world.isTimely) timelyRun(run, random, steering);
+    else if (world.setup.rounds) this.traitors.playRounds(run);
     else new Schedule(run, random, this.traitors).play(steering);
     this.#checkRecovery(run);
+  }
+
+  /**
+   * Checks the end of a plan as it is, and then with a probe and with further faults.
+   * @param {Run} run
+   */
+  #finish(run) {
+    if (this.world.setup.rounds) this.traitors.playRounds(run);
+    this.#recovery.check(run);
+    if (run.deeds && this.world.faults.asynchronous) this.#probe(run);
   }
 
   #newRun() {

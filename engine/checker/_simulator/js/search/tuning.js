@@ -268,6 +268,41 @@ export const MARATHON = {
   chanceOfLoss: 0.3,
 };
 
+export const PIPELINES = {
+  rounds: 3,
+  /** The requests in each round after the first. With none, the server's timer runs out instead. */
+  laterRequests: [0, 0, 1, 2],
+  /** How many of the held messages are tried after a round. */
+  lateMessages: 12,
+};
+
+export const PIPELINE_HABITS = {
+  firstRequests: [2, 3, 4, 4, 5],
+  /** The chance that a message from the server is held back, and one from any other. */
+  chanceOfHolding: [0.3, 0.5],
+  chanceOfHoldingAnswer: [0.3, 0.6],
+};
+
+export const STRETCHING = {
+  /** The chance that the repetition goes before a timeout, request, crash or lie of the plan, and is like it. */
+  chanceOfCause: 0.8,
+  chanceOfOwnStep: 0.6,
+  chanceOfTwoStimuli: 0.25,
+  deliveries: { all: 3, none: 2, allButOneProcess: 3, allButOneKind: 2 },
+  /** The chance that the messages in flight wait until the repetition is over. */
+  chanceOfWaiting: 0.6,
+  chanceOfLyingToAll: 0.3,
+  chanceOfSameLie: 0.2,
+  /** How many repetitions in a row may change no variable. */
+  idle: 3,
+  /** How much one repetition may add to a counter, and how far from the size that may then be. */
+  strides: [1, 2, 3],
+  margin: 2,
+  /** The chance that a step of the plan whose message is missing reads a similar one. */
+  chanceOfAdapting: 0.5,
+  chanceOfContention: 0.5,
+};
+
 export const LIES = {
   /** How many lies are drawn, to find one that its receiver does not ignore. */
   tries: 6,

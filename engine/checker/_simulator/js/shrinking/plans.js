@@ -114,6 +114,14 @@ export class Follower {
     this.adapts = adapts;
   }
 
+  /** A follower that goes on from here in a copy of the run. */
+  fork() {
+    const other = new Follower(this.run.fork(), this.adapts);
+    other.#sent = new Map(this.#sent);
+    other.#tickets = new Map(this.#tickets);
+    return other;
+  }
+
   /** @param {Plan} plan */
   follow(plan) {
     const { run, run: { state, network } } = this;
