@@ -68,6 +68,7 @@ CASES = {
         ROUNDS,
         host("assert not pair or pair[:0] != () or len(pair) == 2", fields="pair", rings=AT_DAWN),
     ),
+    "flood-of-lies": (ROUNDS, host("count += 1", "assert count < 200", fields="pair", rings=AT_DAWN)),
 }
 """The parts of a doorbell, and a protocol for it."""
 

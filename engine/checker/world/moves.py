@@ -6,6 +6,7 @@ from typing import Final, get_args
 
 from engine.checker.run.interpreter import evaluate
 from engine.checker.setup import (
+    ANY,
     SEALS,
     START,
     TIMER,
@@ -123,7 +124,8 @@ class Moves(Reactions, Clients):
         round_is_over = not state.road and 0 < state.round <= self.setup.rounds
         if round_is_over or (self._timeline and self._timeline.can_pass(state)):
             moves.append(Move("bell"))
-        if state.lies < self.enemy.lies and (self._timeline or state.round <= self.setup.rounds):
+        may_lie = state.lies < self.enemy.lies or (self.setup.typed and self.enemy.lies == ANY)
+        if may_lie and (self._timeline or state.round <= self.setup.rounds):
             moves += [
                 Move("lie", at)
                 for at, number in enumerate(self.lies(state))

@@ -12,6 +12,8 @@ from engine.checker.replay.counterexample import trace_of
 from engine.checker.search._sizes.attack import SizeAttack
 from engine.checker.search._sizes.numbers import resized, sizes_in
 from engine.checker.search.verdict_data import from_data, to_data
+from engine.checker.search.verdicts import Verdict
+from engine.checker.setup import ANY
 from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import Ruling, fingerprint, read, rule, tidied
 from tests.engine.checker.simulated import weathers_of
@@ -97,6 +99,15 @@ def test_a_bug_behind_a_size_is_refuted_by_a_run_of_the_real_code(name):
     assert sizes_in(trace.world.setup) == [(11, 1)]
 
 
+@pytest.mark.parametrize("name", ["council-wrong-full-urn", soak("town-crier-wrong-rate-limit")])
+def test_a_failure_can_have_more_lies_than_any_proof_and_still_be_saved(name):
+    trace, _ = attacked(name, sized.text_of(name, ANY + 5))
+    setups = [trace.world.setup]
+    saved = from_data(to_data(Verdict(False, 0, trace), setups), setups, trace.world.machine.orders)
+    assert saved.attack.states[-1].lies > ANY
+    assert saved.attack.failure.goal == trace.failure.goal
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize(("name", "size"), sized.family("1"))
 def test_no_bug_of_the_family_goes_unmentioned(name, size):
@@ -123,7 +134,7 @@ def test_a_win_names_the_size_that_it_depends_on_wherever_its_line_has_moved():
     )
     program = read(page, text)
     setups = (program.within(page.scored),)
-    won = replace(Ruling(page, text).verdict, holds=True, results=("tested",), needed_sizes=(1000,))
+    won = Verdict(True, 0, results=("tested",), needed_sizes=(1000,))
     saved = from_data(json.loads(json.dumps(to_data(won, setups))), setups, program.orders)
     words = " ".join(report(Ruling(page, text, program, passed=1, verdict=saved, setups=setups)))
     assert (
