@@ -195,7 +195,9 @@ class _Driver:
         return found
 
     def _attack_sizes(self) -> None:
-        attacker, unproved = self._attacker, list(filter(self._has_unproved_runs, range(len(self._results))))
+        """A fault model with twins is skipped, since a copy's twins tell other lies than the real ones."""
+        attacker, numbers = self._attacker, filter(self._has_unproved_runs, range(len(self._results)))
+        unproved = [each for each in numbers if not self._weathers[each][0].enemy.twins]
         is_wanted = self._options.release.attacks_sizes and unproved and not self._failure
         if is_wanted and isinstance(attacker, CompiledAttacker):
             attack = SizeAttack(

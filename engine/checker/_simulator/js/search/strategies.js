@@ -27,7 +27,7 @@ import { Confusers, Storytellers } from "./stories.js";
 import { stretched } from "./stretching.js";
 import { Contest } from "./treason/contest.js";
 import { Traitors } from "./traitors.js";
-import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES } from "./tuning.js";
+import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES, STRETCHING } from "./tuning.js";
 
 /** @import { Event } from "../model/events.js" */
 /** @import { Instruction } from "../model/wire.js" */
@@ -259,8 +259,13 @@ export class Strategies {
     while (failure) {
       traitors.begin();
       unlessAbandoned(() => {
-        for (const [run, goesOn] of stretched(this.#newRun(), failure, random, traitors)) {
-          unlessAbandoned(() => goesOn ? this.#contend(run) : this.#finish(run));
+        for (const [follower, rest] of stretched(this.#newRun(), failure, random, traitors)) {
+          const goesOn = random.happens(STRETCHING.chanceOfContention);
+          if (goesOn) unlessAbandoned(() => this.#contend(follower.run.fork()));
+          unlessAbandoned(() => {
+            follower.follow(rest);
+            this.#finish(follower.run);
+          });
         }
       });
     }
@@ -282,7 +287,7 @@ export class Strategies {
   }
 
   /**
-   * Checks the end of a plan as it is, and then with a probe and with further faults.
+   * Checks that a run recovers at the end of its plan, and probes its last output.
    * @param {Run} run
    */
   #finish(run) {

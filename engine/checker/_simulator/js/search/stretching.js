@@ -14,7 +14,6 @@ import { NO_CRASH } from "../model/state.js";
 import { has } from "../model/world.js";
 import { Follower } from "../shrinking/plans.js";
 import { ask, historyOf, newRequest } from "./clients.js";
-import { unlessAbandoned } from "./run.js";
 import { changed, wordsOf } from "./stories.js";
 import { LIES, OUTAGES, STRETCHING } from "./tuning.js";
 
@@ -29,15 +28,16 @@ import { LIES, OUTAGES, STRETCHING } from "./tuning.js";
 /** @typedef {(count: number) => void} Stimulus */
 
 /**
- * Tries one way to stretch a failure. Yields each run that is worth checking, and whether it should go on at
- * random first.
+ * Tries one way to stretch a failure. Whenever the size may be near, it yields a follower with a copy of the run,
+ * and the rest of the plan.
  * @param {Run} run a new one
  * @param {SmallFailure} failure
  * @param {Random} random
  * @param {Traitors} traitors
- * @returns {Generator<[Run, boolean]>}
+ * @returns {Generator<[Follower, Plan]>}
  */
 export function* stretched(run, { plan, size, small }, random, traitors) {
+  const { rounds, capacity } = run.world.setup;
   const follower = new Follower(run, random.happens(STRETCHING.chanceOfAdapting));
   const causes = [...plan.keys()].filter((at) => isCause(plan[at], run));
   const at = random.happens(STRETCHING.chanceOfCause) && causes.length
@@ -49,11 +49,8 @@ export function* stretched(run, { plan, size, small }, random, traitors) {
     const before = run.state.locals.slice();
     repetition.play(count);
     idle = run.state.locals.some((each, process) => each !== before[process]) ? 0 : idle + 1;
-    if (!isNear(count, size, small)) continue;
-    const copy = follower.fork();
-    unlessAbandoned(() => copy.follow(plan.slice(at)));
-    yield [copy.run, false];
-    if (random.happens(STRETCHING.chanceOfContention)) yield [run.fork(), true];
+    if (!rounds && run.network.inFlight.length > STRETCHING.backlog * capacity) return;
+    if (isNear(count, size, small)) yield [follower.fork(), plan.slice(at)];
   }
 }
 
@@ -201,7 +198,7 @@ class Repetition {
    */
   #lie(lie) {
     const { run, random, run: { world, state } } = this;
-    if (!lie || !world.forged.length) return null;
+    if (!lie || !world.forged.length || (world.setup.rounds && state.round > world.setup.rounds)) return null;
     const { sender, payload } = lie;
     const receivers = random.happens(STRETCHING.chanceOfLyingToAll) ? this.traitors.loyal(run) : [lie.receiver];
     const word = random.happens(STRETCHING.chanceOfSameLie) ? undefined : random.pick(wordsOf(payload, world));

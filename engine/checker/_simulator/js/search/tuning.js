@@ -295,6 +295,8 @@ export const STRETCHING = {
   chanceOfSameLie: 0.2,
   /** How many repetitions in a row may change no variable. */
   idle: 3,
+  /** The part of the network's capacity that a repetition may fill. The enemy may not jam it. */
+  backlog: 0.25,
   /** How much one repetition may add to a counter, and how far from the size that may then be. */
   strides: [1, 2, 3],
   margin: 2,
