@@ -7,6 +7,7 @@ import os
 import sys
 from collections import Counter
 from collections.abc import Iterator
+from typing import Final
 
 from benchmarks.report import Figure
 from engine.checker._releases import CURRENT, Release
@@ -18,7 +19,7 @@ from levels.page.rulings import read, rule, tidied
 from tests.engine.checker.simulator import sized
 from tests.levels.page.samples import page_for
 
-BASELINE = Release.V0_9
+BASELINE: Final = Release.V0_9
 
 
 def figures() -> Iterator[Figure]:
@@ -50,7 +51,7 @@ def _right_protocols() -> Iterator[tuple[str, str, str]]:
             if sizes_in(read(page, tidied(text)).within(page.scored)):
                 yield f"{id}, solution {number}", id, text
     for name in sized.RIGHT:
-        yield name.replace("-wrong", ","), name, sized.text_of(name, 20, is_right=True)
+        yield name.replace("-wrong-", ", "), name, sized.text_of(name, 20, is_right=True)
 
 
 def _judged(id: str, text: str, release: Release) -> tuple[Verdict, float]:
