@@ -22,6 +22,11 @@ from levels.page.explain.story import DEATH, Scene, Sent, Story
 _MAX_VARIABLES: Final = 3
 
 
+def is_captured(story: Story, letter: Sent) -> bool:
+    """Whether a letter is lost, although its receiver lives and no partition is in the way."""
+    return letter.lost and not letter.blocked and letter.envelope.receiver not in story.trace.states[-1].down
+
+
 def _step_of(story: Story, finding: Finding) -> Scene:
     return story.steps[finding.step - 1] if finding.step else story.steps[-1]
 

@@ -128,7 +128,7 @@ class Logs:
             lines[-1] += ((text, tone),)
         events = [(f"{glyphs.star} {each}", "loyal bold") for each in story.deeds(scene)] if is_own else []
         if is_own and scene.crashed:
-            lost = f", forgets {', '.join(story.erased(scene))}" if story.erased(scene) else ""
+            lost = f", resets {', '.join(story.erased(scene))}" if story.erased(scene) else ""
             events.append((f"{glyphs.cross} {self._narrator.words.crashes}{lost}", "lie bold"))
         return [*lines, *(((part, tone),) for text, tone in events for part in wrap(text, self._column)[:3])]
 

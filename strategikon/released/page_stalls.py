@@ -8,13 +8,22 @@ from engine.checker.setup import RESTART, TIMER
 from engine.checker.world.goals import JAM as JAM
 from engine.events import CancelTimer
 from engine.grammar import join_names
+from levels.page.explain._counterfactuals import route
 from levels.page.explain.facts.deeds import breaking_steps
-from levels.page.explain.facts.stalls import _is_waiting, _route, final_losses
+from levels.page.explain.facts.stalls import final_losses
 from levels.page.explain.facts.steps import Fact, request_of, words
 from levels.page.explain.facts.values import contains
 from levels.page.explain.story import CALM, DEATH, Scene, Story
 from strategikon.released.page_facts import deed, described, sending
 from strategikon.released.page_facts import facts as facts
+
+
+def _is_waiting(story: Story, process: int) -> bool:
+    """Whether the goal fails for this process. If it names none, anybody who has deeds may be waiting."""
+    if story.service:
+        return process not in story.trace.states[-1].down
+    item = story.trace.failure and story.trace.failure.item
+    return item.name == story.names[process] if isinstance(item, Record) else bool(story.role(process).deeds)
 
 
 def unanswered(story: Story) -> Iterator[Fact]:
@@ -46,9 +55,7 @@ def skipped_letters(story: Story) -> Iterator[Fact]:
     for step, letter in reads:
         if story.deeds(step) or story.changes(step):
             continue
-        alike = [
-            (other, each) for other, each in heeded if _route(each) == _route(letter) and other.at < step.at
-        ]
+        alike = [(other, each) for other, each in heeded if route(each) == route(letter) and other.at < step.at]
         # Of equal letters, only those that one step sends side by side are more than a retry.
         equal = [each for _, each in heeded if each.envelope == letter.envelope]
         is_new = all(each is not letter and each.scene is letter.scene for each in equal)
@@ -65,7 +72,7 @@ def ignored_letters(story: Story) -> Iterator[Fact]:
     reads = defaultdict[tuple[int, int, str], list[Scene]](list)
     for step in _endless_part(story):
         if step.letter:
-            reads[_route(step.letter)].append(step)
+            reads[route(step.letter)].append(step)
     ignored = defaultdict[tuple[int, str], list[Scene]](list)
     for (sender, receiver, kind), steps in reads.items():
         is_concerned = _is_waiting(story, sender) or _is_waiting(story, receiver)
@@ -73,7 +80,7 @@ def ignored_letters(story: Story) -> Iterator[Fact]:
         if is_concerned and is_repeated and not any(each.sent or story.deeds(each) for each in steps):
             ignored[sender, kind].append(max(steps, key=lambda each: _likeness_to_goal(story, each)))
     # A letter that is sent on a timeout may be a late answer.
-    timed = {_route(letter)[:2] for step in _endless_part(story) if step.event == TIMER for letter in step.sent}
+    timed = {route(letter)[:2] for step in _endless_part(story) if step.event == TIMER for letter in step.sent}
     requests = [
         (sender, kind)
         for (sender, kind), steps in ignored.items()
@@ -221,7 +228,7 @@ def letters_to_the_dead(story: Story) -> Iterator[Fact]:
     if any(each.letter and each.sent for each in steps):
         return
     for step in steps:
-        for sender, receiver, kind in map(_route, step.sent):
+        for sender, receiver, kind in map(route, step.sent):
             if receiver in down:
                 who, dead = story.names[sender], story.names[receiver]
                 yield Fact(step, f"{who} keeps sending {kind} to {dead}, who has stopped.")

@@ -3,13 +3,15 @@
 from itertools import groupby
 from typing import Final
 
+from engine.checker.setup import REQUEST
 from levels.page.explain._why.inquiry import Inquiry
 from levels.page.explain._why.questions import AboutStep, Ran, Trigger, Value
 from levels.page.explain._why.record import is_lie
-from levels.page.explain.story import DEATH, Scene
+from levels.page.explain.story import DEATH, Scene, Story
 
 MAX_SHOWN: Final = 30
 """How many steps are chosen from a run, unless more are cited. A run of up to this many is shown whole."""
+_MIN_SERIES: Final = 3
 
 
 def cited_steps(inquiry: Inquiry) -> set[int]:
@@ -36,3 +38,14 @@ def hidden_steps(inquiry: Inquiry, cited: set[int]) -> list[range]:
     stretches = (list(group) for is_shown, group in groupby(steps, shown.__contains__) if not is_shown)
     # A single step takes no more room than the note that it is left out.
     return [range(each[0].number, each[-1].number + 1) for each in stretches if each[1:]]
+
+
+def request_series(story: Story, kept: set[int]) -> list[range]:
+    """The numbers of consecutive requests that run the same lines as the one before them, except any `kept`."""
+
+    def shape(scene: Scene) -> object:
+        is_plain = scene.event == REQUEST and not scene.crashed and scene.number not in kept
+        return [each.line for each in scene.lines] if is_plain else scene
+
+    groups = (list(scenes)[1:] for _, scenes in groupby(story.scenes, shape))
+    return [range(each[0].number, each[-1].number + 1) for each in groups if len(each) >= _MIN_SERIES]

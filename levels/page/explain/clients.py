@@ -18,6 +18,8 @@ from levels.page.explain.story import Scene, Story
 
 _MAX_NODES: Final = 5_000
 _MAX_REPLIES: Final = 2
+_MAX_CONFLICTING: Final = 3
+"""The most conflicting replies that each get a sentence. Of more, the earlier ones are summed up."""
 _BATCH: Final = 20
 
 
@@ -116,6 +118,11 @@ class ClientView:
         """The replies that conflict, and what one machine would have done."""
         marked = [(reply, client) for client in self.rows for reply in client.replies if reply.conflicts]
         marked.sort(key=lambda each: each[0].step)
+        is_twice = len(marked) == 2 and marked[0][1] is marked[1][1]
+        if len(marked) > _MAX_CONFLICTING:
+            series, marked = marked[:-_MAX_REPLIES], marked[-_MAX_REPLIES:]
+            first, last = series[0][0].step, series[-1][0].step
+            yield f"The failure depends on {len(series)} earlier replies, from step {first} to step {last}."
         texts = shortened_together([reply.value for reply, _ in marked])
         for at, (reply, client) in enumerate(marked):
             who, (before, other) = f"Ticket {client.ticket} ({client.request})", marked[at - 1]
@@ -127,7 +134,7 @@ class ClientView:
             yield f"{who} gets {texts[at]} from {reply.server} in step {reply.step}."
         if self._operations and self._service.model:
             yield self._on_one_machine(self._service.model)
-        elif self._service.model and len(marked) == 2 and marked[0][1] is marked[1][1]:
+        elif self._service.model and is_twice:
             yield "On one machine, a ticket takes effect once, and so has one reply."
 
     def _on_one_machine(self, model: Model) -> str:

@@ -6,6 +6,7 @@ from engine.checker.seals import seals_in
 from engine.checker.setup import TIMER
 from engine.checker.world.goals import JAM, TIMER_FLOOD, UNASKED
 from engine.grammar import upper, with_article
+from levels.page.explain._counterfactuals import counterfactuals
 from levels.page.explain._why.phrases import Phrases
 from levels.page.explain._why.record import Record, is_idle, is_lie
 from levels.page.explain._why.reversals import lost_entry
@@ -102,7 +103,7 @@ def _wrong_deeds(story: Story) -> Iterator[str]:
     yield from _late_writes(story)
     acts = deeds.breaking_steps(story)
     crashes = [each for each in story.steps if each.crashed and story.role(each.process).has_disk]
-    if any(each.skipped or story.erased(each) for each in crashes):
+    if any(each.skipped or counterfactuals(story).forgotten(each) for each in crashes):
         yield "A crash erases a value or cuts a handler short, and a wrong action follows"
     if crashes:
         yield "A process restarts, and a wrong action follows"

@@ -19,7 +19,8 @@ from engine.events import CancelTimer, RestartTimer, Send
 from engine.grammar import full_stop, join_names, quantity, upper, with_article
 from levels.format.page.page import Page
 from levels.page.explain._attack_story import WAIT
-from levels.page.explain._focus import cited_steps, hidden_steps
+from levels.page.explain._counterfactuals import counterfactuals
+from levels.page.explain._focus import cited_steps, hidden_steps, request_series
 from levels.page.explain._long_values import changed_entry, without_repeats
 from levels.page.explain._why.inquiry import Inquiry, Telling
 from levels.page.explain._why.record import is_lie
@@ -30,7 +31,7 @@ from levels.page.explain.holdings import Holding, holdings
 from levels.page.explain.servers import Servers
 from levels.page.explain.story import CALM, DEATH, HEAL, PARTITION, ROUND, Scene, Sent, Story
 
-_MAX_FORGOTTEN = 3
+_MAX_ERASED = 3
 _MAX_CONSEQUENCE = 400
 _MAX_ACTION = 200
 _MAX_CHANGED = 50
@@ -183,11 +184,15 @@ class Narrator:
         return f"In step {scene.number}, {story.names[scene.process]} {', and then '.join(parts)}."
 
     def numbered_steps(self, folded: bool = False) -> Iterator[str]:
-        """The whole run as text. `folded` leaves out the steps in `folds`."""
+        """The whole run as text. `folded` leaves out the steps in `folds`, and sums up similar requests."""
+        series = request_series(self.story, self._mentioned.union(*self.folds)) if folded else []
         for scene in self.story.scenes:
             number = f"{scene.number}." if scene.number else ""
             fold = next((each for each in self.folds if scene.number in each), None) if folded else None
-            if fold is None:
+            if same := next((each for each in series if scene.number in each), None):
+                if scene.number == same[0]:
+                    yield f"     (steps {same[0]} to {same[-1]}: {len(same)} more requests run the same lines)"
+            elif fold is None:
                 yield f"{number:>4} {self.sentence(scene)}"
             elif scene.number == fold[0]:
                 yield f"     ({quantity(len(fold), 'step')} left out)"
@@ -203,11 +208,10 @@ class Narrator:
         before, after = (dict(zip(names, each, strict=True)) for each in (scene.before, scene.after))
         if before.get(SHARING) != after.get(SHARING):
             return "no value changes, only which variables share one"
-        return (
-            "nothing changes"
-            if block in self.story.program.headings
-            else f"nothing, as {with_article(block.role)} has no such handler"
-        )
+        if block not in self.story.program.headings:
+            return f"nothing, as {with_article(block.role)} has no such handler"
+        reason = self._inquiry.idleness(scene)
+        return f"nothing changes ({reason})" if reason else "nothing changes"
 
     def _letter(self, letter: Sent) -> str:
         return f"{self._named(letter)} to {self.story.names[letter.envelope.receiver]}"
@@ -221,6 +225,7 @@ class Narrator:
         return letter.envelope.receiver in self.story.trace.states[letter.scene.at].down
 
     def crash(self, scene: Scene) -> str:
+        """The words for a step's crash. In a failing run, they name only values that would have saved it."""
         text = self.words.crashes
         if skipped := scene.skipped:
             disk = self.story.on_disk(scene.process, scene.before)
@@ -228,9 +233,13 @@ class Narrator:
             text += f" before line {skipped.line}"
             if writes:
                 text += f" writes {join_names(writes)} to disk"
-        erased = [self._cut(f"{name} = {readable(value)}") for name, value in self.story.erased(scene).items()]
-        forgotten = join_names(erased) if len(erased) <= _MAX_FORGOTTEN else "everything in memory"
-        return f"{text}, and forgets {forgotten}" if erased else text
+        if self.story.trace.failure is None:
+            names = list(self.story.erased(scene))
+            erased = join_names(names) if len(names) <= _MAX_ERASED else "everything in memory"
+            return f"{text}, which resets {erased}" if names else text
+        needed = counterfactuals(self.story).forgotten(scene)
+        values = [self._cut(f"{name} = {readable(value)}") for name, value in needed.items()]
+        return f"{text}, and forgets {join_names(values)}" if values else text
 
     # The whole run.
 

@@ -78,6 +78,7 @@ class Run:
         """The step of the sentence before."""
         self.replies = []
         """The ticket and the step of each reply that has been mentioned."""
+        self.unnamed = 0
 
     def check(self, sentence):
         for pattern, method in self.FORMS:
@@ -149,6 +150,13 @@ class Run:
         assert any(each[0] == ticket and same(value, listed(each[1:]) or "a reply") for each in step.replies)
         self.replies.append((ticket, step))
 
+    def series(self, count, first, last):
+        steps = [self.steps[each] for each in range(int(first), int(last) + 1)]
+        assert steps[0].replies
+        assert steps[-1].replies
+        assert sum(len(each.replies) for each in steps) >= int(count)
+        self.unnamed = int(count)
+
     def has_one_reply(self):
         (ticket, _), (other, _) = self.replies
         assert ticket == other
@@ -156,13 +164,14 @@ class Run:
 
     def cannot_give(self, what, ticket, verb, options):
         """The replies that were mentioned fit no order, even if all others are forgotten."""
-        assert len(self.replies) == ({"that reply": 1, "both replies": 2}.get(what) or int(what.split()[1]))
+        count = {"that reply": 1, "both replies": 2}.get(what) or int(what.split()[1])
+        assert len(self.replies) + self.unnamed == count
         model, operations = self.trace.world.service.model, self.trace.states[-1].history.operations
         named = [each for each, _ in self.replies]
         fewer = [
             each if each.request.values[0] in named else each._replace(answered=None) for each in operations
         ]
-        assert replies_on_one_machine(model, fewer) is None
+        assert replies_on_one_machine(model, operations if self.unnamed else fewer) is None
         if ticket:
             time = next(each.answered for each in operations if each.request.values[0] == int(ticket))
             assert int(ticket) in named
@@ -179,6 +188,7 @@ class Run:
             changes,
         ),
         (r"Ticket (\d+) \((.+?)\)( asks after that, and)? gets (.+) from (\w+) in step (\d+)\.", gets),
+        (r"The failure depends on (\d+) earlier replies, from step (\d+) to step (\d+)\.", series),
         (r"It (?:(asks again, and)|also) gets (.+) from (\w+) in step (\d+)\.", also_gets),
         (r"On one machine, a ticket takes effect once, and so has one reply\.", has_one_reply),
         (

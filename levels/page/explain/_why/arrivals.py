@@ -5,7 +5,15 @@ from typing import Final
 
 from engine.checker.setup import TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part, Question
-from levels.page.explain._why.omissions import afterwards, handled_events, more_events, not_run
+from levels.page.explain._why.omissions import (
+    afterwards,
+    handled_events,
+    more_events,
+    not_run,
+    stopping_point,
+    why_idle,
+)
+from levels.page.explain._why.parts import in_part
 from levels.page.explain._why.phrases import Phrase, Phrases, finding, indented, joined, step_links, steps_named
 from levels.page.explain._why.questions import Awaited, Never, Ran
 from levels.page.explain._why.record import is_idle
@@ -57,7 +65,7 @@ def _timers(say: Phrases, question: Awaited) -> Iterator[Finding]:
     if crashes := [each for each in steps if each.crashed]:
         yield finding(f"{who} {say.crashes} in ", steps_named(crashes), ", which stops any timer.")
     sites = tuple(each for each in record.sites(process) if each.command == "start_timer")
-    never = Never(process, sites, "start a timer", range(1, question.until + 1))
+    never = in_part(record, Never(process, sites, "start a timer", range(1, question.until + 1)))
     yield from not_run(say, never, in_full=True)
     yield from afterwards(say, never)
 
@@ -79,7 +87,7 @@ def _letters(say: Phrases, question: Awaited) -> Iterator[Finding]:
         elif sites and sender in say.story.trace.states[0].down:
             yield finding(f"{name} takes no part in this run.")
         elif sites:
-            yield from _from_sender(say, question, Never(sender, sites, f"send {kind}", until))
+            yield from _from_sender(say, question, in_part(record, Never(sender, sites, f"send {kind}", until)))
     if not has_senders:
         yield finding(f"No line sends {kind}.")
 
@@ -114,6 +122,10 @@ def fates(say: Phrases, letters: Iterable[Sent], until: int) -> Iterator[Finding
         step = say.record.step_of(sender).number
         phrases = f"{say.letter(same[0])}, sent in ", sent_in(say, same), ", ", _fate(say, same, until), "."
         yield finding(*phrases, step=step, line=sender.line)
+        idle = [e for each in same for e in each.arrivals if 0 < e.number <= until and is_idle(e)]
+        if idle and (point := stopping_point(say, idle[-1])):
+            reason = "In ", steps_named(idle[-1:]), ", ", why_idle(say, point), "."
+            yield finding(reason, step=idle[-1].number, line=point.line, depth=1)
 
 
 def sent_in(say: Phrases, letters: Iterable[Sent]) -> Phrase:

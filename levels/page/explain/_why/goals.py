@@ -86,7 +86,9 @@ def missing_in(story: Story, says: Template) -> Missing:
     if history and history.waiting:
         request = max(history.waiting, key=lambda each: each.values[0] in item)
         asked = [each for each in story.steps if each.call == request]
-        servers = dict.fromkeys((*(each.process for each in asked), *story.trace.world.servers))
+        # The server that has last acted on the request is the one that owes the reply.
+        acting = [each for each in reversed(asked) if each.before != each.after and not each.crashed]
+        servers = dict.fromkeys((*(each.process for each in (*acting, *asked)), *story.trace.world.servers))
         return Missing(
             [each for each in servers if each in alive], frozenset([REPLY]), asked[0].number, request.values[0]
         )

@@ -13,7 +13,8 @@ from engine.checker.setup import RESTART, START
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.copies import Trail, trail
 from levels.page.explain._why.dataflow import is_field, source
-from levels.page.explain._why.omissions import events_of, more_events, skipped
+from levels.page.explain._why.omissions import more_events, skipped
+from levels.page.explain._why.parts import events_of
 from levels.page.explain._why.paths import Member, is_collection, keys_of, lookup
 from levels.page.explain._why.phrases import (
     Phrase,
@@ -122,7 +123,7 @@ def _idle_restart(say: Phrases, value: Value, crash: int) -> Iterator[Finding]:
     if not steps or any(each.event == RESTART for each in steps):
         return
     for site in say.record.writers(value.process, value.name):
-        if {START, RESTART} & set(events_of(say, value.process, [site])):
+        if {START, RESTART} & set(events_of(say.record, value.process, [site])):
             quote = code(say.quotes.of_line(site.line))
             yield finding(f"The restart leaves it so, despite line {site.line}: ", quote, ".", line=site.line)
 
@@ -135,14 +136,18 @@ def _items(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[Fi
         yield finding("Earlier changes lead to ", say.value(before), ".")
     for change in reversed(changes):
         step, after = say.record.step(change.step), replace(value, step=change.step, time=change.time + 1)
-        effects = list(_item_effects(after, change)) or [Part(effect(value, change), after)]
+        effects = changed_items(after, change)
         if change.write:
             line = change.write.execution.line
-            yield finding(
-                say.opening(step), f", and line {line} ", shortened(effects), ".", step=step.number, line=line
-            )
+            yield finding(say.opening(step), f", and line {line} ", effects, ".", step=step.number, line=line)
         else:
-            yield finding("In ", steps_named([step]), ", a crash ", shortened(effects), ".", step=step.number)
+            yield finding("In ", steps_named([step]), ", a crash ", effects, ".", step=step.number)
+
+
+def changed_items(after: Value, change: Change) -> Phrase:
+    """The words for what a change does to a value, item by item if it is a collection and few differ."""
+    effects = list(_item_effects(after, change)) if type(change.old) is type(change.new) else []
+    return shortened(effects or [Part(effect(after, change), after)])
 
 
 def _item_effects(value: Value, change: Change) -> Iterator[Phrase]:
@@ -246,7 +251,7 @@ def _unchanged(say: Phrases, value: Value, since: int, change: Change | None) ->
         yield from indented(found)
     if is_local(value.name):
         return
-    events = events_of(say, value.process, sites)
+    events = events_of(say.record, value.process, sites)
     steps = record.steps_of(value.process, never.steps)
     others = [each for each in steps if each.event not in events and each in record.recordings]
     if others and value.name not in level_variables(say.story.role(value.process)):

@@ -11,7 +11,7 @@ from levels.page.explain._why.answers import Answer, Finding, Part, Question
 from levels.page.explain._why.arrivals import why_awaited
 from levels.page.explain._why.contrasts import why_differ
 from levels.page.explain._why.histories import why_value
-from levels.page.explain._why.omissions import why_never
+from levels.page.explain._why.omissions import stopping_point, why_idle, why_never
 from levels.page.explain._why.phrases import Phrases, finding, joined, shortened
 from levels.page.explain._why.questions import AboutStep, Awaited, Differ, Never, Ran, Trigger, Value
 from levels.page.explain._why.record import Record
@@ -110,6 +110,11 @@ class Inquiry:
         """The question of why a step gives one of its outputs; None if it has fewer."""
         outputs = self.record.outputs(self.record.step(step))
         return Ran(outputs[index]) if index < len(outputs) else None
+
+    def idleness(self, step: Scene) -> str:
+        """Why a step changes nothing; "" if its handler has no line that could."""
+        point = stopping_point(self._say, step)
+        return finding(why_idle(self._say, point)).text if point else ""
 
     def _sites(self, step: Scene) -> list[Site]:
         recording = self.record.recordings.get(step)

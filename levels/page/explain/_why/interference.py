@@ -1,15 +1,15 @@
 """What the enemy did in a run: crashes, messages from traitors, losses, copies and partitions."""
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
-from typing import Any, Final
+from typing import Final
 
-from engine.checker.seals import words_in
+from engine.checker.run._recording.executions import Execution
+from levels.page.explain._counterfactuals import counterfactuals
 from levels.page.explain._why.answers import Finding, Part, Question
-from levels.page.explain._why.arrivals import loss, sent_in
-from levels.page.explain._why.omissions import deaths
+from levels.page.explain._why.omissions import deaths, stopping_point, trigger_of, why_idle
 from levels.page.explain._why.phrases import Phrase, Phrases, finding, joined, step_links, steps_named
-from levels.page.explain._why.questions import END, Never, Ran, Trigger
+from levels.page.explain._why.questions import Ran, Trigger
 from levels.page.explain._why.record import is_idle, is_lie
 from levels.page.explain._why.statements import shared_seals
 from levels.page.explain.facts.faults import overtakings
@@ -20,6 +20,7 @@ _MAX_SPELLED_OUT: Final = 3
 
 If there are more, only their steps are listed, because choosing among them would be a guess.
 """
+_MAX_IGNORED: Final = 2
 
 
 def crashes(
@@ -27,16 +28,20 @@ def crashes(
 ) -> Iterator[Finding]:
     """Describe each crash, using `words`.
 
-    If there are many, only their steps are listed. The same applies if no crashed process has a disk, since
-    then nothing could have been saved.
+    Of many, only those that erase a needed value are described in full. If no crashed process has a disk, none
+    is, since then nothing could have been saved.
     """
     crashed = [each for each in say.story.steps if each.crashed]
-    if len(crashed) > _MAX_SPELLED_OUT or not any(say.story.role(each.process).has_disk for each in crashed):
-        for process in dict.fromkeys(each.process for each in crashed):
-            own = steps_named(each for each in crashed if each.process == process)
-            yield finding(f"{say.names[process]} {say.crashes} in ", own, ".")
-        return
-    for step in crashed:
+    brief = list[Scene]()
+    if not any(say.story.role(each.process).has_disk for each in crashed):
+        brief = crashed
+    elif len(crashed) > _MAX_SPELLED_OUT:
+        costly = [each for each in crashed if counterfactuals(say.story).forgotten(each)][-_MAX_SPELLED_OUT:]
+        brief = [each for each in crashed if each not in costly]
+    for process in dict.fromkeys(each.process for each in brief):
+        own = steps_named(each for each in brief if each.process == process)
+        yield finding(f"{say.names[process]} {say.crashes} in ", own, ".")
+    for step in (each for each in crashed if each not in brief):
         commands = (each for each in say.record.commands(step) if Ran(each) not in told)
         done = [say.does(each) for each in commands if not each.site.command.endswith("_timer")]
         first = [joined(done), ", and then "] if done and step.skipped else ""
@@ -82,71 +87,41 @@ def _lie(say: Phrases, step: Scene, letter: Sent) -> Phrase:
     return [Part(say.letter(letter), Trigger(step.number)), f" to {say.names[step.process]} in {when}"]
 
 
-def losses(say: Phrases, receivers: Collection[int], wanted: Any = None) -> Iterator[Finding]:
-    """Describe the messages to `receivers` of which no copy arrives.
+def ignored(say: Phrases, readers: Collection[int], told: Sequence[Finding] = ()) -> Iterator[Finding]:
+    """The last messages that these processes read without any effect, each with what stops its handler.
 
-    If there are many, only those that contain `wanted` can be described in full.
+    Left out are a message that has an effect at another time, and a handler that is described in `told`.
     """
-    arrived = {each.envelope for each in say.record.senders if not each.lost}
-    lost = dict[object, list[Sent]]()
-    for each in say.record.senders:
-        if each.envelope not in arrived and each.envelope.receiver in receivers and not each.arrivals:
-            lost.setdefault(each.envelope, []).append(each)
-    groups, words = list(lost.values()), set(words_in(wanted))
-    if len(groups) > _MAX_SPELLED_OUT:
-        groups = [
-            e for e in groups if wanted is not None and words <= set(words_in(e[0].envelope.letter.values))
-        ]
-        if len(groups) > _MAX_SPELLED_OUT:
-            groups = []
-    for same in groups:
-        sender, receiver = (say.names[each] for each in same[0].envelope[:2])
-        letter = f"{sender}'s {say.letter(same[0])} to {receiver}, sent in "
-        yield finding(letter, sent_in(say, same), f", {loss(say, same[-1])}", _no_retry(say, same[-1]), ".")
-    if rest := [each for same in lost.values() if same not in groups for each in same]:
-        kinds = joined(list(dict.fromkeys(each.envelope.letter.kind for each in rest)))
-        final = ", and are not sent again" if all(_no_retry(say, each) for each in rest) else ""
-        more = "Other " if groups else ""
-        yield finding(more, kinds, " letters from ", sent_in(say, rest), f" never arrive{final}.")
-
-
-def _no_retry(say: Phrases, letter: Sent) -> Phrase:
-    """The words ", and not sent again" for a lost message.
-
-    They are left out if its sender has stopped, or later sends that receiver another message of the same kind.
-    """
-    (sender, receiver, (kind, _)), trace = letter.envelope, say.story.trace
-    later = range(say.record.step_of(say.record.senders[letter]).number + 1, END)
-    sent = (each.envelope for step in say.record.steps_of(sender, later) for each in step.sent)
-    if sender in trace.states[-1].down or any((e.receiver, e.letter.kind) == (receiver, kind) for e in sent):
-        return ""
-    sites = tuple(each for each in say.record.sites(sender) if each.may_send(kind))
-    return [
-        ", and ",
-        Part("not sent again", Never(sender, sites, f"send {kind} to {say.names[receiver]} again", later)),
-    ]
-
-
-def ignored(say: Phrases, readers: Collection[int]) -> Iterator[Finding]:
-    """The messages that these processes read without any effect, by their kind."""
-    kinds = dict[str, list[Scene]]()
-    for step in (each for each in say.story.steps if each.letter and each.process in readers and is_idle(each)):
-        kinds.setdefault(step.event, []).append(step)
-    if kinds:
-        groups = [
-            ["; " if at else "", f"{kind} in ", steps_named(kinds[kind])] for at, kind in enumerate(kinds)
-        ]
-        yield finding("These letters are read and change nothing: ", groups, ".")
+    steps = [each for each in say.story.steps if each.letter and each.process in readers]
+    used = {trigger_of(each) for each in steps if not is_idle(each)}
+    described = {say.record.step(each.step).event for each in told if each.step and each.line}
+    groups = dict[object, list[Execution]]()
+    for step in (each for each in steps if trigger_of(each) not in used and each.event not in described):
+        if point := stopping_point(say, step):
+            key = step.process, step.event, point.line
+            groups[key] = [*groups.pop(key, ()), point]
+    for same in list(groups.values())[-_MAX_IGNORED:]:
+        own = list(map(say.record.step_of, same))
+        last, when = own[-1], f" in step {own[-1].number}" if own[1:] else ""
+        reads = f"{say.names[last.process]} reads {last.event} in ", steps_named(own[-_MAX_SPELLED_OUT:])
+        reason = why_idle(say, same[-1]), when
+        yield finding(reads, ", and nothing changes: ", reason, ".", step=last.number, line=same[-1].line)
 
 
 def other_faults(say: Phrases) -> Iterator[Finding]:
     story = say.story
     yield from deaths(say, (each for each in story.steps if each.event == DEATH and _is_missed(story, each)))
     if repeats := [each for each in story.steps if each.is_repeat and not is_idle(each)]:
-        yield finding("The enemy repeats a letter in ", steps_named(repeats), ".")
+        yield finding("The enemy repeats a letter ", _often(repeats), ".")
     if story.is_violation and (retries := list(filter(story.is_retry, story.steps))):
-        yield finding("A client asks again in ", steps_named(retries), ".")
+        yield finding("A client asks again ", _often(retries), ".")
     yield from (finding(each, ".") for each in (*_partitions(story), *overtakings(story)))
+
+
+def _often(steps: Sequence[Scene]) -> Phrase:
+    if len(steps) <= _MAX_SPELLED_OUT:
+        return ["in ", steps_named(steps)]
+    return [f"{len(steps)} times, the last in ", steps_named(steps[-1:])]
 
 
 def _is_missed(story: Story, death: Scene) -> bool:

@@ -4,13 +4,16 @@ import ast
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
+from typing import NamedTuple
 
 from engine.checker.run._recording.control import deciding, has_run, obstacles
 from engine.checker.run._recording.executions import ABSENT, Execution
-from engine.checker.run._recording.sites import Site
+from engine.checker.run._recording.sites import Site, is_local
 from engine.checker.setup import DAWN, RESTART, START, TIMER
 from levels.page.explain._why.answers import Answer, Finding, Part
 from levels.page.explain._why.dataflow import inputs, reads, resolved
+from levels.page.explain._why.parts import events_of
+from levels.page.explain._why.paths import is_collection
 from levels.page.explain._why.phrases import (
     Phrase,
     Phrases,
@@ -31,6 +34,14 @@ _MAX_COMPARED = 6
 """The most evaluations of a blocking condition that are compared. With more, its values are assumed to vary."""
 
 
+class Blocked(NamedTuple):
+    """A line, and the occasions on which one condition has kept it from running."""
+
+    site: Site
+    tests: list[Execution]
+    ran: list[Execution]
+
+
 def why_never(say: Phrases, question: Never) -> Answer:
     who, steps = say.names[question.process], say.record.steps_of(question.process, question.steps)
     findings = [*not_run(say, question, in_full=True), *afterwards(say, question)]
@@ -43,11 +54,12 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
     """Say for each of a question's lines what blocked it, when it did run, or which event it never got."""
     if not question.sites:
         yield finding(f"No line of {say.names[question.process]}'s code can {question.action}.")
-    told = list[list[Execution]]()
+    told, needed = list[list[Execution]](), list[str]()
     handled = handled_events(say, question)
     for sites in _by_line(question):
         line, subject = sites[0].line, _subject(say, sites[0])
         blocked, ran = _attempts(say, question, sites)
+        blocked = blocked if in_full else _current(say, blocked)
         if blocked and blocked == told and not ran:
             yield finding(subject, f" is skipped for the same reason{'s' if told[1:] else ''}.", line=line)
             continue
@@ -64,9 +76,11 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
             yield _obstacle(say, subject, same, ran)
             yield from behind(say, same[-1]) if in_full else ()
             subject = f"Line {line}"
-        absent = [each for each in events_of(say, question.process, sites) if each not in handled]
+        absent = [each for each in events_of(say.record, question.process, sites) if each not in handled]
         if not (ran or blocked):
-            yield finding(subject, " needs ", _awaited(say, question, absent), line=line)
+            if in_full or absent != needed:
+                yield finding(subject, " needs ", _awaited(say, question, absent), line=line)
+            needed = absent
         elif absent := [each for each in absent if can_be_awaited(say, each)]:
             yield finding(subject, " could also run on ", _awaited(say, question, absent), line=line)
         if in_full and not ran:
@@ -82,6 +96,51 @@ def skipped(say: Phrases, question: Never, time: int) -> Iterator[Finding]:
                 e for e in same if (say.record.step_of(e).number, e.time) < (question.steps[-1], time)
             ]:
                 yield _obstacle(say, _subject(say, sites[0]), early, ran)
+
+
+def blocked_lines(say: Phrases, question: Never) -> Iterator[Blocked]:
+    for sites in _by_line(question):
+        blocked, ran = _attempts(say, question, sites)
+        yield from (Blocked(sites[0], same, ran) for same in _current(say, blocked))
+
+
+def obstacle(say: Phrases, line: Blocked) -> Finding:
+    return _obstacle(say, _subject(say, line.site), line.tests, line.ran)
+
+
+def _current(say: Phrases, blocked: list[list[Execution]]) -> list[list[Execution]]:
+    """Drop a condition if each event that it stopped comes again, and is then stopped by another."""
+    last = dict[object, int]()
+    for step in (say.record.step_of(each) for same in blocked for each in same):
+        last[trigger_of(step)] = max(step.number, last.get(trigger_of(step), 0))
+    latest = set(last.values())
+    return [same for same in blocked if any(say.record.step_of(each).number in latest for each in same)]
+
+
+def trigger_of(step: Scene) -> object:
+    """A key that is equal for two steps in which a process gets the same message, request or timeout."""
+    return step.process, step.event, step.letter.envelope if step.letter else step.call
+
+
+def stopping_point(say: Phrases, step: Scene) -> Execution | None:
+    """Why a step changes nothing: the last condition that blocks a command or a change.
+
+    If a later line writes a value that was already there, it is that line.
+    """
+    if (recording := say.record.recordings.get(step)) is None:
+        return None
+    _, *sites = recording.executions[0].site.walk()
+    acting = {each for each in sites if each.command or not all(map(is_local, each.changes))}
+    tests = (test for site in acting for test in obstacles(recording, site))
+    writes = (each for each in recording.executions if each.site in acting)
+    return max((*tests, *writes), key=attrgetter("time"), default=None)
+
+
+def why_idle(say: Phrases, point: Execution) -> Phrase:
+    """The words for a `stopping_point`, as in "in line 4, `t > term` is false, with t = 1 and term = 2"."""
+    result = result_of(say, point) or (" comes first" if point.site.exits else " has no effect")
+    quote = code(test_of(say, point)[0])
+    return [f"in line {point.line}, ", quote, result, with_values(_values_in(say, point))]
 
 
 def _by_line(question: Never) -> list[list[Site]]:
@@ -157,6 +216,8 @@ def _values_in(say: Phrases, test: Execution) -> list[Phrase]:
     direct = {resolved(record, each).name for each in reads(record, expressions)}
     others = (each for each in inputs(record, expressions).values if each.name not in direct)
     variables = say.places(each for each in others if record.is_variable(each.process, each.name))
+    seen = [held for each in reads(record, expressions) if is_collection(held := record.read(each)) and held]
+    variables = [each for each in variables if record.read(each) not in seen]
     variables = say.without_keys(variables, reads(record, expressions))[:_MAX_INDIRECT]
     return [*say.operands(expressions), *(say.value_behind(each, test) for each in variables)]
 
@@ -203,12 +264,6 @@ def _conditions_before(site: Site) -> Iterator[Site]:
         )
 
 
-def events_of(say: Phrases, process: int, sites: Iterable[Site]) -> list[str]:
-    """The events whose handlers have these statements."""
-    roots = {each.ancestry[0] for each in sites}
-    return [event for event, root in say.record.handlers(process).items() if root in roots]
-
-
 def can_be_awaited(say: Phrases, event: str) -> bool:
     return event == TIMER or event in say.story.program.letters
 
@@ -240,7 +295,7 @@ def afterwards(say: Phrases, question: Never) -> Iterator[Finding]:
     if len(question.steps) == 1:
         return
     process, who = question.process, say.names[question.process]
-    events, steps = events_of(say, process, question.sites), say.record.steps_of(process, question.steps)
+    events, steps = events_of(say.record, process, question.sites), say.record.steps_of(process, question.steps)
     if others := [each for each in steps if each.event not in (*events, DEATH)]:
         yield finding(f"{who} has no such line ", handlers_named(others), ".")
     yield from deaths(say, steps)
@@ -250,7 +305,7 @@ def afterwards(say: Phrases, question: Never) -> Iterator[Finding]:
 def handled_events(say: Phrases, question: Never) -> list[str]:
     """The events that could have led to the statements, and that did happen."""
     happened = {each.event for each in say.record.steps_of(question.process, question.steps)}
-    return [each for each in events_of(say, question.process, question.sites) if each in happened]
+    return [each for each in events_of(say.record, question.process, question.sites) if each in happened]
 
 
 def deaths(say: Phrases, steps: Iterable[Scene]) -> Iterator[Finding]:

@@ -7,6 +7,7 @@ from itertools import takewhile
 from typing import Any, Final
 
 from engine.checker._abbreviations import abbreviated, message_text
+from engine.checker._readable import readable
 from engine.checker.library import FIND_SEALER
 from engine.checker.run._recording.executions import ABSENT, Evaluation, Execution
 from engine.checker.run._recording.sites import is_local
@@ -171,7 +172,7 @@ class Phrases:
         return value.name not in ("me", held) and not is_collection(held)
 
     def operands(self, expressions: Sequence[Evaluation], without: str = "") -> list[Part]:
-        """The values that expressions read, and the results of their helpers, constants and tests of seals."""
+        """The values that expressions read, and the results that cannot be seen from those, as of a helper."""
         parts = [part for each in expressions for part in each.walk()]
         compared = dict[Value, Any]()
         for pair in (
@@ -195,6 +196,9 @@ class Phrases:
                     results[name] = [each]
                 case ast.Call(ast.Name(name)) if name == FIND_SEALER:
                     results.setdefault(self.quotes.of_node(each.node) or "sealer(...)", []).append(each)
+                case ast.Call(ast.Name("len" | "max" | "min")) if _is_abbreviated(each.parts[-1].value):
+                    text = self.quotes.of_node(each.node)
+                    results |= {text: [each]} if text else {}
                 case _ if each.body and isinstance(ending(each).site.node, ast.Return):
                     results.setdefault(self.quotes.of_node(each.node) or "the helper's result", []).append(each)
         for text, own in results.items():
@@ -242,6 +246,10 @@ class Phrases:
     def does(self, execution: Execution) -> Phrase:
         verb, what = self.action(execution)
         return [f"{verb}s ", Part(what, Ran(execution))]
+
+
+def _is_abbreviated(value: Any) -> bool:
+    return is_collection(value) and shown(value) != readable(value)
 
 
 def _is_word_in(value: Any, members: Sequence[Any]) -> bool:

@@ -8,7 +8,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from engine.checker.run._recording.control import obstacles
 from engine.checker.run._recording.executions import ABSENT, Execution
 from engine.checker.run._recording.sites import Site
 from engine.checker.setup import TIMER
@@ -16,7 +15,8 @@ from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.dataflow import all_inputs
 from levels.page.explain._why.goals import living
 from levels.page.explain._why.histories import effect
-from levels.page.explain._why.omissions import events_of, skipped
+from levels.page.explain._why.omissions import blocked_lines, skipped
+from levels.page.explain._why.parts import events_of
 from levels.page.explain._why.paths import keys_of, lookup
 from levels.page.explain._why.phrases import Phrases, finding, indented, joined, steps_named
 from levels.page.explain._why.questions import END, Awaited, Never, Ran
@@ -43,59 +43,57 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
     sites = tuple(each for each in retries[process] if each.may_send(kind))
     later = Never(process, sites, f"send {kind} again", range(step.number + 1, END))
     sent = f"{say.names[process]} sends its last {kind} in ", Part(f"step {step.number}", Ran(last))
-    reasons = [*_removals(say, later), *skipped(say, later, END), *_last_timer(say, process)]
+    tests = [test for line in blocked_lines(say, later) for test in line.tests]
+    reasons = [*undone(say, tests), *skipped(say, later, END), *last_timer(say, process)]
     return [finding(sent, ", and ", Part("then no more", later), ".", step=step.number), *indented(reasons)]
 
 
 def _leading_to(say: Phrases, missing: Never) -> dict[int, list[Site]]:
     """The statements of each living process whose messages can lead to an output, directly or not."""
-    found, kinds = dict[int, list[Site]](), events_of(say, missing.process, missing.sites)
+    found, kinds = dict[int, list[Site]](), events_of(say.record, missing.process, missing.sites)
     for kind in kinds:  # The list grows.
         for process in living(say.story) if kind in say.story.program.letters else ():
             sites = [each for each in say.record.sites(process) if each.may_send(kind)]
             found.setdefault(process, []).extend(sites)
-            kinds += [each for each in events_of(say, process, sites) if each not in kinds]
+            kinds += [each for each in events_of(say.record, process, sites) if each not in kinds]
     return found
 
 
 def _retries(say: Phrases, process: int, sites: Sequence[Site]) -> list[Site]:
     """Those of a process's sends that are of the same kind as one in its timer's handler."""
-    timed = [each for each in sites if events_of(say, process, [each]) == [TIMER]]
+    timed = [each for each in sites if events_of(say.record, process, [each]) == [TIMER]]
     kinds = [kind for kind in say.story.program.letters if any(each.may_send(kind) for each in timed)]
     return [each for each in sites if any(map(each.may_send, kinds))]
 
 
-def _removals(say: Phrases, later: Never) -> Iterator[Finding]:
-    """Say how the collections that block the lines have lost their items."""
+def undone(say: Phrases, tests: Sequence[Execution]) -> list[Finding]:
+    """Say how the variables behind conditions have lost their items, or have gone back to their first value."""
     record = say.record
-    steps = (each for each in record.steps_of(later.process, later.steps) if each in record.recordings)
-    blocked = [
-        test
-        for recording in map(record.recordings.__getitem__, steps)
-        for site in later.sites
-        if site.ancestry[0] is recording.executions[0].site
-        for test in obstacles(recording, site)
-    ]
-    read = (replace(each, path=()) for test in blocked for each in all_inputs(record, test))
+    read = (replace(each, path=(), time=END) for test in tests for each in all_inputs(record, test))
     variables = {each.name: each for each in read if record.is_variable(each.process, each.name)}
     found = list[Finding]()
     for value in variables.values():
-        for change in record.changes(replace(value, time=END)):
+        changes = list(record.changes(value))
+        for change in changes:
             after = replace(value, step=change.step, time=change.time + 1)
             gone = [key for key in keys_of(change.old) if lookup(change.new, (key,)) is ABSENT]
-            if change.write and gone:
+            if isinstance(change.new, tuple) and gone and len(change.new) >= len(change.old):
+                gone = []  # A pair has been replaced.
+            items = [
+                (after.inside(key), change._replace(old=lookup(change.old, (key,)), new=ABSENT))
+                for key in gone[:_MAX_REMOVALS]
+            ]
+            if change is changes[0] and change.new == changes[-1].old and not items:
+                items = [(after, change)]
+            if change.write and items:
                 line = [change.write.execution, *callers(change.write.execution)][-1].line
-                items = (
-                    (after.inside(key), change._replace(old=lookup(change.old, (key,)), new=ABSENT))
-                    for key in gone[:_MAX_REMOVALS]
-                )
                 effects = joined([Part(effect(*each), each[0]) for each in items])
                 opening = say.opening(record.step(change.step))
                 found.append(finding(opening, f", and line {line} ", effects, ".", step=change.step, line=line))
-    yield from sorted(found, key=lambda each: each.step)[-_MAX_REMOVALS:]
+    return sorted(found, key=lambda each: each.step)[-_MAX_REMOVALS:]
 
 
-def _last_timer(say: Phrases, process: int) -> Iterator[Finding]:
+def last_timer(say: Phrases, process: int) -> Iterator[Finding]:
     """Say what ended a process's timeouts, if they do end."""
     who, link = say.names[process], Part("times out no more", Awaited(process, TIMER))
     if any(each.process == process and each.event == TIMER for each in say.story.loop):
@@ -103,11 +101,15 @@ def _last_timer(say: Phrases, process: int) -> Iterator[Finding]:
     for step in reversed(say.record.steps_of(process)):
         timers = [each for each in say.record.commands(step) if each.site.command.endswith("_timer")]
         if step.crashed:
-            yield finding(f"{who} {say.crashes} in ", steps_named([step]), ", and then ", link, ".")
+            yield finding(
+                f"{who} {say.crashes} in ", steps_named([step]), ", and then ", link, ".", step=step.number
+            )
         elif timers and timers[-1].site.command == "cancel_timer":
             cancels = f"Line {timers[-1].line} cancels a timer in ", steps_named([step])
             yield finding(cancels, f", and {who} ", link, ".", step=step.number, line=timers[-1].line)
         elif not timers and step.event == TIMER:
-            yield finding("After ", steps_named([step]), f", which starts no timer, {who} ", link, ".")
+            yield finding(
+                "After ", steps_named([step]), f", which starts no timer, {who} ", link, ".", step=step.number
+            )
         if step.crashed or timers or step.event == TIMER:
             return

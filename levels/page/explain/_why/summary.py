@@ -8,8 +8,9 @@ from typing import Any, Final
 from engine.checker.parse.syntax import Template
 from engine.checker.run._recording.control import guards
 from engine.checker.run._recording.executions import ABSENT, Execution
-from engine.checker.setup import REPLY
+from engine.checker.setup import REPLY, RESTART, START
 from engine.checker.world.goals import JAM, TIMER_FLOOD
+from levels.page.explain._counterfactuals import counterfactuals
 from levels.page.explain._why import interference
 from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.contrasts import contrast, differing_inputs, origins, parting_step
@@ -18,6 +19,7 @@ from levels.page.explain._why.dataflow import all_inputs, backward_slice, reads
 from levels.page.explain._why.goals import Missing, breaking_outputs, given_by_others, living, missing_in
 from levels.page.explain._why.histories import origin
 from levels.page.explain._why.omissions import handled_events, more_events, not_run
+from levels.page.explain._why.parts import in_part
 from levels.page.explain._why.phrases import (
     Phrase,
     Phrases,
@@ -31,9 +33,11 @@ from levels.page.explain._why.phrases import (
     steps_named,
 )
 from levels.page.explain._why.questions import END, Differ, Never, Ran, Value
+from levels.page.explain._why.recoveries import bad_recovery
 from levels.page.explain._why.reversals import lost_entry, setbacks
 from levels.page.explain._why.statements import copied_seals, statement, test_of, with_values
 from levels.page.explain._why.stoppages import stoppage
+from levels.page.explain._why.waits import missing_messages
 from levels.page.explain.clients import ClientView
 from levels.page.explain.story import Scene
 
@@ -80,27 +84,28 @@ def summarise(
     else:
         found = _stall(say, says)
     told = {part.question for each in found.findings for part in each.parts}
-    crashes = list(interference.crashes(say, crash, told))
-    losses = interference.losses(say, living(story) if found.waiting else (), found.entry)
-    faults = [*losses, *interference.lies(say, told), *interference.other_faults(say)]
+    recovery = bad_recovery(say)
+    crashes = [e for e in interference.crashes(say, crash, told) if not recovery or e.step != recovery[0].step]
+    faults = [*interference.lies(say, told), *interference.other_faults(say)]
     if not found.waiting:
         needed = [each for each in crashes if each.step in found.causes or not found.causes]
-        findings = [*_in_order(found.findings, needed), *(e for e in crashes if e not in needed), *faults]
-    elif found.entry is not None:  # Who has the missing value, and then where it was lost.
-        findings = [found.findings[0], *crashes, *faults, *found.findings[1:]]
+        findings = _in_order(found.findings, [*([each] for each in needed), recovery])
+        findings += *(each for each in crashes if each not in needed), *faults
     elif len(crashes + faults) <= _FEW_FAULTS:  # A few faults set the scene for a stall.
-        findings = [*crashes, *faults, *found.findings]
+        lead = found.entry is not None  # Who has the missing value comes first.
+        findings = [*found.findings[:lead], *crashes, *recovery, *faults, *found.findings[lead:]]
     else:
-        findings = [*found.findings, *crashes, *faults]
+        findings = [*recovery, *found.findings, *crashes, *faults]
     return replace(found, findings=[*found.stoppage, *findings, *found.further])
 
 
-def _in_order(findings: Sequence[Finding], crashes: Sequence[Finding]) -> list[Finding]:
-    """Put each crash before the first finding about a later step."""
+def _in_order(findings: Sequence[Finding], crashes: Sequence[list[Finding]]) -> list[Finding]:
+    """Put the findings about each crash before the first finding about a later step."""
     merged = list(findings)
-    for crash in crashes:
-        later = (at for at, each in enumerate(merged) if each.step > crash.step > 0 and not each.depth)
-        merged.insert(next(later, len(merged)), crash)
+    for crash in filter(None, crashes):
+        later = (at for at, each in enumerate(merged) if each.step > crash[0].step > 0 and not each.depth)
+        at = next(later, len(merged))
+        merged[at:at] = crash
     return merged
 
 
@@ -152,7 +157,7 @@ def _bad_line(say: Phrases, failed: Execution) -> Iterator[Finding]:
 def _stall(say: Phrases, says: Template) -> Summary:
     """Summarise a run that lacks an output: every line that could give it, and what blocked each.
 
-    It begins with the process that has stopped sending, if there is one.
+    It begins with the process that has stopped sending, or with the message that those lines never get.
     """
     record, missing, alive = say.record, missing_in(say.story, says), living(say.story)
     found = Summary(say.story.steps[-1], "the last step", waiting=missing.processes)
@@ -164,17 +169,22 @@ def _stall(say: Phrases, says: Template) -> Summary:
         found.step, found.label = steps[-1], f"{who}'s last step"
     lines = indented(not_run(say, first))
     heading = finding(f"The lines with which {who} could ", Part(first.action, first), ":")
-    found.findings = [heading, *lines] if first.sites else list(not_run(say, first))
+    own = [heading, *lines] if first.sites else list(not_run(say, first))
+    found.stoppage = stoppage(say, first)
+    senders = missing_messages(say, first, has_reason=bool(found.stoppage))
+    idle = interference.ignored(say, alive, [*found.stoppage, *own, *senders])
+    is_unreached = say.story.program.letters.keys().isdisjoint(handled_events(say, first))
+    if senders and (is_unreached or counterfactuals(say.story).missed):
+        found.findings = [*senders, *idle, *own]
+    else:
+        found.findings = [*own, *senders, *idle]
     if calls := given_by_others(record, says, first.process):
         callers = [Part(say.names[record.step_of(each).process], Ran(each)) for each in calls]
         fact = f"{say.action(calls[0])[1]} is called by ", joined(callers), f", but not by {who}."
         found.findings.insert(0, finding(*fact))
         arguments = calls[0].arguments or ()
         found.entry = arguments if arguments[1:] else arguments[0]
-    found.stoppage = stoppage(say, first)
-    found.findings += interference.ignored(say, alive)
-    lost = (part for each in interference.losses(say, [first.process]) for part in each.parts)
-    if not (found.stoppage or any(isinstance(each.question, Never) for each in lost)):
+    if not (found.stoppage or senders):
         found.further += more_events(say, first.process, handled_events(say, first), END - 1)
     if links := [Part(say.names[each.process], each) for each in others]:
         found.further.append(finding("The same can be asked of ", joined(links), "."))
@@ -197,9 +207,13 @@ def _never(say: Phrases, missing: Missing, process: int) -> Never:
         f"{each}()" for each in sorted(missing.outputs.intersection(say.story.role(process).deeds))
     )
     action = f"call {calls}{' again' if has_called else ''}"
-    return Never(
-        process, sites, action if missing.ticket is None else f"reply to ticket {missing.ticket}", steps
-    )
+    action = action if missing.ticket is None else f"reply to ticket {missing.ticket}"
+    question, own = in_part(record, Never(process, sites, action, steps)), record.steps_of(process)
+    # Nobody waits for the start, which is over.
+    start = None if any(each.event == RESTART for each in own) else record.handlers(process).get(START)
+    ran = {each.site for step in own for each in record.commands(step)}
+    later = (each for each in question.sites if each in ran or each.ancestry[0] is not start)
+    return replace(question, sites=tuple(later) or question.sites)
 
 
 def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:

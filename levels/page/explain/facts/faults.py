@@ -12,11 +12,6 @@ def prevents_write(story: Story, step: Scene) -> bool:
     return step.skipped is not None and not disk.keys().isdisjoint(step.skipped.assigned)
 
 
-def is_captured(story: Story, letter: Sent) -> bool:
-    """Whether a letter is lost, although its receiver lives and no partition is in the way."""
-    return letter.lost and not letter.blocked and letter.envelope.receiver not in story.trace.states[-1].down
-
-
 def overtakings(story: Story) -> Iterator[str]:
     """Say that the last step's message overtakes another, if the goal would hold with that one read first."""
     last = story.steps[-1]

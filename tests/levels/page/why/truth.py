@@ -150,7 +150,7 @@ class Checker:
         letters = [each.envelope for each in self.steps(sent)[-1].sent if each.envelope.letter.kind == kind]
         return all(e.letter.envelope in letters and (verb == "is" or is_idle(e)) for e in self.steps(steps))
 
-    @claim(r"^(\w+) sends no ([A-Z_]+) to (\w+)")
+    @claim(r"^(\w+) sends no (?:other )?([A-Z_]+) to (\w+)")
     def nothing_sent(self, who, kind, receiver):
         numbers = next(each.question.steps for each in self.finding.parts if each.question)
         sent = (e.envelope for each in self.story.steps if each.number in numbers for e in each.sent)
@@ -163,10 +163,17 @@ class Checker:
         steps = self.story.steps[int(after or 0) : until and int(until)]
         return (who, kind) not in {(self.name(each.process), each.event) for each in steps}
 
-    @claim(r"^These letters are read and change nothing: (.*)")
-    def letters_ignored(self, text):
-        groups = re.findall(rf"(\w+) in {_SHORTHANDS['STEPS']}", text)
-        return all(each.event == kind and is_idle(each) for kind, steps in groups for each in self.steps(steps))
+    @claim(r"^(\w+) reads (\w+) in STEPS, and nothing changes: in line")
+    def letters_ignored(self, who, kind, steps):
+        return all((self.name(e.process), e.event) == (who, kind) and is_idle(e) for e in self.steps(steps))
+
+    @claim(r"^(\w+) has (\w+) = (\w+) when it \w+ in STEPS, but restarts with \w+ = (\w+)\.$")
+    def restart(self, who, name, old, steps, new):
+        [step] = self.steps(steps)
+        after = self.story.trace.world.variables(self.story.trace.states[step.at + 2])[step.process]
+        is_new = _plain(readable(self.story.variables(step.process, after)[name])) == _plain(new)
+        is_old = self.holds(step, name, old, [len(step.lines)])
+        return self.name(step.process) == who and step.crashed and is_old and is_new
 
     # Lines.
 
