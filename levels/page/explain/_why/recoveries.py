@@ -13,7 +13,7 @@ from levels.page.explain._counterfactuals import counterfactuals
 from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.dataflow import inputs, operands_of, source
 from levels.page.explain._why.histories import changed_items
-from levels.page.explain._why.omissions import skipped
+from levels.page.explain._why.omissions import blocked_lines, obstacle
 from levels.page.explain._why.parts import events_of
 from levels.page.explain._why.phrases import Phrases, code, finding, indented, shown, steps_named
 from levels.page.explain._why.questions import END, Never, Value
@@ -72,4 +72,5 @@ def _last_saved(say: Phrases, value: Value) -> Iterator[Finding]:
     else:
         sites = record.writers(value.process, value.name)
         never = Never(value.process, sites, f"change {value.name}", range(1, value.step + 1))
-        yield from islice(skipped(say, never, END), 1)
+        lines = (each for each in blocked_lines(say, never) if each.tests[-1].outcome is not None)
+        yield from (obstacle(say, each) for each in islice(lines, 1))

@@ -85,7 +85,9 @@ def summarise(
         found = _stall(say, says)
     told = {part.question for each in found.findings for part in each.parts}
     recovery = bad_recovery(say)
-    crashes = [e for e in interference.crashes(say, crash, told) if not recovery or e.step != recovery[0].step]
+    recovered = [each.step for each in recovery[:1]]
+    # A recovery names its crash, but not the line that the crash prevents.
+    crashes = [e for e in interference.crashes(say, crash, told) if e.line or e.step not in recovered]
     faults = [*interference.lies(say, told), *interference.other_faults(say)]
     if not found.waiting:
         needed = [each for each in crashes if each.step in found.causes or not found.causes]
@@ -172,7 +174,9 @@ def _stall(say: Phrases, says: Template) -> Summary:
     own = [heading, *lines] if first.sites else list(not_run(say, first))
     found.stoppage = stoppage(say, first)
     senders = missing_messages(say, first, has_reason=bool(found.stoppage))
-    idle = interference.ignored(say, alive, [*found.stoppage, *own, *senders])
+    told = [*found.stoppage, *own, *senders]
+    idle = list(interference.ignored(say, [first.process], told)) if senders else []
+    idle = idle or list(interference.ignored(say, alive, told))
     is_unreached = say.story.program.letters.keys().isdisjoint(handled_events(say, first))
     if senders and (is_unreached or counterfactuals(say.story).missed):
         found.findings = [*senders, *idle, *own]

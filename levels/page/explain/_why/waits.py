@@ -11,7 +11,7 @@ from levels.page.explain._why.arrivals import loss, sent_in
 from levels.page.explain._why.goals import living
 from levels.page.explain._why.omissions import Blocked, blocked_lines, obstacle
 from levels.page.explain._why.parts import events_of, in_part, is_answer, own_sends, sends_to
-from levels.page.explain._why.phrases import Phrases, code, finding, indented, joined
+from levels.page.explain._why.phrases import Phrase, Phrases, code, finding, indented, joined
 from levels.page.explain._why.questions import END, Awaited, Never
 from levels.page.explain._why.stoppages import last_timer, undone
 from levels.page.explain.story import Sent
@@ -30,12 +30,13 @@ def missing_messages(say: Phrases, question: Never, has_reason: bool) -> list[Fi
 
     A loss is described only if the message would end the stall. If the caller `has_reason`, that is all.
     """
-    replays, chain = counterfactuals(say.story), [] if has_reason else _awaited(say, question)
+    replays, alive = counterfactuals(say.story), living(say.story)
+    chain = [] if has_reason else _awaited(say, question, alive, ())
     if _is_explained(chain) or not replays.missed:
         return chain
     own = [each for each in replays.missed if each.envelope.receiver == question.process]
     for sender, receiver, kind in () if has_reason else dict.fromkeys(map(route, reversed(own))):
-        if sender in living(say.story) and _is_explained(found := _silence(say, sender, kind, receiver, ())):
+        if sender in alive and _is_explained(found := _silence(say, sender, kind, receiver, ())):
             return found
     if replays.never_resent:
         return [_losses(say, replays.missed, is_final=True)]
@@ -52,21 +53,19 @@ def _losses(say: Phrases, letters: Sequence[Sent], is_final: bool = False) -> Fi
     again = Part("not sent again", _next_send(say, sender, kind, receiver))
     if all(each.envelope == last.envelope for each in letters):
         letter = f"{say.names[sender]}'s {say.letter(last)} to {say.names[receiver]}, sent in "
-        fate = f", {loss(say, last)}", [", and ", again] if is_final else ""
-        return finding(letter, sent_in(say, letters[-_MAX_LISTED:]), fate, ".")
+        end: Phrase = [", and ", again] if is_final else ""
+        return finding(letter, sent_in(say, letters[-_MAX_LISTED:]), f", {loss(say, last)}", end, ".")
     kinds = joined(list(dict.fromkeys(each.envelope.letter.kind for each in letters)))
-    source = sent_in(say, letters)
+    source, end = sent_in(say, letters), [", and are ", again] if is_final else ""
     if len(letters) > _MAX_LISTED and all(route(each) == route(last) for each in letters):
-        source = [f"{say.names[sender]} to {say.names[receiver]}, up to ", sent_in(say, [last]), ","]
-    return finding(
-        kinds, " letters from ", source, " never arrive", [", and are ", again] if is_final else "", "."
-    )
+        source = [f"{say.names[sender]} to {say.names[receiver]}, the last from ", sent_in(say, [last]), ","]
+    return finding(kinds, " letters from ", source, " never arrive", end, ".")
 
 
-def _awaited(say: Phrases, question: Never, seen: _Chain = ()) -> list[Finding]:
+def _awaited(say: Phrases, question: Never, senders: Sequence[int], seen: _Chain) -> list[Finding]:
     """Say why a message that could lead to a question's lines is not sent; empty if none is missing.
 
-    A living sender counts if the process has not heard from it, or has asked it again in vain.
+    A sender counts if the process has not heard from it, or has asked it again in vain.
     """
     record, process = say.record, question.process
     heard = {route(each.letter) for each in record.steps_of(process, question.steps) if each.letter}
@@ -75,7 +74,7 @@ def _awaited(say: Phrases, question: Never, seen: _Chain = ()) -> list[Finding]:
     found = [
         (not _is_explained(own), sender not in losers, len(own), own)
         for kind in kinds
-        for sender in living(say.story)
+        for sender in senders
         if sender != process and (sender, kind) not in seen and len(seen) < _MAX_SENDERS
         if (sender, process, kind) not in heard or _is_asked_again(say, sender, kind, process)
         if (own := _silence(say, sender, kind, process, seen))
@@ -110,12 +109,17 @@ def _silence(say: Phrases, sender: int, kind: str, receiver: int, seen: _Chain) 
     events, after = events_of(record, sender, question.sites), f" after step {since}" if since else ""
     if TIMER in events:
         reasons += last_timer(say, sender)
-    reasons = reasons or list(_other_receivers(say, question, kind))
-    handled = {each.event for each in record.steps_of(sender, question.steps)}
+    steps, askers = record.steps_of(sender, question.steps), living(story)
+    if question.sites and all(map(is_answer, question.sites)):  # Only the receiver's own messages count.
+        steps, askers = [e for e in steps if e.letter and e.letter.envelope.sender == receiver], [receiver]
+    else:
+        reasons = reasons or list(_other_receivers(say, question, kind))
+    handled = {each.event for each in steps}
     if not reasons and (kinds := [e for e in events if e in story.program.letters and e not in handled]):
         links = joined([Part(each, Awaited(sender, each)) for each in kinds], "or")
-        reasons = [finding("That needs ", links, f", and {who} gets none{after}.")]
-        further = _awaited(say, question, {*seen, (sender, kind)})
+        source = f" from {say.names[receiver]}" if askers == [receiver] else ""
+        reasons = [finding("That needs ", links, f"{source}, and {who} gets none{after}.")]
+        further = _awaited(say, question, askers, {*seen, (sender, kind)})
     link = Part(f"no {'other ' if since else ''}{kind}", question)
     heading = finding(f"{who} sends ", link, f" to {say.names[receiver]}{after}:")
     lost = [each for each in counterfactuals(story).missed if route(each) == (sender, receiver, kind)]
