@@ -9,7 +9,7 @@ from levels.page.explain._counterfactuals import counterfactuals
 from levels.page.explain._why.answers import Finding, Part, Question
 from levels.page.explain._why.omissions import deaths, stopping_point, trigger_of, why_idle
 from levels.page.explain._why.phrases import Phrase, Phrases, finding, joined, step_links, steps_named
-from levels.page.explain._why.questions import Ran, Trigger
+from levels.page.explain._why.questions import AboutStep, Ran, Trigger
 from levels.page.explain._why.record import is_idle, is_lie
 from levels.page.explain._why.statements import shared_seals
 from levels.page.explain.facts.faults import overtakings
@@ -108,9 +108,10 @@ def ignored(say: Phrases, readers: Collection[int], told: Sequence[Finding] = ()
         yield finding(reads, ", and nothing changes: ", reason, ".", step=last.number, line=same[-1].line)
 
 
-def other_faults(say: Phrases) -> Iterator[Finding]:
+def other_faults(say: Phrases, told: Collection[Question | None] = ()) -> Iterator[Finding]:
     story = say.story
-    yield from deaths(say, (each for each in story.steps if each.event == DEATH and _is_missed(story, each)))
+    dead = (each for each in story.steps if each.event == DEATH and AboutStep(each.number) not in told)
+    yield from deaths(say, (each for each in dead if _is_missed(story, each)))
     if repeats := [each for each in story.steps if each.is_repeat and not is_idle(each)]:
         yield finding("The enemy repeats a letter ", _often(repeats), ".")
     if story.is_violation and (retries := list(filter(story.is_retry, story.steps))):

@@ -110,11 +110,10 @@ def obstacle(say: Phrases, line: Blocked) -> Finding:
 
 def _current(say: Phrases, blocked: list[list[Execution]]) -> list[list[Execution]]:
     """Drop a condition if each event that it stopped comes again, and is then stopped by another."""
-    last = dict[object, int]()
-    for step in (say.record.step_of(each) for same in blocked for each in same):
-        last[trigger_of(step)] = max(step.number, last.get(trigger_of(step), 0))
-    latest = set(last.values())
-    return [same for same in blocked if any(say.record.step_of(each).number in latest for each in same)]
+    last, step_of = defaultdict[object, int](int), say.record.step_of
+    for step in (step_of(e) for same in blocked for e in same if e is not e.recording.interrupted):
+        last[trigger_of(step)] = max(step.number, last[trigger_of(step)])
+    return [same for same in blocked if any(e.number >= last[trigger_of(e)] for e in map(step_of, same))]
 
 
 def trigger_of(step: Scene) -> object:

@@ -55,6 +55,15 @@ def in_part(record: Record, question: Never) -> Never:
     return replace(question, sites=tuple(filter(is_kept, sites)) or question.sites)
 
 
+def is_for_others(record: Record, process: int, site: Site) -> bool:
+    """Whether a line needs a message that is only ever addressed to other processes."""
+    events = events_of(record, process, [site])
+    if any(each.event in events for each in record.steps_of(process)):
+        return False
+    kinds = [each for each in events if each in record.story.program.letters and each not in CLIENT_EVENTS]
+    return any(_prospect(record, process, site, each) == _Prospect.FOR_OTHERS for each in kinds)
+
+
 def events_of(record: Record, process: int, sites: Iterable[Site]) -> list[str]:
     """The events whose handlers have these statements."""
     roots = {each.ancestry[0] for each in sites}

@@ -88,8 +88,10 @@ def summarise(
     recovered = [each.step for each in recovery[:1]]
     # A recovery names its crash, but not the line that the crash prevents.
     crashes = [e for e in interference.crashes(say, crash, told) if e.line or e.step not in recovered]
-    faults = [*interference.lies(say, told), *interference.other_faults(say)]
+    faults = [*interference.lies(say, told), *interference.other_faults(say, told)]
     if not found.waiting:
+        if recovered and found.entry is None:
+            found.step, found.label = say.record.step(recovered[0]), "a crash"
         needed = [each for each in crashes if each.step in found.causes or not found.causes]
         findings = _in_order(found.findings, [*([each] for each in needed), recovery])
         findings += *(each for each in crashes if each not in needed), *faults

@@ -10,11 +10,11 @@ from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.arrivals import loss, sent_in
 from levels.page.explain._why.goals import living
 from levels.page.explain._why.omissions import Blocked, blocked_lines, obstacle
-from levels.page.explain._why.parts import events_of, in_part, is_answer, own_sends, sends_to
-from levels.page.explain._why.phrases import Phrase, Phrases, code, finding, indented, joined
+from levels.page.explain._why.parts import events_of, in_part, is_answer, is_for_others, own_sends, sends_to
+from levels.page.explain._why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named
 from levels.page.explain._why.questions import END, Awaited, Never
 from levels.page.explain._why.stoppages import last_timer, undone
-from levels.page.explain.story import Sent
+from levels.page.explain.story import DEATH, Sent
 
 _Chain = Collection[tuple[int, str]]
 """The senders that have been followed so far, each with a kind of message."""
@@ -31,7 +31,7 @@ def missing_messages(say: Phrases, question: Never, has_reason: bool) -> list[Fi
     A loss is described only if the message would end the stall. If the caller `has_reason`, that is all.
     """
     replays, alive = counterfactuals(say.story), living(say.story)
-    chain = [] if has_reason else _awaited(say, question, alive, ())
+    chain = [] if has_reason else _awaited(say, question, alive, ()) or list(_dead_senders(say, question))
     if _is_explained(chain) or not replays.missed:
         return chain
     own = [each for each in replays.missed if each.envelope.receiver == question.process]
@@ -82,6 +82,22 @@ def _awaited(say: Phrases, question: Never, senders: Sequence[int], seen: _Chain
     return min(found, key=lambda each: each[:-1])[-1] if found else []
 
 
+def _dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
+    """The processes that stop for good without ever having sent a message that a question's lines need."""
+    record, process = say.record, question.process
+    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
+    for death in (each for each in say.story.steps if each.event == DEATH):
+        sends = {kind: _next_send(say, death.process, kind, process) for kind in kinds}
+        links = [
+            Part(kind, each)
+            for kind, each in sends.items()
+            if each.steps.start == 1 and not all(is_for_others(record, death.process, e) for e in each.sites)
+        ]
+        if links:
+            stops = f"{say.names[death.process]} stops for good in ", steps_named([death])
+            yield finding(stops, ", and has sent no ", joined(links, "or"), f" to {say.names[process]}.")
+
+
 def _is_asked_again(say: Phrases, sender: int, kind: str, receiver: int) -> bool:
     later = _next_send(say, sender, kind, receiver)
     events = events_of(say.record, sender, filter(is_answer, later.sites))
@@ -101,6 +117,8 @@ def _silence(say: Phrases, sender: int, kind: str, receiver: int, seen: _Chain) 
     """Say why a process sends another no further message of a kind; empty if it does, or no reason shows."""
     story, record = say.story, say.record
     question = in_part(record, _next_send(say, sender, kind, receiver))
+    if question.sites and all(is_for_others(record, sender, each) for each in question.sites):
+        return []
     since, who = question.steps.start - 1, say.names[sender]
     may_go_on = story.trace.ending not in ("quiet", "loop") and 2 * since > len(story.steps)
     if may_go_on or (since and record.step(since) in story.loop):
@@ -130,9 +148,8 @@ def _conditions(say: Phrases, question: Never, receiver: int) -> Iterator[Findin
     """The last conditions that block a question's lines, after any change that has made one do so."""
     blocked = list[Blocked]()
     for line in blocked_lines(say, question):
-        letters = {each: say.record.step_of(each).letter for each in line.tests}
-        asked = [test for test, each in letters.items() if each and each.envelope.sender == receiver]
-        if tests := asked if is_answer(line.site) else line.tests:
+        answers = {e.ancestry[0] for e in question.sites if e.line == line.site.line and is_answer(e)}
+        if tests := [e for e in line.tests if e.site.ancestry[0] not in answers or _asker(say, e) == receiver]:
             blocked.append(line._replace(tests=tests))
     loop = say.story.loop
     blocked = [each for each in blocked if say.record.step_of(each.tests[-1]) in loop] or blocked
@@ -146,6 +163,11 @@ def _conditions(say: Phrases, question: Never, receiver: int) -> Iterator[Findin
         own = [each for each in blocked if each.tests[-1].recording is not last.recording or not last.outcome]
         lines = {each.tests[-1]: each for each in (*own, blocked[-1])}
         yield from (obstacle(say, each) for each in list(lines.values())[-_MAX_LINES:])
+
+
+def _asker(say: Phrases, execution: Execution) -> int | None:
+    letter = say.record.step_of(execution).letter
+    return letter.envelope.sender if letter else None
 
 
 def _when(say: Phrases, execution: Execution) -> tuple[int, int]:

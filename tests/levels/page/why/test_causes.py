@@ -162,6 +162,12 @@ def test_a_follower_is_not_said_to_wait_for_the_leaders_letters():
     assert "THANKS" not in Run(WRONG_PASSWORD).finished().text
 
 
+def test_a_follower_is_not_asked_why_it_does_not_send_the_leaders_letters():
+    text = Run(WRONG_PASSWORD.replace("send(Anna, HELLO, 7)", "send(Anna, HELLO, 7) if False else None"))
+    assert not re.search("(Bruno|Carla) sends no WORD", text.finished().text)
+    assert "Bruno sends no HELLO to Anna" in text.finished().text
+
+
 def test_a_step_that_changes_nothing_has_its_condition():
     idle = [each for each in Run(WRONG_PASSWORD).finished().numbered_steps() if "nothing changes" in each]
     assert idle

@@ -32,6 +32,13 @@ def test_the_last_step_stays_and_the_middle_goes():
     assert opening_of(answer, [1] * 10, 4, False) == [0, 1, 2, 3]
 
 
+def test_the_details_of_the_turning_point_come_first_and_a_heading_is_never_left_alone():
+    steps_and_depths = [(0, 0), (0, 0), (1, 0), (2, 0), (3, 1), (1, 1), (9, 0)]
+    answer = Answer("", tuple(Finding((), step, depth=depth) for step, depth in steps_and_depths), 2)
+    assert opening_of(answer, [1] * 7, 6, True) == [0, 1, 2, 3, 4, 6]
+    assert opening_of(answer, [1] * 7, 4, False) == [0, 1, 2]
+
+
 def test_a_step_of_three_digits_has_a_hanging_indent():
     assert (
         hanging_indent("100. Ash begins.") == hanging_indent(" 99. Ash begins.") != hanging_indent("Ash fails.")

@@ -1,6 +1,6 @@
 """Chooses the findings with which a long explanation opens."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from levels.page.explain._why.answers import Answer
@@ -16,16 +16,23 @@ def opening_of(answer: Answer, heights: Sequence[int], room: int, is_violation: 
     kept = {0}
     if is_violation:
         last = max(order, key=lambda at: (not findings[at].depth, findings[at].step, at))
-        details = takewhile(lambda at: findings[at].depth, order[last + 1 :])
-        turning = (at for at in order if findings[at].step == answer.step)
+        turning = [at for at in order if findings[at].step == answer.step]
+        details = (each for at in (*turning, last) for each in _details(answer, at))
         kept, order = {0, last}, [*order[1:3], *turning, *details, *order[last::-1], *order[last:]]
     for at in order:
         heading = next((each for each in range(at, -1, -1) if findings[each].depth < findings[at].depth), at)
         if sum(heights[each] for each in {*kept, at, heading}) <= room:
             kept |= {at, heading}
         elif not is_violation:
+            if 1 < heading == at - 1:  # It would introduce nothing.
+                kept.remove(heading)
             break
     return sorted(kept)
+
+
+def _details(answer: Answer, at: int) -> Iterator[int]:
+    """The indices of the indented findings that follow one."""
+    return takewhile(lambda each: answer.findings[each].depth, range(at + 1, len(answer.findings)))
 
 
 def first_link(answer: Answer, opening: Sequence[int]) -> int:
