@@ -155,7 +155,7 @@ CAUSES = {
     "first-page-wrong-receipt-first": r"off the smith.* step 2, Bank .* sends that RECEIPT",
     "council-wrong-late-call": r"differ in urns\[Anna\].* CALL in round 2",
     "same-page-wrong-same-words": r"LOG => (step )?\d => step => not in taken",
-    "same-page-wrong-friend-chooses": r"Anna stops for good.* needs POSTS or LOG",
+    "same-page-wrong-friend-chooses": r"Anna stops for good.* needs LOG",
     "treaty-wrong-aborts-in-doubt": r"restarts.* refuse\(\).*\(state = prepared before line",
     "treaty-wrong-cancels-on-deciding": r"VOTE => no other => a timeout => 19 cancels a timer",
     "treaty-wrong-tests-the-keys": r"sign\(\).* votes = {Anna: True, Bruno: False}",
@@ -170,7 +170,7 @@ CAUSES = {
     "road-wrong-old-report-after-refusal": r"road = north => reports => asked=1, .*asked=3, ",
     "road-wrong-ballots-have-a-ceiling": r"NO\(p=8\).{,20} sends ASK\(n=7\)",
     "road-wrong-ballots-wrap": r"\d => `n >= promised` is false",
-    "road-wrong-deaf-to-high-ranks": r"\d => r < 100` is false",
+    "road-wrong-deaf-to-high-ranks": r"r < 100` is false",
     "road-wrong-no-new-ballot": r"ACCEPTED => `n >= promised` is false, with n = 1",
 }
 

@@ -88,7 +88,7 @@ def _lie(say: Phrases, step: Scene, letter: Sent) -> Phrase:
 
 
 def ignored(say: Phrases, readers: Collection[int], told: Sequence[Finding] = ()) -> Iterator[Finding]:
-    """The last messages that these processes read without any effect, each with what stops its handler.
+    """The last messages that these processes read without any effect, each with the condition that stops it.
 
     Left out are a message that has an effect at another time, and a handler that is described in `told`.
     """
@@ -97,7 +97,7 @@ def ignored(say: Phrases, readers: Collection[int], told: Sequence[Finding] = ()
     described = {say.record.step(each.step).event for each in told if each.step and each.line}
     groups = dict[object, list[Execution]]()
     for step in (each for each in steps if trigger_of(each) not in used and each.event not in described):
-        if point := stopping_point(say, step):
+        if (point := stopping_point(say, step)) and (point.site.test or point.site.is_loop):
             key = step.process, step.event, point.line
             groups[key] = [*groups.pop(key, ()), point]
     for same in list(groups.values())[-_MAX_IGNORED:]:

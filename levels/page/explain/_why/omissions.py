@@ -129,7 +129,7 @@ def stopping_point(say: Phrases, step: Scene) -> Execution | None:
     if (recording := say.record.recordings.get(step)) is None:
         return None
     _, *sites = recording.executions[0].site.walk()
-    acting = {each for each in sites if each.command or not all(map(is_local, each.changes))}
+    acting = {e for e in sites if e.command not in ("", "stop") or not all(map(is_local, e.changes))}
     tests = (test for site in acting for test in obstacles(recording, site))
     writes = (each for each in recording.executions if each.site in acting)
     return max((*tests, *writes), key=attrgetter("time"), default=None)

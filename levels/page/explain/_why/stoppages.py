@@ -15,7 +15,7 @@ from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.dataflow import all_inputs
 from levels.page.explain._why.goals import living
 from levels.page.explain._why.histories import effect
-from levels.page.explain._why.omissions import blocked_lines, skipped
+from levels.page.explain._why.omissions import blocked_lines, obstacle, skipped
 from levels.page.explain._why.parts import events_of
 from levels.page.explain._why.paths import keys_of, lookup
 from levels.page.explain._why.phrases import Phrases, finding, indented, joined, steps_named
@@ -44,7 +44,8 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
     later = Never(process, sites, f"send {kind} again", range(step.number + 1, END))
     sent = f"{say.names[process]} sends its last {kind} in ", Part(f"step {step.number}", Ran(last))
     tests = [test for line in blocked_lines(say, later) for test in line.tests]
-    reasons = [*undone(say, tests), *skipped(say, later, END), *last_timer(say, process)]
+    reasons = [*undone(say, tests), *skipped(say, later, END)]
+    reasons += list(last_timer(say, process, reasons))
     return [finding(sent, ", and ", Part("then no more", later), ".", step=step.number), *indented(reasons)]
 
 
@@ -93,8 +94,8 @@ def undone(say: Phrases, tests: Sequence[Execution]) -> list[Finding]:
     return sorted(found, key=lambda each: each.step)[-_MAX_REMOVALS:]
 
 
-def last_timer(say: Phrases, process: int) -> Iterator[Finding]:
-    """Say what ended a process's timeouts, if they do end."""
+def last_timer(say: Phrases, process: int, told: Sequence[Finding]) -> Iterator[Finding]:
+    """Say what ended a process's timeouts, if they do end. A condition that is in `told` is not repeated."""
     who, link = say.names[process], Part("times out no more", Awaited(process, TIMER))
     if any(each.process == process and each.event == TIMER for each in say.story.loop):
         return
@@ -108,8 +109,12 @@ def last_timer(say: Phrases, process: int) -> Iterator[Finding]:
             cancels = f"Line {timers[-1].line} cancels a timer in ", steps_named([step])
             yield finding(cancels, f", and {who} ", link, ".", step=step.number, line=timers[-1].line)
         elif not timers and step.event == TIMER:
-            yield finding(
-                "After ", steps_named([step]), f", which starts no timer, {who} ", link, ".", step=step.number
-            )
+            starts = tuple(each for each in say.record.sites(process) if each.command == "start_timer")
+            never = Never(process, starts, "start a timer", range(step.number, step.number + 1))
+            lines = sorted(blocked_lines(say, never), key=lambda each: each.tests[-1].time)
+            if lines and {each.line for each in told}.isdisjoint(each.tests[-1].line for each in lines):
+                yield obstacle(say, lines[-1])
+            after = "After ", steps_named([step]), ", which starts no timer, "
+            yield finding(after, f"{who} ", link, ".", step=step.number)
         if step.crashed or timers or step.event == TIMER:
             return

@@ -177,8 +177,7 @@ def _stall(say: Phrases, says: Template) -> Summary:
     found.stoppage = stoppage(say, first)
     senders = missing_messages(say, first, has_reason=bool(found.stoppage))
     told = [*found.stoppage, *own, *senders]
-    idle = list(interference.ignored(say, [first.process], told)) if senders else []
-    idle = idle or list(interference.ignored(say, alive, told))
+    idle = [*interference.ignored(say, [first.process], told)] or [*interference.ignored(say, alive, told)]
     is_unreached = say.story.program.letters.keys().isdisjoint(handled_events(say, first))
     if senders and (is_unreached or counterfactuals(say.story).missed):
         found.findings = [*senders, *idle, *own]
@@ -190,7 +189,7 @@ def _stall(say: Phrases, says: Template) -> Summary:
         found.findings.insert(0, finding(*fact))
         arguments = calls[0].arguments or ()
         found.entry = arguments if arguments[1:] else arguments[0]
-    if not (found.stoppage or senders):
+    if not (found.stoppage or any(isinstance(e.question, Never) for each in senders for e in each.parts)):
         found.further += more_events(say, first.process, handled_events(say, first), END - 1)
     if links := [Part(say.names[each.process], each) for each in others]:
         found.further.append(finding("The same can be asked of ", joined(links), "."))

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
+from engine.checker.run._recording.control import guards
 from engine.checker.run._recording.executions import Execution
 from engine.checker.setup import TIMER
 from levels.page.explain._counterfactuals import counterfactuals, route
@@ -34,13 +35,12 @@ def missing_messages(say: Phrases, question: Never, has_reason: bool) -> list[Fi
     chain = [] if has_reason else _awaited(say, question, alive, ()) or list(_dead_senders(say, question))
     if _is_explained(chain) or not replays.missed:
         return chain
-    own = [each for each in replays.missed if each.envelope.receiver == question.process]
-    for sender, receiver, kind in () if has_reason else dict.fromkeys(map(route, reversed(own))):
+    is_final = bool(replays.never_resent)
+    lost = [each for each in replays.missed if is_final or each.envelope.receiver == question.process]
+    for sender, receiver, kind in () if has_reason else dict.fromkeys(map(route, reversed(lost))):
         if sender in alive and _is_explained(found := _silence(say, sender, kind, receiver, ())):
             return found
-    if replays.never_resent:
-        return [_losses(say, replays.missed, is_final=True)]
-    return [_losses(say, own)] if own else chain
+    return [_losses(say, lost, is_final)] if lost else chain
 
 
 def _is_explained(findings: Sequence[Finding]) -> bool:
@@ -72,7 +72,7 @@ def _awaited(say: Phrases, question: Never, senders: Sequence[int], seen: _Chain
     kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
     losers = {end for each in counterfactuals(say.story).missed for end in each.envelope[:2]}
     found = [
-        (not _is_explained(own), sender not in losers, len(own), own)
+        (not _is_explained(own), sender not in losers, -_progress(say, own), len(own), own)
         for kind in kinds
         for sender in senders
         if sender != process and (sender, kind) not in seen and len(seen) < _MAX_SENDERS
@@ -80,6 +80,13 @@ def _awaited(say: Phrases, question: Never, senders: Sequence[int], seen: _Chain
         if (own := _silence(say, sender, kind, process, seen))
     ]
     return min(found, key=lambda each: each[:-1])[-1] if found else []
+
+
+def _progress(say: Phrases, findings: Sequence[Finding]) -> int:
+    """How far into its handler a sender gets before it is stopped. That tells a token's holder from others."""
+    steps = ((say.record.executions(say.record.step(each.step)), each.line) for each in findings if each.step)
+    tests = (each for own, line in steps for each in own if each.line == line)
+    return max((len(guards(each)) + len(each.site.ancestry) for each in tests), default=0)
 
 
 def _dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
@@ -126,7 +133,7 @@ def _silence(say: Phrases, sender: int, kind: str, receiver: int, seen: _Chain) 
     reasons, further = [*_conditions(say, question, receiver)], list[Finding]()
     events, after = events_of(record, sender, question.sites), f" after step {since}" if since else ""
     if TIMER in events:
-        reasons += last_timer(say, sender)
+        reasons += list(last_timer(say, sender, reasons))
     steps, askers = record.steps_of(sender, question.steps), living(story)
     if question.sites and all(map(is_answer, question.sites)):  # Only the receiver's own messages count.
         steps, askers = [e for e in steps if e.letter and e.letter.envelope.sender == receiver], [receiver]
