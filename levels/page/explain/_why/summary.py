@@ -37,7 +37,7 @@ from levels.page.explain._why.recoveries import bad_recovery
 from levels.page.explain._why.reversals import lost_entry, setbacks
 from levels.page.explain._why.statements import copied_seals, statement, test_of, with_values
 from levels.page.explain._why.stoppages import stoppage
-from levels.page.explain._why.waits import missing_messages
+from levels.page.explain._why.waits import dead_senders, missing_messages
 from levels.page.explain.clients import ClientView
 from levels.page.explain.story import Scene
 
@@ -182,7 +182,8 @@ def _stall(say: Phrases, says: Template) -> Summary:
     if senders and (is_unreached or counterfactuals(say.story).missed):
         found.findings = [*senders, *idle, *own]
     else:
-        found.findings = [*own, *senders, *idle]
+        dead = () if senders or found.stoppage else dead_senders(say, first)
+        found.findings = [*dead, *own, *senders, *idle]
     if calls := given_by_others(record, says, first.process):
         callers = [Part(say.names[record.step_of(each).process], Ran(each)) for each in calls]
         fact = f"{say.action(calls[0])[1]} is called by ", joined(callers), f", but not by {who}."

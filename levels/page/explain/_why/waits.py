@@ -32,7 +32,7 @@ def missing_messages(say: Phrases, question: Never, has_reason: bool) -> list[Fi
     A loss is described only if the message would end the stall. If the caller `has_reason`, that is all.
     """
     replays, alive = counterfactuals(say.story), living(say.story)
-    chain = [] if has_reason else _awaited(say, question, alive, ()) or list(_dead_senders(say, question))
+    chain = [] if has_reason else _awaited(say, question, alive, ())
     if _is_explained(chain) or not replays.missed:
         return chain
     is_final = bool(replays.never_resent)
@@ -89,7 +89,7 @@ def _progress(say: Phrases, findings: Sequence[Finding]) -> int:
     return max((len(guards(each)) + len(each.site.ancestry) for each in tests), default=0)
 
 
-def _dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
+def dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
     """The processes that stop for good without ever having sent a message that a question's lines need."""
     record, process = say.record, question.process
     kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
