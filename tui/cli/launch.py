@@ -152,12 +152,14 @@ def present(
         raise CommandError("--address and --port are for voting by phone: add --phones")
     if plain or no_terminal():
         from tui.plain import Ended
+        from tui.plain._paging import paged
         from tui.plain.console import Console
         from tui.plain.present import present as present_plain
 
         _require_stdin()
         try:
-            present_plain(Console(sys.stdin, sys.stdout, home=home), home, show)
+            with paged(console := Console(sys.stdin, sys.stdout, home=home)):
+                present_plain(console, home, show)
         except Ended:
             if not is_report:
                 print("Vote counts saved.")
@@ -366,22 +368,24 @@ def _play_plain(
     from levels.session import opening
     from levels.session.move_rules import Refused
     from tui.plain import Ended, PlainGame, campaign, play_level
+    from tui.plain._paging import paged
 
     gc.enable()
     _require_stdin()
     game = PlainGame(sys.stdin, sys.stdout, Refused, home=home)
     before = home.warning
     try:
-        if setting is not None:
-            from levels.war_room import open_war_room
+        with paged(game):
+            if setting is not None:
+                from levels.war_room import open_war_room
 
-            game.play(open_war_room(setting, home=home, student=student))
-        elif level is not None:
-            play_level(game, opening, home, pack, student, level)
-        else:
-            ids = packs.SCRIPTED_LESSON if game.scripted else packs.FIRST_LESSON
-            lesson = [id for id in ids if pack.has(id)]
-            campaign(game, opening, home, pack, student, lesson if name == "lesson" else None)
+                game.play(open_war_room(setting, home=home, student=student))
+            elif level is not None:
+                play_level(game, opening, home, pack, student, level)
+            else:
+                ids = packs.SCRIPTED_LESSON if game.scripted else packs.FIRST_LESSON
+                lesson = [id for id in ids if pack.has(id)]
+                campaign(game, opening, home, pack, student, lesson if name == "lesson" else None)
     except Ended:
         game.warn()
         # A warning from before the game started does not mean that saving failed.

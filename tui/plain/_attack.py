@@ -24,6 +24,7 @@ from levels.session.position import Step
 from levels.session.session import Session
 from tui.plain._dead_ends import QUIT, WatchfulPrompt
 from tui.plain._earlier_dares import switch_if_earlier
+from tui.plain._screenful import Rank
 from tui.plain._why import WHY_HELP, PlainWhy
 from tui.plain.console import Console, Ended
 from tui.view.page._board.attack import board_for, frame_of
@@ -49,7 +50,8 @@ class PlainAttack:
         say, table = self._console.say, self._target.table
         for heading, text in words.briefing(self._page):
             say(f"{heading}: {text}" if heading else text)
-        self._print_code()
+        with self._console._ranked(Rank.BOARD):
+            self._print_code()
         if not self._now.previous:
             for text in filter(None, (table.so_far, words.prompt(self._level))):
                 say(text)
@@ -66,7 +68,8 @@ class PlainAttack:
         while not self._now.is_broken:
             back = ["fix"] if self._may_edit else []
             count = f"{len(self._now.decisions)} of {table.limit} moves made"
-            say(f"{count}. Type a move, or: {', '.join((*commands, *back, 'quit'))}.")
+            with self._console._ranked(Rank.PROMPT):
+                say(f"{count}. Type a move, or: {', '.join((*commands, *back, 'quit'))}.")
             typed = self._ask().expandtabs(1)
             if typed.lower() in QUIT:
                 raise Ended
@@ -91,8 +94,9 @@ class PlainAttack:
                 say(error.in_one_line)
             except CodeError as error:
                 say(f"That move {level_mistake(error)}")
-        say(words.consequence(self._page, self._target.starter, self._now))
-        say(words.score(self._page, self._now))
+        with self._console._ranked(Rank.VERDICT):
+            say(words.consequence(self._page, self._target.starter, self._now))
+            say(words.score(self._page, self._now))
         say(table.broken or "")
 
     def _ask(self) -> str:
@@ -133,15 +137,18 @@ class PlainAttack:
         )
 
     def _print_code(self) -> None:
-        for number, line in enumerate(self._target.starter.text.rstrip().split("\n"), 1):
-            self._console.line(f"{number:>3}  {line}".rstrip())
+        with self._console._ranked(self._console._rank, "the code"):
+            for number, line in enumerate(self._target.starter.text.rstrip().split("\n"), 1):
+                self._console.line(f"{number:>3}  {line}".rstrip())
 
     def _print_position(self) -> None:
         now = self._now
-        for text in (*self._board.in_words(frame_of(self._target.starter, now)), *words.surroundings(now)):
-            self._console.item("  ", text)
+        with self._console._ranked(Rank.STORY, "the position"):
+            for text in (*self._board.in_words(frame_of(self._target.starter, now)), *words.surroundings(now)):
+                self._console.item("  ", text)
         if defeat := words.defeat(self._page, now):
-            self._console.say(defeat)
+            with self._console._ranked(Rank.VERDICT):
+                self._console.say(defeat)
 
     def _print_options(self) -> None:
         now = self._now

@@ -66,6 +66,6 @@ class WatchfulPrompt:
         """Print below the open prompt, and repeat it with what has been typed so far."""
         readline = sys.modules.get("readline")
         typed = readline.get_line_buffer() if readline else ""
-        self._console.say(f"\n{text}")
+        self._console._notify(f"\n{text}")
         # Until the first key, libedit still has the previous line.
         print(">", "" if typed.endswith("\n") else typed, end="", file=self._console._out, flush=True)

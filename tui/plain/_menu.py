@@ -36,6 +36,18 @@ class Menu:
             if not option.letter:
                 yield f"  {number:>2}  ", option.text
 
+    def short_lines(self) -> Iterator[tuple[str, str]]:
+        """Like `lines`, but the options for one place share a line if they begin with the same name."""
+        yield from (line for line in self.lines() if not line[0].strip())
+        others = ((number, first) for number, (first, *_) in self.numbered.items() if not first.letter)
+        for (_, name), same in groupby(others, lambda each: (each[1].place, each[1].text.partition(": ")[0])):
+            texts = {number: option.text for number, option in same}
+            if len(texts) > 1 and name not in texts.values():
+                answers = (f"({number}) {text.removeprefix(f'{name}: ')}" for number, text in texts.items())
+                yield "  ", f"{name}: {', '.join(answers)}"
+            else:
+                yield from ((f"  {number:>2}  ", text) for number, text in texts.items())
+
     @property
     def invalid(self) -> str:
         """The reply to a number that picks nothing."""

@@ -5,17 +5,20 @@ import sys
 import textwrap
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from importlib import import_module
 from typing import TextIO
 
 from levels.player_data.home import Home
 from tui.input.terminal import FALLBACK_SIZE
+from tui.plain._screenful import REST, Block, Rank, note, screenful
+from tui.plain._script_encoding import detect_encoding
 from tui.plain._words import with_words
 from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import wrap
 
 MIN_WRAP_WIDTH = 20
+_MIN_ROWS = 16
 
 
 def parse_number(text: str) -> int:
@@ -48,6 +51,52 @@ class Console:
         self.script: list[str] = []
         """The lines of a script that have been read."""
         self._again = deque[str]()
+        self._is_paged, self._rank = False, Rank.REPLY
+        self._held: list[Block] = []
+        """What has been said since the last prompt, while output is paged."""
+        self._left: list[Block] = []
+        """What did not fit on the last screen, with the question that was asked there."""
+        self._notice_rows = 0
+
+    @contextmanager
+    def _ranked(self, rank: Rank, name: str = "") -> Iterator[None]:
+        """Give a rank to what is printed inside. With a `name`, it stays together if it can."""
+        before, first, self._rank = self._rank, len(self._held), rank
+        try:
+            yield
+        finally:
+            self._rank = before
+            if name and self._held[first:]:
+                lines = tuple(line for block in self._held[first:] for line in block.lines)
+                self._held[first:] = [Block(rank, lines, name)]
+
+    @property
+    def _screen_rows(self) -> int:
+        rows = parse_number(os.environ.get("LINES", ""))
+        if rows <= 0 and self.terminal:
+            rows = os.get_terminal_size(self._out.fileno()).lines
+        return max(_MIN_ROWS, rows) if rows > 0 else FALLBACK_SIZE[1]
+
+    def _screenful(self) -> tuple[list[str], list[Block]]:
+        return screenful(self._held, self._screen_rows - self._notice_rows - 1, self._height)
+
+    def _print_held(self, is_last: bool = False) -> None:
+        lines, left = self._screenful()
+        if left:
+            lines.append(note(left, "Set LINES=9999" if is_last else f"Type {REST}", self.width))
+            left += (block for block in self._held if block.rank == Rank.PROMPT and block not in left)
+            self.rows += self._screen_rows  # By the next prompt, any of these lines may have scrolled off.
+        self._held, self._left, self._notice_rows = [], left, 0
+        self._out.writelines(f"{line}\n" for line in lines)
+
+    def _notify(self, text: str) -> None:
+        """Print news of a running search at once. On a paged screen, it gets up to a third of the rows."""
+        lines = list(self._wrapped(text))
+        if self._is_paged and self._notice_rows + len(lines) > self._screen_rows // 3:
+            return
+        self._notice_rows += len(lines)
+        self.rows += len(lines)
+        print(*lines, sep="\n", file=self._out, flush=True)
 
     def rewind(self, lines: int) -> None:
         """Go back in a script to the point where this many lines had been read."""
@@ -79,17 +128,19 @@ class Console:
         return self.terminal or self._width
 
     def say(self, text: str = "") -> None:
-        for line in self._wrapped(text):
-            self._print(line)
+        self._print(*self._wrapped(text))
 
     def _wrapped(self, text: str) -> Iterator[str]:
         width = self.terminal
         for paragraph in with_words(text).split("\n"):
             yield from (wrap(paragraph, width) if width else textwrap.wrap(paragraph, self._width)) or [""]
 
-    def _print(self, line: str) -> None:
-        print(line, file=self._out)
-        self.rows += self._height([line])
+    def _print(self, *lines: str) -> None:
+        if self._is_paged:
+            self._held.append(Block(self._rank, lines))
+        else:
+            print(*lines, sep="\n", file=self._out)
+        self.rows += self._height(lines)
 
     def _height(self, lines: Iterable[str]) -> int:
         """The rows that lines fill, since a terminal wraps those that are too long."""
@@ -98,8 +149,7 @@ class Console:
 
     def item(self, head: str, text: str) -> None:
         """Print `head` and then `text`, with a hanging indent on a terminal."""
-        for line in self._folded(head, text):
-            self._print(line)
+        self._print(*self._folded(head, text))
 
     def _folded(self, head: str, text: str) -> list[str]:
         text, width = with_words(text), self.terminal
@@ -119,14 +169,21 @@ class Console:
             return answer
         asked = prompt.rstrip(" ")
         *above, last = self._folded("", asked)
-        for text in above:
-            self._print(text)
-        self.rows += 1
-        try:
-            return self._read_line(last + prompt[len(asked) :]).strip()
-        except EOFError:
-            print(file=self._out)
-            raise Ended from None
+        with self._ranked(Rank.PROMPT):
+            for text in above:
+                self._print(text)
+        while True:
+            self._print_held()
+            self.rows += 1
+            try:
+                answer = self._read_line(last + prompt[len(asked) :]).strip()
+            except EOFError:
+                print(file=self._out)
+                raise Ended from None
+            if not (self._is_paged and answer.lower() == REST):
+                return answer
+            del self.script[-1:]  # It is no move, so a replay must not see it.
+            self._held = self._left or [Block(Rank.REPLY, ("Nothing was left out.",))]
 
     def offer(self, prompt: str, word: str = "") -> bool:
         """Pause, and return whether `word` was typed. An answer meant for the next question goes there."""
@@ -146,7 +203,9 @@ class Console:
                 import_module("readline")
             return input(prompt)
         print(prompt, end="", file=self._out, flush=True)
-        line = self._again.popleft() if self._again else self._lines.readline()
+        if self.scripted and not self.script:
+            detect_encoding(self._lines)
+        line = self._again.popleft() if self._again else self._lines.readline().removeprefix("\ufeff")
         if not line:
             raise EOFError
         if self.scripted:
@@ -155,9 +214,11 @@ class Console:
 
     def number(self, question: str, texts: list[str], other: Callable[[str], bool] | None = None) -> int:
         """Ask until an option is chosen, and return its index. Returns -1 if `other` accepts the answer."""
-        self.say(question)
-        for number, text in enumerate(texts, start=1):
-            self.item(f"  {number}  ", text)
+        with self._ranked(Rank.PROMPT):
+            self.say(question)
+        with self._ranked(Rank.CHOICES, "choices"):
+            for number, text in enumerate(texts, start=1):
+                self.item(f"  {number}  ", text)
         while True:
             answer = self.ask()
             if answer.lower() in ("quit", "q"):

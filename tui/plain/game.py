@@ -17,6 +17,7 @@ from levels.session.stars import FREE_HINT, HALF_WARNING
 from levels.session.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
 from tui.plain._menu import Menu, actions
+from tui.plain._screenful import Rank
 from tui.plain._words import without_pointing
 from tui.plain.console import Ended, parse_number
 from tui.plain.interlude import interlude
@@ -214,8 +215,9 @@ class PlainGame(Narrator):
 
     def _next_stage(self, match: Session) -> None:
         title, lines = interlude(match)
-        for line in (f"{title}.", *lines):
-            self.say(line)
+        for at, line in enumerate((f"{title}.", *lines)):
+            with self._ranked(Rank.VERDICT if at < 2 else Rank.DETAILS):
+                self.say(line)
         if par.retry_helps(match.step.position) and not self.scripted:
             if self.offer("next, or retry (for the star)? > ", "retry"):
                 self._play_move(match, moves.Retry())
@@ -227,7 +229,7 @@ class PlainGame(Narrator):
         self.reset()
         self.say()
         self.say(f"Stage {match.stage + 1}.")
-        self.print_opening(board_of(match))
+        self._print_stage(match)
 
     def progress_limits(self, notice: str = "Thinking …") -> SearchLimits:
         """Limits that print a notice once a search is slow, and then its progress."""
@@ -237,9 +239,9 @@ class PlainGame(Narrator):
             nonlocal announced
             if states >= SLOW_SEARCH_STATES and not announced:
                 announced = True
-                self.line(notice)
+                self._notify(notice)
             elif states and not states % PROGRESS_STATES and not self.scripted:
-                self.line(f"{states:,} positions …")
+                self._notify(f"{states:,} positions …")
 
         return SearchLimits(on_progress=on_progress)
 
@@ -278,7 +280,9 @@ class PlainGame(Narrator):
         return ", ".join([*words, "describe", "help", "quit"])
 
     def _move(self, match: Session) -> None:
-        self.print_prompt(match, list(Menu(board_of(match), self.scripted).lines()), self._commands(match))
+        menu = Menu(board_of(match), self.scripted)
+        lines = menu.short_lines() if self._is_paged and not self.scripted else menu.lines()
+        self.print_prompt(match, list(lines), self._commands(match))
         answer = self.ask()
         letter = letter_for(answer.lower(), board_of(match).letters) if answer else None
         number, _, value = " ".join(answer.lower().split()).partition(" ")
@@ -482,6 +486,8 @@ class PlainGame(Narrator):
             self.say(f"Commands: {', '.join(working)}.")
             if others := [word for word in WORDS.split(", ") if word not in working]:
                 self.say(f"These do nothing here: {', '.join(others)}.")
+        if self._is_paged:
+            self.say("If a screen leaves something out, type rest. For all the panels, type board.")
         for panel in panels:
             self.say(f"{panel.title}. {template(without_pointing(panel.help))}")
 

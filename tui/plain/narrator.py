@@ -8,6 +8,8 @@ from typing import TextIO
 from levels.phrases import format_sentence
 from levels.player_data.home import Home
 from levels.session.session import Session
+from tui.plain._names import who_is_who
+from tui.plain._screenful import Rank
 from tui.plain._words import KEY_WORDS, without_pointing
 from tui.plain.console import Console
 from tui.view.board import Board, Panel
@@ -25,6 +27,9 @@ from tui.view.review import review_of
 
 SCREEN_ROWS = 24
 """The goal and the rule are repeated when they would scroll off a screen of this height."""
+
+_FIRST_CHOICES = 10
+"""How many lines of a player's menu come before the story, if there is no room for both."""
 
 _OVERVIEWS = ("timeline", "messages", "outcome", "field", "code", "story")
 """The panels that repeat what the others show. They are printed on request."""
@@ -75,41 +80,52 @@ class Narrator(Console):
             self.say(board.header.subtitle)
         self.say()
         if match.before and match.level and match.stage == match.level.first_stage and not board.intro:
-            self.say(match.before)
-            self.say()
-        self.print_opening(board)
+            with self._ranked(Rank.STORY):
+                self.say(match.before)
+                self.say()
+        self._print_stage(match)
         if match.status == "betting" and (evidence := bet_panel(match)):
             self._print_if_changed(evidence)
+
+    def _print_stage(self, match: Session) -> None:
+        if names := who_is_who(match):
+            self.say(names)
+        self.print_opening(board_of(match))
 
     def print_opening(self, board: Board) -> None:
         """Introduce a stage: its story, the player's role, the goal and the rule."""
         role = board.header.role and f"Your role: {board.header.role}"
         for text in (board.story, role, *_goal_and_rule(board)):
-            self._note(text)
-        self.say()
+            self._note(text, Rank.REPLY if text in _goal_and_rule(board)[:1] else Rank.STORY)
+        with self._ranked(Rank.BOARD):
+            self.say()
 
-    def _note(self, text: str) -> None:
-        if text:
+    def _note(self, text: str, rank: Rank) -> None:
+        if text and not any(block.lines == tuple(self._wrapped(text)) for block in self._held):
             self._printed_at[text] = self.rows
-            self.say(text)
+            with self._ranked(rank):
+                self.say(text)
 
     def print_board(self, board: Board) -> None:
         """Print the changed panels and new events, and what the header says if that has changed."""
         panels = [panel for panel in board.panels if _is_news(panel)]
-        self.print_panels(panels)
+        with self._ranked(Rank.BOARD):
+            self.print_panels(panels)
         # The list of a day's letters already has all its events.
         logs = [] if any(panel.id == "day" for panel in panels) else [p for p in board.panels if p.body.LOG]
         events = [event for panel in logs for event in _log_entries(panel.body)]
-        for event in events[self._events_printed :]:
-            self.say(event if isinstance(event, str) else body_lines(Chronicle((event,)))[0])
+        with self._ranked(Rank.BOARD, "events"):
+            for event in events[self._events_printed :]:
+                self.say(event if isinstance(event, str) else body_lines(Chronicle((event,)))[0])
         self._events_printed = len(events)
         header = board.header
         facts = ", ".join(filter(None, (header.clock, header.spent, header.par)))
         lines = [format_sentence(text) for text in (facts, board.terms if board.fresh else "") if text]
-        if self._changed("#header", lines) and lines:
-            self.say(" ".join(lines))
-        if self._changed("#stake", [board.stake]) and board.stake:
-            self.say(format_sentence(board.stake))
+        with self._ranked(Rank.STORY):
+            if self._changed("#header", lines) and lines:
+                self.say(" ".join(lines))
+            if self._changed("#stake", [board.stake]) and board.stake:
+                self.say(format_sentence(board.stake))
 
     def print_panels(self, panels: Sequence[Panel]) -> None:
         """Print those of the panels that have changed."""
@@ -118,10 +134,14 @@ class Narrator(Console):
     def print_prompt(self, match: Session, menu: Sequence[tuple[str, str]], commands: str) -> None:
         """Print the menu if it has changed, the story and the commands."""
         if self._changed("#menu", [head + text for head, text in menu]) or self.scripted:
-            for head, text in menu:
-                self.item(head, text)
+            first = len(menu) if self.scripted else _FIRST_CHOICES
+            for rank, part in ((Rank.CHOICES, menu[:first]), (Rank.MORE_CHOICES, menu[first:])):
+                with self._ranked(rank, "choices"):
+                    for head, text in part:
+                        self.item(head, text)
         self.print_story(match, self._height(self._folded("  ", commands)))
-        self.item("  ", commands)
+        with self._ranked(Rank.PROMPT):
+            self.item("  ", commands)
 
     def print_story(self, match: Session, below: int) -> None:
         """Keep a new story, the goal and the rule in view of a prompt that comes `below` rows later."""
@@ -136,8 +156,9 @@ class Narrator(Console):
         for _ in texts:
             top = self.rows + sum(self._height(self._wrapped(text)) for text in due) + below + 1 - SCREEN_ROWS
             due = {text for text in texts if text and self._printed_at.get(text, top - 1) < top}
-        for text in texts:
-            self._note(text if text in due else "")
+        ranks = Rank.VERDICT if match.feedback else Rank.STORY, Rank.REPLY, Rank.STORY
+        for text, rank in zip(texts, ranks, strict=False):
+            self._note(text if text in due else "", rank)
 
     def _changed(self, id: str, lines: Sequence[str]) -> bool:
         before, self._shown[id] = self._shown.get(id), tuple(lines)
@@ -145,8 +166,9 @@ class Narrator(Console):
 
     def _print_if_changed(self, panel: Panel) -> bool:
         changed = self._changed(panel.id, panel_lines(panel))
-        for line in (*panel_lines(panel, self.terminal, KEY_WORDS), "") if changed else ():
-            self.line(line)
+        with self._ranked(self._rank, panel.title):
+            for line in (*panel_lines(panel, self.terminal, KEY_WORDS), "") if changed else ():
+                self.line(line)
         return changed
 
     def _explain(self, panels: Sequence[Panel]) -> None:
@@ -156,27 +178,28 @@ class Narrator(Console):
         drawn = [(panel.body, [tint(line) for line in body_lines(panel.body)]) for panel in panels]
         for symbol in self._first_seen.next(find_symbols(drawn))[:1]:
             self._home.signs.add(symbol.id)
-            self.say(f"{symbol.name}: {symbol.means}")
+            with self._ranked(Rank.STORY):
+                self.say(f"{symbol.name}: {symbol.means}")
 
     def print_debrief(self, match: Session) -> None:
         self.print_result(match)
-        self.print_details(match)
+        with self._ranked(Rank.DETAILS):
+            self.print_details(match)
 
     def print_result(self, match: Session) -> None:
         """What the first page of the result shows: what happened, the level's text and the stars."""
         debrief, end = match.debrief, ending(match.step)
-        self.say()
         headline = end.headline or debrief.headline
         lost = "Lost" if self.scripted else end.title
-        self.say({True: "Won. ", False: f"{lost}. ", None: ""}[end.won] + headline)
+        with self._ranked(Rank.VERDICT):
+            self.say("\n" + {True: "Won. ", False: f"{lost}. ", None: ""}[end.won] + headline)
         if debrief.won is None and debrief.headline != headline:
             self.say(debrief.headline)
-        for text in end.paragraphs or filter(None, [debrief.text]):
-            self.say(text)
-        for pair in end.code:
-            self.say(f"{pair.words}:")
-            for line in pair.code.split("\n"):
-                self.say(f"    {line}")
+        with self._ranked(Rank.STORY):
+            for text in end.paragraphs or filter(None, [debrief.text]):
+                self.say(text)
+            for pair in end.code:
+                self.say("\n    ".join((f"{pair.words}:", *pair.code.split("\n"))))
         for star in debrief.stars:
             self.say(
                 f"{'star' if star.earned else 'no star'}: {star.title}{f', {star.why}' if star.why else ''}"

@@ -38,11 +38,12 @@ from levels.session.session import Session
 from levels.war_room.protocol_cluster import open_protocol
 from tui.external_editor import edit_file
 from tui.plain._attack import PlainAttack
+from tui.plain._screenful import Rank
 from tui.plain._why import WHY_HELP, PlainWhy
 from tui.plain.cluster import PlainProtocolCluster
 from tui.plain.console import Console, Ended
 from tui.view.page._marks import FIX_ALONE, attack_mark
-from tui.view.page._notes import proof_note
+from tui.view.page._notes import failure_note, proof_note
 from tui.view.page._progress import Progress, following, slower_offer
 from tui.view.page.report import report, steps
 from tui.view.page.results import narrator_of, saved_texts
@@ -78,15 +79,19 @@ class PlainPage:
             if not target.table.fix:
                 self._print_win()
                 return
-        self._print_sections("task")
+        with console._ranked(Rank.STORY):
+            self._print_sections("task")
         if self._draft:
             self._draft.create(self._match.run.now.text)
-            console.say("Edit this file, and then type run:")
-            console.line(str(self._draft.path))
+            with console._ranked(Rank.VERDICT):
+                console.say("Edit this file, and then type run:")
+                console.line(str(self._draft.path))
         while True:
             console.warn()
             commands = self._commands()
-            console.say(f"Type: {', '.join((*commands, *_SECTIONS, 'quit'))}. To run another file: run FILE.")
+            words = ", ".join((*commands, *_SECTIONS, "quit"))
+            with console._ranked(Rank.PROMPT):
+                console.say(f"Type: {words}. To run another file: run FILE.")
             word, _, file = console.ask().partition(" ")
             try:
                 if (word := word.lower()) in ("quit", "q", "leave"):
@@ -194,7 +199,7 @@ class PlainPage:
         def say_score(progress: Progress) -> None:
             if self._console.terminal and progress.score not in said:
                 said.add(progress.score)
-                self._console.say(progress.score)
+                self._console._notify(progress.score)
 
         self._play(moves.Write("\n".join(source.lines)))
         self._print_rematch()
@@ -220,7 +225,8 @@ class PlainPage:
             result = mark.sentence
         elif mark and not (earned and self._console.scripted):
             result += f" {mark.sentence}"
-        self._console.say(f"{self._level.text.won} {result}")
+        with self._console._ranked(Rank.VERDICT):
+            self._console.say(f"{self._level.text.won} {result}")
 
     def _break_by_hand(self) -> None:
         PlainAttack(self._console, self._match, self._play).play()
@@ -265,17 +271,18 @@ class PlainPage:
 
     def _attack_longer(self) -> None:
         effort = (self._reported.effort if self._reported else 1) * LONGER
-        self._console.say(f"Attacking {effort:,} times as long as usual.")
+        self._console._notify(f"Attacking {effort:,} times as long as usual.")
         self._print_report(rule(self._page, self._match.run.now.last.text, effort=effort))
 
     def _print_report(self, ruling: Ruling) -> None:
         self._reported, self._why = ruling, None
         for part in report(ruling, self._console.terminal or _TABLE_WIDTH):
-            if isinstance(part, str):
-                self._console.say(part)
-            else:
-                for line in part:
-                    self._console.line(line)
+            with self._console._ranked(Rank.VERDICT if part == failure_note(ruling) else Rank.REPLY):
+                if isinstance(part, str):
+                    self._console.say(part)
+                else:
+                    for line in part:
+                        self._console.line(line)
 
     @property
     def _failure(self) -> Ruling | None:

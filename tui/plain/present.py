@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from levels.player_data.home import Home
+from tui.plain._screenful import Rank
 from tui.plain.console import Console, Ended, parse_number
 from tui.view.campaign.cards import numbered_cards
 
@@ -69,4 +70,5 @@ def _print_page(voice: Console, page: "Page") -> None:
     for line in page.table:
         voice.line(line)
     if page.ballot is not None:
-        voice.say(page.ballot.question)
+        with voice._ranked(Rank.PROMPT):
+            voice.say(page.ballot.question)

@@ -51,6 +51,10 @@ def mistake_list(ruling: Ruling) -> list[str]:
     return [f"Line {each.line}: {full_stop(str(each))}" for each in mistakes]
 
 
+def failure_note(ruling: Ruling) -> str:
+    return f"{ruling.weather.title}: fails. {ruling.weather.rule}"
+
+
 def enemy_note(ruling: Ruling) -> str:
     if not (is_stand_in(ruling.enemy, ruling.page) and ruling.verdict.holds):
         return ""
