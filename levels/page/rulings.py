@@ -48,7 +48,7 @@ from levels.page._attack.hidden_flaws import hidden_flaw
 from levels.page._judging.enemies import ON_PROGRESS, enemy_of
 from levels.page._judging.line_ranks import with_lines, with_ranks
 from levels.page._judging.too_expensive import require_enough_steps
-from levels.page._notes.unsupported import further_unsupported
+from levels.page._notes.unsupported import unsupported_in, with_block
 from levels.page.explain.story import Story
 from levels.page.proofs import under_rule, weathers_earned
 from levels.stage.job_limits import run_search
@@ -213,7 +213,13 @@ def without_comments(text: str) -> str:
 @lru_cache(maxsize=16)
 def read(page: Page, text: str) -> Program:
     """Parse and check a protocol for a page. Raises `CodeError`."""
-    return program_of(text, replace(page.scored, release=page.release), page.public)
+    try:
+        return program_of(text, replace(page.scored, release=page.release), page.public)
+    except CodeError as error:
+        for first in [] if error.origin else unsupported_in(page, text)[:1]:
+            if (first.line, str(first)) != (error.line, str(error)):
+                raise CodeError(str(first), first.line) from None
+        raise
 
 
 def fingerprint(program: Program) -> str:
@@ -334,9 +340,11 @@ def rule_file(
     text = read_text(file)
     ruling = rule(page, tidied("\n".join(text.lines)), limits, store, effort=effort, full_proof=full_proof)
     if error := ruling.error:
-        mistakes = error, *further_unsupported(page, ruling.text, ruling.mistake)
-        found = (text.error(each.line, text.message_for(each, each.line)) for each in mistakes)
-        errors = [each for own in found for each in own.errors]
+        errors = [
+            replace(each, message="\n".join(with_block(mistake)) or each.message)
+            for mistake in unsupported_in(page, ruling.text) or [error]
+            for each in text.error(mistake.line, text.message_for(mistake, mistake.line)).errors
+        ]
         raise ErrorInRun(errors, ruling) if ruling.verdict.attack else LevelErrors(errors)
     return ruling
 

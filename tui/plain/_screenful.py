@@ -68,7 +68,7 @@ def screenful(blocks: Sequence[Block], rows: int, height: Height) -> tuple[list[
 def note(left: Sequence[Block], command: str, width: int) -> str:
     """One line that says what is left, and how to get it."""
     count = sum(len(block.lines) for block in left)
-    text = f"{command} for {count:,} more line{'s' * (count > 1)}"
+    text = f"{command} for {count:,} more line{'s' if count > 1 else ''}"
     names = list(dict.fromkeys(e.name for e in sorted(left, key=lambda block: block.rank) if e.name))
     for shown in range(len(names), 0, -1):
         if len(full := f"{text}: {'; '.join(names[:shown])}{'; …' if names[shown:] else '.'}") <= width:

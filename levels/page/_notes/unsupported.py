@@ -5,23 +5,29 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
 from itertools import islice
-from typing import Final, cast
+from textwrap import dedent
+from typing import Final
 
 from engine.checker.parse import advice
+from engine.checker.parse._rewrites.edits import Refusal
+from engine.checker.parse._rewrites.finder import refusals_in
+from engine.checker.parse.outline import MAX_CHARACTERS
 from engine.checker.parse.program import program_of
 from engine.checker.parse.syntax import CodeError
 from levels.format.page.page import Page
 
 _MAX_TRIES: Final = 60
 _MAX_PARTS: Final = 6
+_NO_METHOD: Final = "there is no method"
 _ADVICE: Final = (
     *advice.NAMES.values(),
     *advice.METHODS.values(),
     *advice.CONSTRUCTS.values(),
     advice.OTHER,
     "there are no classes",
-    "there is no method",
+    _NO_METHOD,
     "give each name its value",
 )
 _ASSIGNMENT: Final = re.compile(r" *\w+ *(:[^=]*)?=(?!=)")
@@ -30,14 +36,59 @@ _BLOCK: Final = re.compile(r" *(try|except|finally|with|if|elif|else|for|while)\
 _CONTINUATION: Final = re.compile(r"(except|finally|elif|else)\b|[)\]}]")
 
 
-def further_unsupported(page: Page, text: str, first: CodeError | None) -> list[CodeError]:
-    """If the `first` mistake is unsupported Python, find the rest.
+def with_block(mistake: CodeError) -> list[str]:
+    """A message with the replacement below it; empty if the mistake's own message says it all."""
+    return mistake.with_block if isinstance(mistake, Refusal) else []
 
-    Each refused statement is made harmless, and the text is parsed again. Other mistakes may be due to that.
+
+@lru_cache(maxsize=4)
+def unsupported_in(page: Page, text: str) -> list[CodeError]:
+    """All the unsupported Python in a text that the parser refuses, in the order of its lines.
+
+    If there is any, the parser's own first mistake is included, unless it only follows from that.
     """
-    if first is None or not _is_unsupported(first):
+    own = next(_errors(page, text.split("\n"), 1), None)
+    if own is None or len(text) > MAX_CHARACTERS:
         return []
-    tries, found = iter(range(_MAX_TRIES)), {(first.line, str(first)): first}
+    refused = _refusals(text.split("\n"))
+    lines, numbers = dedent(text).split("\n"), list(range(1, text.count("\n") + 2))
+    for each in reversed(refused):
+        if each.code is not None:
+            lines[each.line - 1 : each.last] = each.code or [""]
+            numbers[each.line - 1 : each.last] = [each.line] * (len(each.code) or 1)
+    errors = _errors(page, lines, _MAX_TRIES if refused or _is_unsupported(own) else 0)
+    found: dict[tuple[int, str], CodeError] = {(each.line, str(each)): each for each in refused}
+    for error in errors:
+        key = numbers[error.line - 1], str(error)
+        remedies = [r for each in refused if each.line <= key[0] <= each.last for r in each.remedies]
+        if _is_unsupported(error):
+            is_covered = not _depth(lines[error.line - 1]) or _NO_METHOD in str(error)
+            is_news = not any(is_covered or each in str(error) for each in remedies)
+        else:
+            is_news = key == (own.line, str(own)) and not remedies
+        if is_news:
+            found.setdefault(key, type(error)(key[1], key[0]))
+    return sorted(found.values(), key=lambda each: each.line)
+
+
+def _refusals(lines: list[str]) -> list[Refusal]:
+    """Lines with a syntax error are left out."""
+    for _ in range(_MAX_PARTS):
+        try:
+            return refusals_in("\n".join(lines))
+        except CodeError as error:
+            at = min(error.line, len(lines)) - 1
+            is_header = _depth(next(filter(str.strip, lines[at + 1 :]), "")) > _depth(lines[at])
+            lines[at] = " " * _depth(lines[at]) + ("if 1:" if is_header else "pass")
+    return []
+
+
+def _errors(page: Page, lines: list[str], most: int) -> Iterator[CodeError]:
+    """Parse a text up to `most` times, each time with one more refused statement made harmless.
+
+    Any error after the first may be due to that, unless it is about unsupported Python.
+    """
+    tries = iter(range(most))
 
     def mistake(lines: list[str]) -> CodeError | None:
         if next(tries, None) is None:
@@ -45,21 +96,15 @@ def further_unsupported(page: Page, text: str, first: CodeError | None) -> list[
         try:
             program_of("\n".join(lines), replace(page.scored, release=page.release), page.public)
         except CodeError as error:
-            if error.origin or error.line > len(lines):
-                return None
-            if _is_unsupported(error):
-                found.setdefault((error.line, str(error)), error)
-            return error
+            return None if error.origin or error.line > len(lines) else error
         return None
 
-    lines, error = text.split("\n"), cast(CodeError | None, first)
-    while error:
+    while error := mistake(lines):
+        yield error
         at, refused, lines = error.line - 1, lines[error.line - 1], _without(lines, error.line - 1)
         if _is_unsupported(error) and refused.startswith(" "):
-            for part in _parts(refused):
-                mistake([*lines[:at], _with_part(lines[at], part), *lines[at + 1 :]])
-        error = mistake(lines)
-    return sorted((each for each in found.values() if each is not first), key=lambda each: each.line)
+            others = ([*lines[:at], _with_part(lines[at], each), *lines[at + 1 :]] for each in _parts(refused))
+            yield from filter(None, map(mistake, others))
 
 
 def _parts(line: str) -> Iterator[str]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from levels.page._notes.unsupported import further_unsupported
+from levels.page._notes.unsupported import unsupported_in
 from levels.page.rulings import rule, tidied
 from tests.levels.page import treaty
 from tests.tui.screens.pages.test_blank_page import run
@@ -34,10 +34,10 @@ city, on VOTE(yes):
 """
 ADVICE = {
     1: "nothing to import",
-    4: "use a tuple",
+    3: "delete lines 3 to 5, and use a dictionary",
     8: "votes.setdefault",
     9: "move this one left",
-    13: "no exceptions",
+    13: "test with if",
     17: "write //",
     20: "votes[key] = value",
 }
@@ -53,7 +53,7 @@ def test_challenge_prints_a_line_for_each(tmp_path, capsys):
 
 def test_a_mistake_that_follows_from_leaving_a_line_out_is_not_reported():
     ruling = rule(treaty.PAGE, tidied("city, on start():\n    a, b = 1 / 2, 3\n    if a > b: sign()\n"))
-    assert (ruling.mistake.line, further_unsupported(treaty.PAGE, ruling.text, ruling.mistake)) == (2, [])
+    assert [each.line for each in unsupported_in(treaty.PAGE, ruling.text)] == [2]
 
 
 async def test_the_editor_lists_them_and_goes_to_the_first(tmp_path):
@@ -71,7 +71,7 @@ async def test_the_editor_lists_them_and_goes_to_the_first(tmp_path):
         (
             "def all_of(votes):\n    return map(lambda each: each, votes)\n\ncity, on start():\n    try:\n"
             "        x = all_of([1])\n    except KeyError:\n        x = 1 / 2\n",
-            [(2, "map"), (5, "exceptions"), (8, "//")],
+            [(2, "map"), (5, "“try”"), (8, "//")],
         ),
         (
             "import math\ncity, memory:\n    a = b = False\n    c = defaultdict(set)\n"
@@ -83,6 +83,6 @@ async def test_the_editor_lists_them_and_goes_to_the_first(tmp_path):
 )
 def test_one_run_lists_every_refusal(text, expected):
     ruling = rule(treaty.PAGE, tidied(text))
-    found = [ruling.mistake, *further_unsupported(treaty.PAGE, ruling.text, ruling.mistake)]
+    found = unsupported_in(treaty.PAGE, ruling.text)
     assert len(found) == len(expected)
     assert all(any(each.line == line and words in str(each) for each in found) for line, words in expected)

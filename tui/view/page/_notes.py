@@ -6,7 +6,7 @@ from typing import Final
 from engine.grammar import full_stop, join_names, quantity
 from levels.page._judging.enemies import is_stand_in, slower_warning
 from levels.page._notes.inputs import counted_inputs, proof_limit, proof_scope
-from levels.page._notes.unsupported import further_unsupported
+from levels.page._notes.unsupported import unsupported_in, with_block
 from levels.page.rulings import Ruling
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."
@@ -44,11 +44,12 @@ def reach_note(ruling: Ruling) -> str:
 
 
 def mistake_list(ruling: Ruling) -> list[str]:
-    """A sentence for each line of unsupported Python, if there are several."""
-    if not (ruling.mistake and (others := further_unsupported(ruling.page, ruling.text, ruling.mistake))):
-        return []
-    mistakes = sorted((ruling.mistake, *others), key=lambda each: each.line)
-    return [f"Line {each.line}: {full_stop(str(each))}" for each in mistakes]
+    """A sentence for each use of unsupported Python, with its replacement, unless one line says it all."""
+    lines: list[str] = []
+    for each in unsupported_in(ruling.page, ruling.text) if ruling.mistake else ():
+        message, *code = with_block(each) or [full_stop(str(each))]
+        lines += (f"Line {each.line}: {message}", *code)
+    return lines if lines[1:] else []
 
 
 def failure_note(ruling: Ruling) -> str:

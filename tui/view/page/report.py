@@ -14,7 +14,15 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
 from tui.view.page._board.recorded import turning_point_picture
-from tui.view.page._notes import enemy_note, failure_note, mistake_list, never_ran, never_ran_note, reach_note, scope_note
+from tui.view.page._notes import (
+    enemy_note,
+    failure_note,
+    mistake_list,
+    never_ran,
+    never_ran_note,
+    reach_note,
+    scope_note,
+)
 from tui.view.page._why.opening import first_link, opening_of
 from tui.view.page._why.subjects import promise_answer
 from tui.view.page._why.text import answer_objects, finding_lines, follow, hanging_indent
