@@ -143,6 +143,7 @@ def test_only_the_compatibility_tests_use_old_names():
 READS_OUTSIDE_TEXT = (
     # What a player or a student types.
     "engine/checker/_by_hand/decisions.py",
+    "engine/checker/parse/_rewrites/finder.py",
     "engine/checker/parse/outline.py",
     "levels/cards/text/file.py",
     "levels/format/poke_text.py",

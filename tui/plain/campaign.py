@@ -164,7 +164,8 @@ def campaign(
             question += " For a track, type lecture, systems, bugs or protocols."
             question += " To find a level, type search and a topic."
         browse = partial(_browse, game, matches, home, pack, student)
-        picked = game.number(question, texts, partial(_handle_code, game, home, pack, sent, browse))
+        other = partial(_handle_code, game, home, pack, sent, browse)
+        picked = game._choose(question, texts, other, first=range(before, last + 1))
         if picked < 0:
             for level in sent:
                 play_level(game, matches, home, pack, student, level)

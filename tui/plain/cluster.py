@@ -13,6 +13,7 @@ from levels.session.move_rules import Refused
 from levels.session.session import Session
 from levels.war_room import cluster, cluster_moves, open_war_room
 from levels.war_room.bugs import CORRECT, bugs_of, find_bug
+from tui.plain._screenful import Rank
 from tui.plain.console import Console, Ended
 from tui.view.board import Panel
 from tui.view.boards.as_text import panel_lines
@@ -67,7 +68,8 @@ class PlainCluster:
         for line in (each for each in lines if each not in self._printed):
             self._console.line(line)
         self._printed = lines
-        self._console.say(f"{board.header.spent}: {board.status}")
+        with self._console._ranked(Rank.VERDICT):
+            self._console.say(f"{board.header.spent}: {board.status}")
 
     def _look(self, answer: str) -> bool:
         """Obey a command that only shows something; False if it is not one."""

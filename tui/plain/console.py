@@ -4,9 +4,10 @@ import os
 import sys
 import textwrap
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from importlib import import_module
+from itertools import groupby
 from typing import TextIO
 
 from levels.player_data.home import Home
@@ -214,11 +215,18 @@ class Console:
 
     def number(self, question: str, texts: list[str], other: Callable[[str], bool] | None = None) -> int:
         """Ask until an option is chosen, and return its index. Returns -1 if `other` accepts the answer."""
+        return self._choose(question, texts, other)
+
+    def _choose(
+        self, question: str, texts: list[str], other: Callable[[str], bool] | None, first: Container[int] = ()
+    ) -> int:
+        """The options at the indexes `first` are shown even if the others do not fit."""
         with self._ranked(Rank.PROMPT):
             self.say(question)
-        with self._ranked(Rank.CHOICES, "choices"):
-            for number, text in enumerate(texts, start=1):
-                self.item(f"  {number}  ", text)
+        for is_first, part in groupby(enumerate(texts), lambda each: each[0] in first):
+            with self._ranked(Rank.REPLY if is_first else Rank.CHOICES, "choices"):
+                for at, text in part:
+                    self.item(f"  {at + 1}  ", text)
         while True:
             answer = self.ask()
             if answer.lower() in ("quit", "q"):

@@ -373,5 +373,7 @@ class PlainPage:
         result = (
             [narrator(run).text, table.lesson] if run.failure else ["The others finish. Try another moment."]
         )
-        for text in (*steps(narrator(run)), *result):
-            self._console.say(text)
+        for rank, texts in ((Rank.REPLY, steps(narrator(run))), (Rank.VERDICT, result)):
+            with self._console._ranked(rank):
+                for text in texts:
+                    self._console.say(text)

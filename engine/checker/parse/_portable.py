@@ -7,7 +7,7 @@ Python's own parser never sees an f-string: each is replaced by a marker, and pa
 import ast
 import hashlib
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from itertools import groupby
@@ -43,6 +43,23 @@ def parse(source: str) -> list[ast.stmt]:
     return _Source(source).parse()
 
 
+def columns_in(source: str) -> Callable[[int, int], int]:
+    """For source that parses: a function from a node's line and offset to its column in the source.
+
+    An offset counts bytes, in a text whose f-strings are markers. It means nothing inside an f-string.
+    """
+    (parser := _Source(source)).parse()
+    lines = parser.marked.split("\n")
+
+    def column(line: int, offset: int) -> int:
+        at = sum(len(each) + 1 for each in lines[: line - 1]) + len(lines[line - 1].encode()[:offset].decode())
+        marked, own = max(each for each in parser.marker_ends if each[0] <= at)
+        at += own - marked
+        return at - source.rfind("\n", 0, at) - 1
+
+    return column
+
+
 def is_printable(text: str) -> bool:
     """Like `str.isprintable`, but also true of the characters that are newer than this Python."""
     return text.isprintable() or all(each == " " or category(each) not in _UNPRINTABLE for each in text)
@@ -71,19 +88,23 @@ class _Source:
     def __init__(self, text: str, first: int = 1, depth: int = 0) -> None:
         self._text, self._first, self._depth = text, first, depth
         self._at = 0
+        self.marked, self.marker_ends = "", [(0, 0)]
+        """The text that Python has parsed, and where each marker ends, there and in the source."""
 
     def parse(self) -> list[ast.stmt]:
         marker = hashlib.sha256(self._text.encode(errors="replace")).hexdigest()
-        pieces, f_strings, copied = ["\n" * (self._first - 1)], list[list[ast.expr]](), 0
+        self.marked, f_strings, copied = "\n" * (self._first - 1), list[list[ast.expr]](), 0
         while token := self._token():
             if not token["quote"] or (parts := self._string(token)) is None:
                 continue
             line_breaks = "\n" * self._text.count("\n", token.start(), self._at)
             stand_in = f'u"""{marker}{len(f_strings)}{line_breaks}{marker}"""'
-            pieces += self._text[copied : token.start()], stand_in
+            self.marked += self._text[copied : token.start()] + stand_in
+            self.marker_ends.append((len(self.marked), self._at))
             f_strings.append(parts)
             copied = self._at
-        tree = ast.parse("".join(pieces) + self._text[copied:], feature_version=(3, 11))
+        self.marked += self._text[copied:]
+        tree = ast.parse(self.marked, feature_version=(3, 11))
         _check_depth(tree)
         return (_Markers(marker, f_strings).visit(tree) if f_strings else tree).body
 

@@ -44,6 +44,7 @@ EXACT = [
     ("c = Counter()", "c['a'] += 1\nc.update(['b', 'a'])\ndel c['z']\nout += [c['x'], len(c), c.total()]"),
     ("c = Counter([1, 1, 2])", "out += c.most_common()\nout += c.most_common(1)"),
     ("l = [3, 1, 3]", "c = Counter(l)\nout += [c[3], c[7], Counter(x for x in l if x).most_common(1)[0][1]]"),
+    ("d = defaultdict(int)", "if f'é{n}' and d[f'{me}'] == 0: out.append(f'{d[1]}!'); n += 1"),
     ("q = []", "for k in (3, 1, 2):\n    heapq.heappush(q, (k, me))\nout += [q[0], heapq.heappop(q), q[0]]"),
     (
         "q = [3, 1, 2]",
@@ -191,8 +192,8 @@ GENERAL = [
     ("d = {}", "try:\n    x = d[1]\nexcept:\n    pass", "", {4: "test with if"}),
     ("n = 0", "n = r.choice([1])", "import random as r\n", {4: "no clocks or dice", 7: "delete"}),
     ("n = 0", "n = product([1])", "from itertools import product\n", {4: "with a loop", 7: "delete"}),
-    ("n = 0", "n = V()", "V = namedtuple('V', 'a', defaults=[1])\n", {7: "use a tuple"}),
-    ("n = 0", "pass", "class Part(IntEnum):\n    LOW = 1\n", {7: "use strings"}),
+    ("n = 0", "n = V()", "V = namedtuple('V', 'a', defaults=[1])\n", {4: "use a tuple", 7: "use a tuple"}),
+    ("n = 0", "n = Part.LOW", "class Part(IntEnum):\n    LOW = 1\n", {4: "strings", 7: "strings"}),
 ]
 
 

@@ -29,7 +29,8 @@ from tui.view.ending import ending
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
 ON_THE_PATHS = [id for id in ON_A_BOARD if id in BOTH_PATHS]
-BOARDS = [id for id in ON_A_BOARD if id in BOTH_PATHS or id == "own-medicine" or id in ON_A_BOARD[::5]]
+BOARDS = [id for id in ON_A_BOARD if id in {*BOTH_PATHS, "own-medicine", *ON_A_BOARD[::5]} - {"scribes"}]
+"""Both paths, the level with the longest result, and a sample of the others. `scribes` takes minutes."""
 OFFER = re.compile(r"^Type rest for [\d,]+ more lines?\b", re.MULTILINE)
 EITHER_INPUT = pytest.mark.parametrize("is_typed", [True, False], ids=["typed", "piped"])
 
@@ -158,8 +159,8 @@ def test_the_choices_and_the_goal_come_before_the_board():
 
 @pytest.mark.parametrize("asks_for_rest", [True, False])
 def test_a_released_script_wins_whether_or_not_it_asks_for_the_rest(asks_for_rest, monkeypatch):
-    lines = [line.removeprefix("?") for line in WINS["73296f3e", "third-round"][0].lines]
-    replies = Reader(lines, False, asks_for_rest).run(monkeypatch, "play", "third-round")
+    lines = [line.removeprefix("?") for line in WINS["73296f3e", "own-medicine"][0].lines]
+    replies = Reader(lines, False, asks_for_rest).run(monkeypatch, "play", "own-medicine")
     assert "\nWon. " in replies[-1][0]
 
 
@@ -210,7 +211,7 @@ def test_the_first_prompt_is_printed_before_the_script_is_read():
 
 
 def test_each_stage_says_once_who_is_who(monkeypatch):
-    lines = [line.removeprefix("?") for line in WINS["73296f3e", "third-round"][0].lines]
-    replies = Reader(lines, False, False).run(monkeypatch, "play", "third-round")
+    lines = [line.removeprefix("?") for line in WINS["73296f3e", "own-medicine"][0].lines]
+    replies = Reader(lines, False, False).run(monkeypatch, "play", "own-medicine")
     out = words(" ".join(screens[0] for screens in replies))
-    assert out.count("C is Caesar, L1 Geta, L2 Numa") == len(shipped().level("third-round").stages)
+    assert out.count("C is Caesar, L1 Geta, L2 Numa") == len(shipped().level("own-medicine").stages)

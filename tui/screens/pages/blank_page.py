@@ -269,7 +269,7 @@ class PageScreen(GameScreen):
         if has_result:
             self.do_show_result()
         elif mistakes := mistake_list(last):
-            self.app.push_screen(Notice("Python that is not available here", mistakes).add_class("-wide"))
+            self.app.push_screen(Notice("Python that is not available here", mistakes).add_class("-code"))
 
     def do_show_result(self) -> None:
         last = self._results.last_result

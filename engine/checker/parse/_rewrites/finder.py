@@ -1,11 +1,13 @@
 """Goes through a protocol's statements, and makes an edit for each that the language would refuse."""
 
 import ast
+import warnings
 from collections.abc import Iterator, Sequence
 from textwrap import dedent
 from typing import Any, Final
 
 from engine.checker.parse import advice
+from engine.checker.parse._portable import columns_in
 from engine.checker.parse._rewrites.control import case_of, guard_of, has_walrus, hoisted, hoisted_test
 from engine.checker.parse._rewrites.edits import NEST, UNNEST, Edit, Place, Refusal, refusals, written
 from engine.checker.parse._rewrites.library import LibraryRewriter
@@ -25,8 +27,9 @@ def refusals_in(text: str) -> list[Refusal]:
     """In the order of their lines. Raises `CodeError` if the text has a syntax error."""
     lines = dedent(straightened(text)).split("\n")
     try:
-        return list(refusals(_Finder(lines).edits(), lines))
-    except RecursionError:  # The checker refuses such depths.
+        with warnings.catch_warnings(action="ignore"):
+            return list(refusals(_Finder(lines).edits(), lines))
+    except (RecursionError, ValueError):  # Too deep, or an f-string that this Python cannot write.
         return []
 
 
@@ -34,6 +37,7 @@ class _Finder:
     def __init__(self, lines: list[str]) -> None:
         self._lines, self._python = lines, list(_as_python(lines))
         self._tree = ast.Module(parse_python("\n".join(self._python)), [])
+        self._column = columns_in("\n".join(self._python))
         declarations = list[ast.stmt]()
         for node in self._tree.body:
             heading = HEADING.fullmatch(lines[node.lineno - 1])
@@ -198,8 +202,5 @@ class _Finder:
         return self._place(node.end_lineno, node.end_col_offset)
 
     def _place(self, line: int, offset: int) -> Place:
-        """Python counts bytes, in a text whose headings have been replaced."""
-        parsed = self._python[line - 1]
-        return line, len(parsed.encode()[:offset].decode(errors="ignore")) + len(self._lines[line - 1]) - len(
-            parsed
-        )
+        """The text that was parsed has an `if` in place of each heading."""
+        return line, self._column(line, offset) + len(self._lines[line - 1]) - len(self._python[line - 1])

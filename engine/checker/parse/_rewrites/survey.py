@@ -22,6 +22,7 @@ _LIBRARY: Final = {
 }
 """The modules and their names that people also use without the import."""
 
+_TYPE_MAKERS: Final = "collections.namedtuple", "typing.NamedTuple", "enum.Enum", "enum.IntEnum"
 _EMPTY: Final = {
     "int": "0", "str": '""', "bool": "False", "list": "[]", "tuple": "()", "set": "set()", "dict": "{}",
     "frozenset": "frozenset()", "collections.Counter": "{}", "collections.deque": "[]",
@@ -77,6 +78,7 @@ class Survey:
                 self._values[self._variable(name)].append(getattr(parent, "value", None) if is_plain else None)
         self.definitions = {node: found for node in nodes if (found := self._definition(node))}
         self.records = dict(self.definitions.values())
+        self._imports |= {name: full for name, full in self._types(tree) if full and name not in self.records}
         self._escaped = {self._root(each) for each in nodes if self.kind(each) and not self._is_followed(each)}
 
     def library_name(self, node: ast.AST) -> str:
@@ -106,6 +108,16 @@ class Survey:
     def is_tracked(self, node: ast.AST) -> bool:
         """Whether all the uses of a collection are known, so that each can be rewritten."""
         return self._root(node) not in self._escaped
+
+    def _types(self, tree: ast.Module) -> Iterator[tuple[str, str]]:
+        """The player's types, each with what it is made by. One that is no `Record` counts as that."""
+        for node in tree.body:
+            match node:
+                case ast.ClassDef(name, [mark, *_]) | ast.ClassDef(name, decorator_list=[mark, *_]):
+                    yield name, self.library_name(getattr(mark, "func", mark))
+                case ast.Assign([ast.Name(name)], ast.Call(maker)):
+                    full = self.library_name(maker)
+                    yield name, full if full in _TYPE_MAKERS else ""
 
     def _statement(self, node: ast.AST) -> ast.AST:
         return node if isinstance(node, ast.stmt) else self._statement(self.parents[node])
