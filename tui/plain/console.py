@@ -235,4 +235,5 @@ class Console:
                 return parse_number(answer) - 1
             if other is not None and other(answer):
                 return -1
-            self.say(f"Type a number from 1 to {len(texts)}, or quit.")
+            with self._ranked(Rank.PROMPT):
+                self.say(f"Type a number from 1 to {len(texts)}, or quit.")

@@ -1,5 +1,6 @@
 """Plain mode prints at most 24 rows of 80 columns after any move, and the rest on request."""
 
+import gc
 import io
 import os
 import re
@@ -162,6 +163,12 @@ def test_a_released_script_wins_whether_or_not_it_asks_for_the_rest(asks_for_res
     lines = [line.removeprefix("?") for line in WINS["73296f3e", "own-medicine"][0].lines]
     replies = Reader(lines, False, asks_for_rest).run(monkeypatch, "play", "own-medicine")
     assert "\nWon. " in replies[-1][0]
+
+
+def test_the_level_menu_offers_to_resume_on_its_first_screen(monkeypatch):
+    Reader(["x", "c"]).run(monkeypatch, "play", "one-last-letter")
+    gc.collect()  # Closes the saved game, as the end of the program would.
+    assert "resume One last letter" in Reader([]).run(monkeypatch, "play")[0][0]
 
 
 def test_a_player_is_asked_before_the_game_ends_on_a_full_screen():

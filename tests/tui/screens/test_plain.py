@@ -18,10 +18,11 @@ from tui.cli.entry import run
 
 
 def typed(home: Path, *arguments: str, lines: str) -> str:
-    """What the game prints for these lines on its standard input."""
+    """All that the game prints for these lines on its standard input, on a screen that holds it."""
     out, err = StringIO(), StringIO()
     with pytest.MonkeyPatch.context() as patch, redirect_stdout(out), redirect_stderr(err):
         patch.setenv("STRATEGIKON_HOME", str(home))
+        patch.setenv("LINES", "9999")
         patch.setattr("sys.stdin", Typed(lines))
         code = run(["play", *arguments])
     # Release the lock on the saved game, as the end of the process would.

@@ -26,8 +26,7 @@ async def test_one_key_shows_the_other_steps_and_a_hidden_variable_stays_hidden_
         assert "›(o_o) Bay" in screen_text(you)
 
 
-def test_plain_mode_has_the_board_and_every_step(tmp_path, monkeypatch):
-    monkeypatch.setenv("LINES", "9999")
+def test_plain_mode_has_the_board_and_every_step(tmp_path):
     (tmp_path / "drafts").mkdir()
     (tmp_path / "drafts" / "nine-towns.txt").write_text(GOSSIP, encoding="utf-8")
     shown = typed(tmp_path, "nine-towns", "--plain", lines="steps\nrun\nsteps\nlive\nquit\nquit\n")
