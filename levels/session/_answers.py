@@ -21,8 +21,9 @@ from levels.session import moves
 from levels.session.level_game import LevelGame
 from levels.session.play import play
 from levels.session.position import Position
+from levels.stage._previews import cached_preview
 from levels.stage.playable import PlayableStage
-from levels.stage.preview import hidden_answers, preview_run
+from levels.stage.preview import hidden_answers
 
 _PLANNED = ("seat", "word", "fate", "replay")
 """The kinds of choice that can be made in advance."""
@@ -94,7 +95,7 @@ def _foreseen(position: Position) -> Run[Any] | None:
     if any(each.subject.kind == "seat" for each in position.batch):
         end = turns.ahead(turns.answered(run, dict(position.drafts), foretold=True))
     else:
-        end = preview_run(turns, run, position.drafts)
+        end = cached_preview(turns, run, position.drafts)
     choices = end.choices if end else ()
     agents = (agent_for(turns.cast, each.owner) for each in choices if not turns.mine(each))
     is_known = not any(each.by_chance or each.thinks for each in agents)

@@ -33,8 +33,8 @@ from levels.session.move_rules import (
 )
 from levels.session.position import Position, Step
 from levels.session.stars import NightWin, Score, long_nights
+from levels.stage._previews import cached_preview
 from levels.stage.playable import PlayableStage
-from levels.stage.preview import preview_run
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.solution import Solution
 from levels.stage.task import Hint, Judgement, Task
@@ -352,7 +352,7 @@ class LevelGame(Game):
         playing, run = self.turns(position.stage), position.run
         crashes = any(choice.subject.kind == "crash" for choice in playing.batch(run))
         hidden = crashes or position._tables.player.sees == "own-view"
-        return None if hidden else preview_run(playing, run, position.drafts)
+        return None if hidden else cached_preview(playing, run, position.drafts)
 
     def with_preview(self, position: Position, snapshot: Snapshot) -> Snapshot:
         if snapshot.forecast or position.run.over or (self.level.board and not self.level.board.preview):

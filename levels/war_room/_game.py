@@ -22,8 +22,8 @@ from levels.session.game import Game
 from levels.session.move_rules import Refused, Status, history_refusal
 from levels.session.position import Position, Step
 from levels.session.run_moves import advance
+from levels.stage._previews import cached_preview
 from levels.stage.agents import agent, oracle
-from levels.stage.preview import preview_run
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.turns import RandomAgent, Turns
 from levels.war_room.advice import Advice, advise
@@ -110,7 +110,7 @@ class WarRoomGame(Game):
     def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
         known = position.verdicts.get(position.key) if position.oracle_on else None
         blind = common.part.own_view or len(position.batch) > MAX_DRAFTED or self.slow
-        seen = None if blind else preview_run(self._turns, position.run, position.drafts)
+        seen = None if blind else cached_preview(self._turns, position.run, position.drafts)
         # Without rounds, the preview is only one of very many possible runs, so the current position is judged.
         judged = position.run if seen is None or self.model.machine.timing is Timing.ASYNC else seen
         return replace(

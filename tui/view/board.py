@@ -146,4 +146,6 @@ class Board:
 
 @cache_by_identity(2)
 def _with_frame(board: Board) -> Board:
-    return replace(board, build_scene=board.build_frame, build_frame=None)
+    # Reading the attribute would make a lazy board describe all its panels.
+    sentences = vars(Board)["describe"].__get__(board)
+    return replace(board, describe=sentences, build_scene=board.build_frame, build_frame=None)

@@ -7,6 +7,7 @@ from engine.actions import Say
 from engine.cached import cache_by_identity
 from engine.configuration import Choice
 from levels.stage.tree import TimelineStep
+from tui.view._lazy_panel import LazyPanel
 from tui.view.board import Board, Panel
 from tui.view.panels.body import Body, Row
 from tui.view.panels.lines import Place
@@ -32,7 +33,8 @@ def only_place(board: Board, label: str = "") -> int | None:
 
 def places_of(panel: Panel, label: str = "") -> Set[int]:
     """The indices of a panel's editable choices; with `label`, only those that offer it."""
-
+    if isinstance(panel, LazyPanel):
+        return frozenset()
     known, wanted = _places(panel.body), label.lower()
     if wanted not in known.offering:
         found: set[int] = set()

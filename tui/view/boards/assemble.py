@@ -14,7 +14,6 @@ from tui.view.boards.as_text import describe
 from tui.view.boards.header import header
 from tui.view.boards.letter_keys import enter_label, letters
 from tui.view.boards.visibility import Visibility
-from tui.view.panels.field import Field
 from tui.view.panels.goal import Goal
 from tui.view.tasks import task_view
 
@@ -85,13 +84,13 @@ def _with_optional_panels(
     snapshot: Snapshot, sight: Visibility | None, panels: list[Panel]
 ) -> tuple[Panel, ...]:
     """Insert the optional panels before the map, or at the end if there is none."""
-    end = next((at for at, panel in enumerate(panels) if isinstance(panel.body, Field)), len(panels))
+    end = next((at for at, panel in enumerate(panels) if panel.id == "field"), len(panels))
     return (*panels[:end], *optional.panels(snapshot, sight), *panels[end:])
 
 
 def _overview(sight: Visibility | None, panels: Sequence[Panel]) -> Iterator[Panel]:
     """The Messages and Outcome panels, for a board that has a run."""
-    goal = next((panel.body for panel in panels if isinstance(panel.body, Goal)), None)
+    goal = next((each.body for each in panels if each.id == "goal" and isinstance(each.body, Goal)), None)
     if sight:
         yield messages.panel(sight)
         yield outcome.panel(sight, goal)

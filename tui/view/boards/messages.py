@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from engine.actions import CrashSending
 from engine.journal import Entry
 from levels.phrases import plural, quoted, received_text
+from tui.view._lazy_panel import lazy_panel
 from tui.view.board import Panel
 from tui.view.boards.knowledge.side_by_side import liars
 from tui.view.boards.visibility import Visibility
@@ -33,7 +34,9 @@ _MAX_LATEST = 4
 
 def panel(sight: Visibility) -> Panel:
     """The messages, as far as the player may know them."""
-    return Panel("messages", "Messages", sight.cached("messages", lambda: _body(sight)), "more", HELP)
+    return lazy_panel(
+        "messages", "Messages", lambda: sight.cached("messages", lambda: _body(sight)), "more", HELP
+    )
 
 
 def _body(sight: Visibility) -> Body:

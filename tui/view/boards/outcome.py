@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from engine.orders import ATTACK, ORDERS
 from levels.phrases import format_sentence, join_names, quoted, shown
+from tui.view._lazy_panel import lazy_panel
 from tui.view.board import Panel
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.drawing import Line
@@ -17,14 +18,17 @@ HELP = (
 
 def panel(sight: Visibility, goal: Goal | None) -> Panel:
     """The decisions in a run, and the verdict of the Goal panel."""
-    scene = sight.scene
-    if scene.claimed:
+    foreseen = sight.scene.forecast and sight.leaning != sight.decided
+    title = "Outcome, if nothing changes" if foreseen else "Outcome"
+    return lazy_panel("outcome", title, lambda: _body(sight, goal), "more", HELP)
+
+
+def _body(sight: Visibility, goal: Goal | None) -> Prose:
+    if sight.scene.claimed:
         lines = [Line("No moves can reach this goal.", "loyal")]
     else:
         lines = [*_facts(sight), *(_verdicts(sight, goal) if goal else ())]
-    foreseen = scene.forecast and sight.leaning != sight.decided
-    body = Prose(tuple(lines) or (Line("Nobody has decided yet.", "muted"),))
-    return Panel("outcome", "Outcome, if nothing changes" if foreseen else "Outcome", body, "more", HELP)
+    return Prose(tuple(lines) or (Line("Nobody has decided yet.", "muted"),))
 
 
 def _facts(sight: Visibility) -> Iterator[Line]:

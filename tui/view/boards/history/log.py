@@ -8,6 +8,7 @@ from engine.journal import Entry
 from levels._rounds import round_label
 from levels.option_text import timeout_text
 from levels.phrases import format_sentence, join_names, quoted, shown
+from tui.view._lazy_panel import lazy_panel
 from tui.view.board import Panel
 from tui.view.boards.history import log_letters, log_orders
 from tui.view.boards.visibility import MAX_CACHED, Visibility
@@ -17,7 +18,8 @@ HELP = "Everything that has happened so far, newest last. Your own messages appe
 
 
 def panel(sight: Visibility, more: Iterable[Event] = ()) -> Panel:
-    return of([*events(sight), *more])
+    last = tuple(more)
+    return lazy_panel("chronicle", "Log", lambda: of([*events(sight), *last]).body, "more", HELP)
 
 
 def of(events: Sequence[Event]) -> Panel:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from levels.phrases import shown
+from tui.view._lazy_panel import lazy_panel
 from tui.view.board import Panel
 from tui.view.boards.history.messengers import on_the_road, wires
 from tui.view.boards.visibility import Visibility
@@ -19,6 +20,11 @@ HILLS_HELP = "Two hills, the city in the valley between them, and the letters on
 
 def panel(sight: Visibility, rounds: Iterable[int] | None = None, below: tuple[Line, ...] = ()) -> Panel:
     """Build the map with the messengers of `rounds` (by default, the current round)."""
+    text = HILLS_HELP if sight.is_two_generals else HELP
+    return lazy_panel("field", "Map", lambda: _field(sight, rounds, below), "more", text)
+
+
+def _field(sight: Visibility, rounds: Iterable[int] | None, below: tuple[Line, ...]) -> Field:
     camps = tuple(
         Camp(
             sight.name(p),
@@ -35,5 +41,4 @@ def panel(sight: Visibility, rounds: Iterable[int] | None = None, below: tuple[L
             on_the_road(sight) if sight.stepwise else wires(sight, (sight.round,) if rounds is None else rounds)
         )
     )
-    text = HILLS_HELP if sight.is_two_generals else HELP
-    return Panel("field", "Map", Field(camps, roads, below), "more", text)
+    return Field(camps, roads, below)

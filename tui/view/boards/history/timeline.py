@@ -6,6 +6,7 @@ from typing import Final
 from levels._rounds import round_label
 from levels.key_text import KeyText
 from levels.phrases import message_label
+from tui.view._lazy_panel import lazy_panel
 from tui.view.board import Panel
 from tui.view.boards.history.messengers import wires
 from tui.view.boards.visibility import Visibility
@@ -28,6 +29,11 @@ STEPS_HELP = KeyText(
 
 def panel(sight: Visibility) -> Panel:
     """Show all rounds, or the latest steps of an asynchronous run."""
+    text = STEPS_HELP if sight.stepwise else HELP
+    return lazy_panel("timeline", "Timeline", lambda: _timeline(sight), "more", text)
+
+
+def _timeline(sight: Visibility) -> Timeline:
     if sight.stepwise:
         first, now = max(0, sight.clock - WINDOW + 1), sight.clock
         columns = ["start" if step == 0 else str(step) for step in range(first, now + 1)]
@@ -37,7 +43,7 @@ def panel(sight: Visibility) -> Panel:
         first, now = 1, max(1, sight.round if speaking else sight.rounds_over + 1)
         columns = [_column(sight, number) for number in range(sight.model.machine.rounds)]
         arrows = tuple(Arrow(w.round - 1, w.sender, w.receiver, w.order, w.state, w.lie) for w in wires(sight))
-    body = Timeline(
+    return Timeline(
         lanes=tuple(sight.name(p) for p in sight.processes),
         columns=tuple(columns),
         arrows=arrows,
@@ -48,7 +54,6 @@ def panel(sight: Visibility) -> Panel:
         events=sight.cached(("marks", first, sight.scene.secrets), lambda: tuple(marks(sight, first))),
         stepwise=sight.stepwise,
     )
-    return Panel("timeline", "Timeline", body, "more", STEPS_HELP if sight.stepwise else HELP)
 
 
 def _column(sight: Visibility, number: int) -> str:

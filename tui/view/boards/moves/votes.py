@@ -8,6 +8,7 @@ from engine.machine import Machine
 from engine.orders import ATTACK, ORDERS
 from levels.key_text import KeyText
 from levels.phrases import initial, join_names, plural, shown
+from tui.view._lazy_panel import lazy_panel
 from tui.view.board import Panel
 from tui.view.boards.visibility import Visibility
 from tui.view.panels.drawing import Line
@@ -50,7 +51,9 @@ def panel(sight: Visibility) -> Panel | None:
     nested = any(column.reports for column in columns.values())
     notes = ["Each lieutenant's vote is the majority of all reports about him."] if nested else []
     title = "Votes, if nothing changes" if sight.ahead is not sight.run else "Votes"
-    return Panel("votes", title, _table(sight, columns, notes), "side", REPORTS_HELP if nested else HELP)
+    return lazy_panel(
+        "votes", title, lambda: _table(sight, columns, notes), "side", REPORTS_HELP if nested else HELP
+    )
 
 
 def by_tent(sight: Visibility) -> dict[int, Mapping[int, str]]:
