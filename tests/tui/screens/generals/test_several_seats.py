@@ -13,7 +13,9 @@ async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:
         await traitors.begin()
 
         def seats():
-            return [at[1] for at, row in traitors.panel.choices.items() if row.chosen and at[0] == 0]
+            return [
+                at[1] for at, row in traitors.panel.choices.items() if row.chosen and row.cells == ("Be him",)
+            ]
 
         # Each new seat takes the place of the oldest.
         for tent, expected in (("3", None), ("6", [3, 6]), ("0", [0, 6])):

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple
 
-from engine.checker.setup import Block, Orders
+from engine.checker.setup import Block, Line, Orders
 from levels.cards._worlds import fixed_run, seen
 from levels.format.orders.night import Night
 from levels.tasks.orders import OrdersState
@@ -14,7 +14,7 @@ from tui.view._columns.cards.entries import BLANKS, LETTERS, VICTIMS, Entry, ent
 from tui.view._columns.cards.messages import Telling
 from tui.view._columns.cards.orders import Card, orders_of, spare_cards
 from tui.view._columns.cards.world import columns_in, opening_world, run_world, tally_of
-from tui.view._columns.description import FEW_OPTIONS, Columns, Option, Tray, World, outcome_table
+from tui.view._columns.description import FEW_OPTIONS, Columns, Option, OrderBlock, Tray, World, outcome_table
 from tui.view._columns.worlds import compared
 from tui.view.panels.body import RenderContext
 from tui.view.panels.drawing import Drawing
@@ -85,38 +85,49 @@ class CardsBoard(NamedTuple):
         return ((*own, *later, len(entries) - 1)[0], LETTERS) if entries else None
 
     def describe(self, cursor: Place | None) -> Columns:
-        night, phase = self.night, self.now.phase
-        orders = self.runs[0].trace.world.orders if self.runs and phase == "won" else self.now.orders
-        listing = Listing(night, orders, phase == "writing", self._progress(cursor), self.blamed)
-        is_needed = phase == "writing" or (self.is_attack and not (self.has_boxes or night.world))
-        attack = self.runs[0] if self.is_attack else None
+        has_code = self.night.typed or self.source
         return Columns(
             self._worlds(cursor),
-            () if night.typed or self.source else orders_of(listing, cursor, attack, cursor == self.newest),
+            () if has_code else self._orders(cursor),
             self._tray(cursor),
-            "right" if is_needed or self.source else "spare",
-            code=self.source or (lambda room: self._code(cursor, room)) if night.typed or self.source else None,
-            is_won=phase == "won",
+            "right" if self._needs_orders or self.source else "spare",
+            code=self.source or (lambda room: self._code(cursor, room)) if has_code else None,
+            is_won=self.now.phase == "won",
         )
+
+    @property
+    def _needs_orders(self) -> bool:
+        return self.now.phase == "writing" or (self.is_attack and not (self.has_boxes or self.night.world))
+
+    def _orders(self, cursor: Place | None) -> tuple[OrderBlock, ...]:
+        """After a win, these are the orders of the run on the board."""
+        phase = self.now.phase
+        orders = self.runs[0].trace.world.orders if self.runs and phase == "won" else self.now.orders
+        listing = Listing(self.night, orders, phase == "writing", self._progress(cursor), self.blamed)
+        return orders_of(listing, cursor, self.runs[0] if self.is_attack else None, cursor == self.newest)
 
     def _worlds(self, cursor: Place | None) -> tuple[World, ...]:
         night, now = self.night, self.now
         is_mine = self.is_attack or night.attack_wins or now.news == "broken"
         if not self.runs:
             return (opening_world(night, now.orders, is_mine or now.phase == "invited"),)
-        is_mine &= len(self.runs) == 1
-        worlds = [run_world(Telling(e, columns_in(e), is_mine, self.is_attack, self.is_run)) for e in self.runs]
-        if len(worlds) > 1:
-            captions = (each.explanation.consequence if each.explanation else "" for each in self.runs)
-            ends = (outcome_table(each.tables[-1].rows[-1].cells) for each in worlds)
-            parts = zip(worlds, captions, ends, strict=True)
-            return tuple(replace(each, caption=text, tables=(end,)) for each, text, end in parts)
+        if len(self.runs) > 1:
+            return tuple(map(self._captioned_world, self.runs))
+        world = self._world(self.runs[0], is_mine)
         if night.world and (fixed := fixed_run(night, self.runs[0].trace.world.orders)):
-            return self._beside(Run(night, fixed), worlds[0])
+            return self._two_worlds(Run(night, fixed), world)
         is_reading = cursor is not None and cursor[1] != WRITING and not (self.is_attack and self.is_run)
-        return (replace(worlds[0], note="before your edit" if self.is_stale else "", is_scrolling=is_reading),)
+        return (replace(world, note="before your edit" if self.is_stale else "", is_scrolling=is_reading),)
 
-    def _beside(self, fixed: Run, own: World) -> tuple[World, ...]:
+    def _world(self, run: Run, is_mine: bool) -> World:
+        return run_world(Telling(run, columns_in(run), is_mine, self.is_attack, self.is_run))
+
+    def _captioned_world(self, run: Run) -> World:
+        """One of several runs, under its consequence. Its only table is the outcome."""
+        world, caption = self._world(run, False), run.explanation.consequence if run.explanation else ""
+        return replace(world, caption=caption, tables=(outcome_table(world.tables[-1].rows[-1].cells),))
+
+    def _two_worlds(self, fixed: Run, own: World) -> tuple[World, ...]:
         """The fixed world, and the player's. Each has only the columns of its processes."""
         night = self.night
         assert night.world is not None
@@ -178,12 +189,15 @@ class CardsBoard(NamedTuple):
         options = tuple(Option(each.key, self._card_text(block, each)) for each in cards)
         if at >= len(lines):
             return Tray("Spare cards", options)
-        tools = {
-            ("line-up", "up"): at > 0,
-            ("line-down", "down"): at + 1 < len(lines),
-            ("remove", "remove"): True,
-        }
-        others = [e for n, e in enumerate(self.night.cards[lines[at].card].settings) if n != lines[at].setting]
-        note = f"{{cycle}} tries: {' / '.join(others)}" if 0 < len(others) < FEW_OPTIONS else ""
-        usable = tuple(each for each, works in tools.items() if works)
-        return Tray("Spare cards" if options else "This line", options, usable, note)
+        title = "Spare cards" if options else "This line"
+        return Tray(title, options, _line_tools(at, len(lines)), self._settings_note(lines[at]))
+
+    def _settings_note(self, line: Line) -> str:
+        others = [each for at, each in enumerate(self.night.cards[line.card].settings) if at != line.setting]
+        return f"{{cycle}} tries: {' / '.join(others)}" if 0 < len(others) < FEW_OPTIONS else ""
+
+
+def _line_tools(at: int, length: int) -> tuple[tuple[str, str], ...]:
+    """The commands for a line of a block, with their labels."""
+    tools = {("line-up", "up"): at > 0, ("line-down", "down"): at + 1 < length, ("remove", "remove"): True}
+    return tuple(each for each, works in tools.items() if works)

@@ -23,9 +23,10 @@ _RELAYS: Final = {2: "each loyal lieutenant tells the others his order", 3: "the
 
 
 def place_of(key: Key) -> Place:
-    """A choice's cursor position, which is the same in every run."""
+    """A choice's cursor position, which is the same in every run. Positions sort in the order of play."""
     kind = _KINDS.index(key.kind) if key.kind in _KINDS else len(_KINDS)
-    return ((key.round * 10 + kind) * 100 + key.process + 1) * 10_000 + key.number, key.receiver
+    row: Any = key.round, kind, key.process, key.number
+    return row, key.receiver
 
 
 def is_old(payload: Any) -> bool:

@@ -1,7 +1,7 @@
 """The board of a run among generals. The player may choose whom to be, and writes or intercepts letters."""
 
-from collections.abc import Mapping
-from dataclasses import replace
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from engine.actions import Choose, Delay
@@ -11,7 +11,7 @@ from levels.option_text import option_text
 from levels.phrases import format_sentence, shown
 from levels.session._answers import Answer, Answers, Key
 from levels.stage.snapshot import Snapshot
-from tui.view._columns.description import Cell, Columns, Message, OrderBlock, Table, World
+from tui.view._columns.description import Cell, Columns, Figure, Message, OrderBlock, Table
 from tui.view._columns.generals import army, controls, letters, votes
 from tui.view._columns.generals.letters import place_of
 from tui.view._columns.scene import ColumnScene
@@ -26,6 +26,20 @@ from tui.view.panels.lines import Place
 
 _LETTERS = ("word", "fate", "replay")
 
+_Open = Mapping[Key, Answer]
+
+
+@dataclass
+class _Controls:
+    """What the cursor can change, collected as each part of the board is made. See `ColumnScene`."""
+
+    rows: dict[Place, Row] = field(default_factory=dict)
+    keys: dict[Place, tuple[Key, ...]] = field(default_factory=dict)
+    texts: dict[Place, Mapping[str, str]] = field(default_factory=dict)
+
+    def add(self, at: Place, row: Row, keys: Iterable[Key]) -> None:
+        self.rows[at], self.keys[at] = row, tuple(keys)
+
 
 def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -> ColumnScene:
     """Until the run is over, its letters wait and its outcome is unknown. Votes are shown with a forecast.
@@ -34,54 +48,25 @@ def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -
     """
     is_example = shows_example(snapshot)
     played = run_visibility(with_lies(snapshot) if is_example else snapshot, model)
-    is_run, sight = played.run.over, played
-    if answers.is_whole and not is_run:
-        seated = tuple(sorted(each.process for each in answers.run.journal if each.kind == "seated"))
-        sight = replace(full_visibility(snapshot, answers.run), seats=snapshot.part.seats or seated)
+    is_run, found = played.run.over, _Controls()
+    sight = _foreseen(snapshot, answers.run) if answers.is_whole and not is_run else played
     is_closed = snapshot.over and (snapshot.holds or is_example or snapshot.goal is None)
-    # In a level, what the player's traitors write to each other changes nothing.
-    is_hidden = snapshot.goal is not None and any(
-        k.kind == "word" and k.receiver not in sight.seats for k in answers.open
-    )
-    opened = {
-        key: each
-        for key, each in answers.open.items()
-        if not (is_closed or (is_hidden and key.kind == "word" and key.receiver in sight.seats))
-    }
+    opened = {} if is_closed else _changeable(snapshot, sight, answers.open)
     own = {key: each for key, each in opened.items() if key.kind in _LETTERS}
-    rows = {place_of(key): controls.cycling(f"To {sight.name(key.receiver)}", e) for key, e in own.items()}
-    keys: dict[Place, tuple[Key, ...]] = {place_of(key): (key,) for key in own}
-    # A delay leaves no trace in the messages of a run, so a win still shows it from the player's answers.
-    delays = {key: e for key, e in answers.open.items() if isinstance(e.choice.option(e.label).action, Delay)}
-    messages = letters.rows_of(sight, sight.visible_messages, is_run, own or ({} if is_example else delays))
-    if is_closed:
-        messages = tuple(
-            row._replace(letters=tuple(e._replace(at=None, is_open=False) for e in row.letters))
-            for row in messages
-        )
-    if len(own) > len(sight.processes):
-        messages = tuple(_with_row_control(each, rows, keys) for each in messages)
+    if own:
+        messages = _open_messages(sight, own, is_run, found)
+    else:
+        messages = _fixed_messages(sight, {} if is_example else answers.open, is_run)
     tables = *_votes(sight, is_run or (answers.is_whole and snapshot.forecast)), army.outcome(sight, is_run)
-    world = replace(army.world_of(sight, messages, tables, is_run), is_scrolling=not is_run)
-    world = _with_seats(world, opened, rows, keys)
-    dials = {key: each for key, each in opened.items() if key.kind not in (*_LETTERS, "seat")}
-    rows |= {place_of(key): controls.cycling("Your move", each) for key, each in dials.items()}
-    keys |= {place_of(key): (key,) for key in dials}
-    lines = (
-        controls.dial_line(e.choice.subject.text, option_text(model, e.choice, e.label), place_of(k))
-        for k, e in dials.items()
-    )
-    texts = {
-        place_of(key): {e: option_text(model, a.choice, e) for e in a.choice.labels} for key, a in dials.items()
-    }
-    seats = [at for at, own in keys.items() if own[0].kind == "seat" and rows[at].chosen]
+    world = army.world_of(sight, messages, tables, is_run)
+    world = replace(world, cast=_cast(world.cast, opened, found), is_scrolling=not is_run)
+    orders = _orders(model, opened, found)
     return ColumnScene(
-        Columns((world,), (OrderBlock("", tuple(lines)),) if dials else (), side="below"),
-        rows,
-        first=next(iter(seats), None)
-        or next((at for each in messages for e in each.letters if (at := e.at)), None),
-        option_texts=texts | _sealed_options(replace(snapshot, run=asked), model, own),
-        keys=keys,
+        Columns((world,), orders, side="below"),
+        found.rows,
+        first=_first_place(messages, found),
+        option_texts=found.texts | _sealed_options(replace(snapshot, run=asked), model, own),
+        keys=found.keys,
         letters=letter_keys([each.choice for each in own.values()]),
         is_run=is_run,
         headline="" if is_example else headline(played),
@@ -89,37 +74,80 @@ def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -
     )
 
 
-def _with_row_control(row: Message, rows: dict[Place, Row], keys: dict[Place, tuple[Key, ...]]) -> Message:
+def _foreseen(snapshot: Snapshot, run: Run[Any]) -> Visibility:
+    """All of the run that the player's answers would give."""
+    seated = tuple(sorted(each.process for each in run.journal if each.kind == "seated"))
+    return replace(full_visibility(snapshot, run), seats=snapshot.part.seats or seated)
+
+
+def _changeable(snapshot: Snapshot, sight: Visibility, answers: _Open) -> _Open:
+    """In a level, what the player's traitors write to each other changes nothing, and is left out."""
+    words = [key for key in answers if key.kind == "word"]
+    inner = {key for key in words if key.receiver in sight.seats}
+    is_hidden = snapshot.goal is not None and len(inner) < len(words)
+    return {key: each for key, each in answers.items() if not (is_hidden and key in inner)}
+
+
+def _open_messages(sight: Visibility, own: _Open, is_run: bool, found: _Controls) -> tuple[Message, ...]:
+    """Messages, in which the player can change their `own` letters."""
+    for key, each in own.items():
+        found.add(place_of(key), controls.cycling(f"To {sight.name(key.receiver)}", each), [key])
+    rows = letters.rows_of(sight, sight.visible_messages, is_run, own)
+    return tuple(_with_row_control(each, found) for each in rows) if len(own) > len(sight.processes) else rows
+
+
+def _with_row_control(row: Message, found: _Controls) -> Message:
     """Among many letters, the sender's place in a row sets all of its letters."""
     places = [each.at for each in row.letters if each.at]
     if len(places) < 2:
         return row
-    at = places[0][0], -2 - places[0][1]
-    rows[at] = replace(rows[places[0]], cells=("To all",), place=None)
-    keys[at] = tuple(key for each in places for key in keys[each])
+    at, keys = (places[0][0], -2 - places[0][1]), (key for each in places for key in found.keys[each])
+    found.add(at, replace(found.rows[places[0]], cells=("To all",), place=None), keys)
     return row._replace(at=at)
 
 
-def _with_seats(
-    world: World, opened: Mapping[Key, Answer], rows: dict[Place, Row], keys: dict[Place, tuple[Key, ...]]
-) -> World:
-    """Put a switch under each general whom the player can be. Of several seats, he takes the oldest."""
-    cast, seats = list(world.cast), {key: each for key, each in opened.items() if key.kind == "seat"}
+def _fixed_messages(sight: Visibility, answers: _Open, is_run: bool) -> tuple[Message, ...]:
+    """Messages without controls. A delay leaves no trace in a run, so it is shown from the `answers`."""
+    delays = {key: e for key, e in answers.items() if isinstance(e.choice.option(e.label).action, Delay)}
+    return tuple(
+        row._replace(letters=tuple(each._replace(at=None, is_open=False) for each in row.letters))
+        for row in letters.rows_of(sight, sight.visible_messages, is_run, delays)
+    )
+
+
+def _cast(figures: Iterable[Figure], opened: _Open, found: _Controls) -> tuple[Figure, ...]:
+    """Put a switch under each general whom the player can be. Of several seats, it takes the oldest."""
+    cast, seats = list(figures), {key: each for key, each in opened.items() if key.kind == "seat"}
     taken = {getattr(each.choice.option(each.label).action, "value", None) for each in seats.values()}
     for answer in seats.values():
         for option in answer.choice.options:
             assert isinstance(option.action, Choose)
-            at, is_taken = (0, option.action.value), option.action.value in taken
-            labels = answer.choice.labels
+            general, labels = option.action.value, answer.choice.labels
+            at, is_taken = place_of(Key("seat", 0, 0, general, 0)), general in taken
             is_only = option.label == answer.label and len(seats) == 1
             label = labels[(labels.index(option.label) + is_only) % len(labels)]
-            rows[at], keys[at] = (
-                replace(controls.switch("Be him", answer.place, label), chosen=is_taken),
-                tuple(seats),
-            )
+            found.add(at, replace(controls.switch("Be him", answer.place, label), chosen=is_taken), seats)
             control = Cell("you", "gold bold", at) if is_taken else Cell("be him", "muted", at)
-            cast[at[1]] = cast[at[1]]._replace(control=control)
-    return replace(world, cast=tuple(cast))
+            cast[general] = cast[general]._replace(control=control)
+    return tuple(cast)
+
+
+def _orders(model: Model, opened: _Open, found: _Controls) -> tuple[OrderBlock, ...]:
+    """A dial for each choice that is neither a letter nor a seat."""
+    lines = []
+    for key, answer in opened.items():
+        if key.kind not in (*_LETTERS, "seat"):
+            at, choice = place_of(key), answer.choice
+            found.add(at, controls.cycling("Your move", answer), [key])
+            found.texts[at] = {each: option_text(model, choice, each) for each in choice.labels}
+            lines.append(controls.dial_line(choice.subject.text, found.texts[at][answer.label], at))
+    return (OrderBlock("", tuple(lines)),) if lines else ()
+
+
+def _first_place(messages: Iterable[Message], found: _Controls) -> Place | None:
+    """Where the cursor starts: on the player's seat, or else on the first letter that can be changed."""
+    seats = (at for at, keys in found.keys.items() if keys[0].kind == "seat" and found.rows[at].chosen)
+    return next(seats, None) or next((e.at for row in messages for e in row.letters if e.at), None)
 
 
 def _votes(sight: Visibility, is_known: bool) -> tuple[Table, ...]:
@@ -131,9 +159,7 @@ def _votes(sight: Visibility, is_known: bool) -> tuple[Table, ...]:
     return (votes.counted(sight, voters) if is_known else votes.uncounted(voters),)
 
 
-def _sealed_options(
-    snapshot: Snapshot, model: Model, own: Mapping[Key, Answer]
-) -> dict[Place, Mapping[str, str]]:
+def _sealed_options(snapshot: Snapshot, model: Model, own: _Open) -> dict[Place, Mapping[str, str]]:
     """What a traitor can try with a single letter that a loyal general has sealed."""
     batch = tuple(each.choice for each in own.values())
     is_single = len(batch) == 1 and len(snapshot.run.picks) == next(iter(own.values())).depth
