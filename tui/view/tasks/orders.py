@@ -1,7 +1,7 @@
 """The view of the task "orders": its panels, and what the story says at each moment."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
@@ -43,6 +43,7 @@ HELP: Final = KeyText(
 )
 _LONGEST_GOAL: Final = 70
 _MOST_NAMED: Final = 2
+_MOST_WORDS: Final = 45
 _ACTS: Final = {"invited": "attack", "attacking": "give up", "writing": "run", "won": ""}
 
 
@@ -199,15 +200,23 @@ def _ending(task: StandingOrders, now: OrdersState) -> str:
     return f"{text} Still to find: {join_names(left)}."
 
 
+def _with_removed(story: str, lines: Sequence[str]) -> str:
+    """The story, and as many of the removed lines as it has room for. The others are counted."""
+    for named in range(min(_MOST_NAMED, len(lines)), 0, -1):
+        others = [f"{len(lines) - named} more"] if lines[named:] else []
+        text = f"{story} Gone: {join_names([*lines[:named], *others])}."
+        if len(text.split()) <= _MOST_WORDS:
+            return text
+    return f"{story} Gone: {count(len(lines), 'line')}."
+
+
 def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
     """The text that replaces the night's story; "" to keep that."""
     night = task.night
     kept = (block for block in night.open if block not in night.given)
     gone = (line for block in kept for line in task.inherited[block] if line.card not in night.hand)
     removed = list(dict.fromkeys(f"“{night.text(line)}”" for line in gone))
-    if removed[_MOST_NAMED:]:
-        removed[_MOST_NAMED:] = [f"{len(removed) - _MOST_NAMED} more"]
-    story = f"{night.story} {night.removed} Gone: {join_names(removed)}." if removed else night.story
+    story = _with_removed(f"{night.story} {night.removed}", removed) if removed else night.story
     if now.phase in ("invited", "attacking"):
         # The invitation of a night that is won by attacking only repeats its goal.
         is_told = starts_drafted(night) or night.attack in (None, story, f"{night.goal}.")
