@@ -24,6 +24,7 @@ from tests.soak import soak_except
 from tests.tui.readable.moments import steps
 from tests.tui.snapshots.states import solved
 from tui.capture.screenshots import studio
+from tui.screens.campaign.overview import Overview
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import UNICODE, Glyphs
@@ -199,3 +200,11 @@ def test_an_expression_prints_a_capitalised_display_name(shown, printed):
     text = text.replace("Dawn comes, and the lieutenants neither attack nor retreat.", "Primus: {it}; {ARMY}")
     says = nights_of(loads(text))[0].consequences["undecided"]
     assert fill(says, {"it": "Primus", "ARMY": ("Primus", "Secundus")}) == f"Primus: {printed}; {printed}, Numa"
+
+
+@pytest.mark.parametrize("id", [id for id in NICKNAMED if id not in shipped().successors])
+async def test_the_title_screen_previews_a_level_with_the_names_of_its_board(id):
+    async with studio((120, 36)) as game:
+        preview = Overview(game.app, game.app.home.progress()).about(shipped_card(id), 36).plain
+    assert with_nicknames(shipped().level(id)).text.before in preview
+    assert not OTHER_NAMES.search(preview)

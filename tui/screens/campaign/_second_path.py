@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from textual.content import Content
 
+from levels.format._nicknames import with_names
 from tui.screens.campaign.level_list import ListLine
 from tui.screens.campaign.page_list import PageList
 from tui.view.campaign.cards import card_of
@@ -21,7 +22,7 @@ class SecondPath(PageList):
         return card.subtitle, "$gold"
 
     def _below(self, card: "Card") -> Content:
-        return Content.styled(" " * 5 + card.before, "$muted")
+        return Content.styled(" " * 5 + with_names(card.before), "$muted")
 
     def load_scores(self) -> None:
         """Levels of cards have no scores."""
