@@ -72,6 +72,13 @@ class Knob(Table):
         return tuple(str(number) for number in range(self.from_, self.to + 1))
 
 
+class _Remarks(Table):
+    """The `text` of a plan: what the level adds to the explanation of a failure."""
+
+    too_few: Prose | None = Field(None, description="For an army that is too small for its traitors.")
+    no_lies: Prose | None = Field(None, description="For the judge `stories`, if the traitors told no lie.")
+
+
 class PlanTask(TaskTables):
     """`[task]` with kind = "plan"."""
 
@@ -110,5 +117,10 @@ class PlanTask(TaskTables):
         description="One step of the proof by three tents. With the judge `tents`, the player only pitches the "
         "tents, or builds this world beside the one before it. With `oracle`, “tents” shows an army that is "
         "too small in its tents, without the three worlds.",
+    )
+    text: _Remarks | None = Field(
+        None,
+        description="With an overview, a remark after a failure: `too_few` if the army is too small for its "
+        "traitors, and `no_lies` if the player has told no lie to the judge `stories`.",
     )
     knob: tuple[Knob, ...] = Field((), max_length=40, description="The settings that the player can change.")

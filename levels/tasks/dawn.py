@@ -82,6 +82,8 @@ class Dawn(Task[DawnState]):
     roles = ("general",)
     results = ("worlds", "safe")
     seat_keys = ("general",)
+    nudge = ""
+    """What the level says after a failed try."""
 
     def __init__(
         self,
@@ -122,7 +124,9 @@ class Dawn(Task[DawnState]):
     def from_stage(cls, stage: Stage, deal: Callable[[], Run[Any]]) -> Self:
         assert isinstance(stage.task, DawnTask)
         enough = 0 if stage.goal.name == "safe" else 2
-        return cls(deal(), stage.task.general, stage.task.nights, enough, stage.task.most, stage.task.why)
+        task = cls(deal(), stage.task.general, stage.task.nights, enough, stage.task.most, stage.task.why)
+        task.nudge = (stage.text and stage.text.lost) or ""
+        return task
 
     @cached_property
     def worlds(self) -> Sequence[World]:

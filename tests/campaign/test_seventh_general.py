@@ -8,7 +8,10 @@ from engine.orders import ORDERS
 from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.io.errors import LevelErrors
+from levels.session import moves
+from levels.session.level_session import LevelSession
 from levels.stage.playable import PlayableStage
+from tui.view.game_board import board_of
 
 FILE = FOLDER / "03-notes-and-votes" / "seventh-general.toml"
 LEVEL = load(FILE)
@@ -77,3 +80,11 @@ def test_only_ten_generals_and_four_rounds_win_the_bid():
 def test_a_misused_step_of_the_proof_is_reported(old, new, message):
     with pytest.raises(LevelErrors, match=message):
         loads(FILE.read_text("utf-8").replace(old, new))
+
+
+@pytest.mark.parametrize("remark", ["For traitors, you have been remarkably honest.", "Boo."])
+def test_the_remark_on_honest_traitors_is_the_levels(remark):
+    text = FILE.read_text("utf-8").replace(LEVEL.stages[0].task.text.no_lies, remark)
+    session = LevelSession(loads(text))
+    session.play(moves.Dispatch())
+    assert board_of(session).framed.scene.cause == f"The army of six holds. {remark}"

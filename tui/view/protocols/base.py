@@ -12,6 +12,7 @@ from engine.orders import ORDERS
 from engine.run import Run
 
 if TYPE_CHECKING:
+    from tui.view._planned_letter import PlannedLetter
     from tui.view.accounts.base import Account
     from tui.view.accounts.letters import LetterGroup
     from tui.view.boards.moves.gate import LetterBundle
@@ -115,6 +116,14 @@ class Presenter:
 
     def bundles(self, sight: "Visibility") -> "tuple[LetterBundle, ...]":
         """The letters that two generals have agreed on in advance."""
+        return ()
+
+    def planned_letters(self, run: Run[Any] | None) -> "Sequence[PlannedLetter]":
+        """Each copy of those letters, and what has become of it in a run."""
+        return ()
+
+    def needs(self) -> Sequence[str]:
+        """What each side needs before it acts."""
         return ()
 
     def terms(self, sight: "Visibility", bundles: "Sequence[LetterBundle]") -> str:

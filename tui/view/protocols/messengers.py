@@ -1,11 +1,16 @@
 """Two generals with a fixed plan: its letters, and what each general needs to march."""
 
+from collections import Counter
 from collections.abc import Sequence
 from itertools import accumulate
+from typing import Any
 
+from engine.grammar import quantity
 from engine.orders import ATTACK
 from engine.protocols.two_generals.messengers import BundleMessage
+from engine.run import Run
 from levels.phrases import number_word, plural, quoted
+from tui.view._planned_letter import PlannedLetter
 from tui.view.accounts.letters import LetterGroup, titles
 from tui.view.boards.moves.gate import LetterBundle, is_chain
 from tui.view.boards.visibility import Visibility
@@ -25,6 +30,29 @@ class MessengersPresenter(Presenter):
             found.append(LetterBundle(numbers, bundle.sender, 1 - bundle.sender, words, bundle.after, serials))
             first += bundle.copies
         return tuple(found)
+
+    def planned_letters(self, run: Run[Any] | None) -> Sequence[PlannedLetter]:
+        journal = run.journal if run else ()
+        ends = Counter((e.payload.bundle, e.kind) for e in journal if e.kind in ("delivered", "captured"))
+        found = list[PlannedLetter]()
+        for at, bundle in enumerate(self.machine.bundles):
+            unsent = PlannedLetter(at, bundle.sender, self.machine.message_text(BundleMessage(at)), "")
+            sent = [unsent._replace(end="captured")] * ends[at, "captured"]
+            sent += [unsent._replace(end="delivered")] * ends[at, "delivered"]
+            found += sent or [unsent] * bundle.copies
+        return found
+
+    def needs(self) -> Sequence[str]:
+        """In a chain, a general needs the last letter that he expects."""
+        bundles, found = self.machine.bundles, []
+        is_single = all(each.copies == 1 for each in bundles)
+        is_linked = is_single and all(each.after is not None for each in bundles[1:])
+        for process, needed in enumerate(self.machine.marches):
+            own = [at for at, each in enumerate(bundles, 1) if each.sender != process]
+            is_last = is_linked and 0 < needed <= len(own)
+            what = f"letter {own[needed - 1]}" if is_last else quantity(needed, "letter")
+            found.append(f"marches if he gets {what}" if needed else "marches anyway")
+        return found
 
     def terms(self, sight: Visibility, bundles: Sequence[LetterBundle]) -> str:
         terms = []

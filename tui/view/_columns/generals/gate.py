@@ -1,14 +1,11 @@
 """The boards of the two generals, whose letters must pass the city's gate."""
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from engine.grammar import quantity
 from engine.model import Model
 from engine.orders import ATTACK
-from engine.protocols.two_generals.messengers import BundleMessage
 from engine.run import Run
 from levels.session._answers import Answers
 from levels.stage.snapshot import Snapshot
@@ -32,6 +29,7 @@ from tui.view.boards.letter_keys import letters as letter_keys
 from tui.view.boards.visibility import run_visibility
 from tui.view.panels.lines import Place
 from tui.view.protocols import presenter_of
+from tui.view.protocols.base import Presenter
 
 
 def world_of(
@@ -62,62 +60,36 @@ def letter_row(sender: int, text: str, fate: Fate, number: int, at: Place | None
     return Message(2 * sender, "", (letter,), sent=number - 1, arrives=number)
 
 
-def needs_of(machine: Any) -> list[str]:
-    """What each general needs before he marches. In a chain, that is the last letter that he expects."""
-    found = []
-    for process, needed in enumerate(machine.marches):
-        own = [at for at, each in enumerate(machine.bundles, 1) if each.sender != process]
-        is_chain = (
-            all(each.copies == 1 and each.after is not None for each in machine.bundles[1:])
-            and machine.bundles[0].copies == 1
-        )
-        what = (
-            f"letter {own[needed - 1]}" if is_chain and 0 < needed <= len(own) else quantity(needed, "letter")
-        )
-        found.append(f"marches if he gets {what}" if needed else "marches anyway")
-    return found
-
-
-def fates_in(machine: Any, run: Run[Any] | None, is_run: bool) -> list[tuple[int, Fate]]:
-    """The bundle and the fate of each letter of a plan. Without a run, they all wait."""
-    ends = Counter(
-        (e.payload.bundle, e.kind) for e in (run.journal if run else ()) if e.kind in ("delivered", "captured")
-    )
-    found: list[tuple[int, Fate]] = []
-    for at, bundle in enumerate(machine.bundles):
-        known: list[Fate] = ["lost"] * ends[at, "captured"]
-        known += ["read" if is_run else "waits"] * ends[at, "delivered"]
-        found += ((at, each) for each in known or ["unsent" if run else "waits"] * bundle.copies)
-    return found
-
-
-def rows_of(machine: Any, fates: Sequence[tuple[int, Fate]], places: Mapping[int, Place]) -> list[Message]:
-    """`places` has the cursor position of each bundle that the player can capture."""
-    rows = list[Message]()
-    for number, (at, fate) in enumerate(fates, 1):
-        text = f"{number}. {machine.message_text(BundleMessage(at))}"
-        rows.append(letter_row(machine.bundles[at].sender, text, fate, number, places.get(at)))
-    return rows
+def rows_of(
+    presenter: Presenter, run: Run[Any] | None, is_run: bool, places: Mapping[int, Place]
+) -> list[Message]:
+    """Without a run, all letters wait. `places` has the cursor position of each bundle that can be captured."""
+    fates: dict[str, Fate] = {
+        "captured": "lost",
+        "delivered": "read" if is_run else "waits",
+        "": "unsent" if run else "waits",
+    }
+    return [
+        letter_row(each.sender, f"{number}. {each.text}", fates[each.end], number, places.get(each.bundle))
+        for number, each in enumerate(presenter.planned_letters(run), 1)
+    ]
 
 
 def build(snapshot: Snapshot, model: Model, answers: Answers) -> ColumnScene:
-    machine: Any = model.machine
+    presenter = presenter_of(model.machine)
     sight, is_run = run_visibility(snapshot, model), snapshot.run.over
     opened = {} if snapshot.over and snapshot.holds else dict(answers.open)
     # A plan's bundles come to the gate in their order, and each is one choice.
     places = dict(enumerate(map(place_of, opened)))
-    rows = rows_of(machine, fates_in(machine, answers.run, is_run), places)
+    rows = rows_of(presenter, answers.run, is_run, places)
     names = [sight.name(each) for each in (0, 1)]
     marches = [each == ATTACK for each in sight.decided] if is_run else None
     cause, _ = (
-        presenter_of(machine).gate_cause(sight, tuple(letter_groups(sight)))
-        if is_run and not snapshot.holds
-        else ("", ())
+        presenter.gate_cause(sight, tuple(letter_groups(sight))) if is_run and not snapshot.holds else ("", ())
     )
+    world = world_of(names, presenter.needs(), rows, marches, True)
     return ColumnScene(
-        Columns(
-            (replace(world_of(names, needs_of(machine), rows, marches, True), is_scrolling=True),), side="below"
-        ),
+        Columns((replace(world, is_scrolling=True),), side="below"),
         {place_of(key): controls.cycling("This letter", each) for key, each in opened.items()},
         keys={place_of(key): (key,) for key in opened},
         letters=letter_keys([each.choice for each in opened.values()]),

@@ -42,9 +42,7 @@ def _scene(snapshot: Snapshot, task: Dawn, now: DawnState) -> ColumnScene:
     )
     if snapshot.batch and cause and not task.safe:
         # With the goal "worlds", a wrong decision is progress, and not a failed try.
-        again = (
-            "What if you give the other answer?" if now.decided[1:] else "Now the same letters arrive again."
-        )
+        again = task.nudge if task.nudge and now.decided[1:] else "Now the same letters arrive again."
         return replace(asked, content=Columns(worlds), is_run=True, story=f"{cause} {again}")
     if not snapshot.batch and not task.safe and len(task.met(now)) > 1:
         first = next(at for at, each in enumerate(now.decided) if each != order)

@@ -1,5 +1,6 @@
 """The board of a plan: its settings, and the enemy's attack or the cost in messages."""
 
+from collections.abc import Sequence
 from copy import copy
 from dataclasses import replace
 from itertools import accumulate
@@ -19,7 +20,9 @@ from tui.view._columns.generals import army, controls, gate, letters, votes, wor
 from tui.view._columns.generals.tasks import proofs, stories, tent_worlds
 from tui.view._columns.scene import ColumnScene
 from tui.view._draft import Dial, Draft
+from tui.view._planned_letter import PlannedLetter
 from tui.view.boards.visibility import Visibility, full_visibility
+from tui.view.protocols import presenter_of
 
 _MOST_LETTERS: Final = 12
 
@@ -60,10 +63,11 @@ def _in_three_tents(draft: Draft, machine: Machine) -> ColumnScene | None:
         return None
     scenario, traitors = draft.task.stage.scenario.with_keys(draft.setting.scenario), enemy["traitors"]
     tents, (orders, dials) = evenly(size), controls.of_plan(draft.dials)
+    remarks = draft.task.terms.text
     cause = (
         f"Your {number_word(size)} fit into three tents of {number_word(traitors)} or fewer, so any tent can "
-        f"be bribed. They are the three generals again, and no number of rounds can save them."
-    )
+        f"be bribed. {(remarks and remarks.too_few) or ''}"
+    ).strip()
     found = (
         (tent_worlds.pitched(machine, tents),)
         if draft.task.terms.proof
@@ -72,29 +76,26 @@ def _in_three_tents(draft: Draft, machine: Machine) -> ColumnScene | None:
     return ColumnScene(Columns(found, orders, side="below"), dials, is_run=True, cause=cause)
 
 
-def _of_letters(draft: Draft, machine: Any) -> ColumnScene:
+def _of_letters(draft: Draft, machine: Machine) -> ColumnScene:
     """A plan for two generals, and what the city does to it."""
-    run = draft.example() if draft.submitted else None
-    names, fates = (
-        [draft.task.stage.names.get(each, each) for each in machine.names],
-        gate.fates_in(machine, run, True),
-    )
-    rows = gate.rows_of(machine, fates, {})
+    run, presenter = draft.example() if draft.submitted else None, presenter_of(machine)
+    names = [draft.task.stage.names.get(each, each) for each in machine.names]
     marches = [each == ATTACK for each in run.now.decisions] if run else None
-    taken, sender = [n for n, (_, fate) in enumerate(fates, 1) if fate == "lost"], machine.bundles[-1].sender
-    cause = ""
-    if marches and marches[sender] and not marches[1 - sender]:
-        if taken == [len(fates)]:
-            cause = (
-                f"The city took letter {taken[0]}. To {names[sender]}, all looked well, so he marched alone."
-            )
-        elif len(taken) == len(fates):
-            cause = f"The city took every copy. {names[sender]} marched alone."
-    world, (orders, dials) = (
-        gate.world_of(names, gate.needs_of(machine), rows, marches, False),
-        controls.of_plan(draft.dials),
-    )
+    world = gate.world_of(names, presenter.needs(), gate.rows_of(presenter, run, True, {}), marches, False)
+    cause = _why_alone(names, presenter.planned_letters(run), marches) if marches else ""
+    orders, dials = controls.of_plan(draft.dials)
     return ColumnScene(Columns((world,), orders), dials, is_run=run is not None, cause=cause)
+
+
+def _why_alone(names: Sequence[str], planned: Sequence[PlannedLetter], marches: Sequence[bool]) -> str:
+    """Why the sender of the last letter marched alone; "" unless the city took only that one, or all."""
+    sender = planned[-1].sender
+    taken = [number for number, each in enumerate(planned, 1) if each.end == "captured"]
+    if not marches[sender] or marches[1 - sender]:
+        return ""
+    if taken == [len(planned)]:
+        return f"The city took letter {taken[0]}. To {names[sender]}, all looked well, so he marched alone."
+    return f"The city took every copy. {names[sender]} marched alone." if len(taken) == len(planned) else ""
 
 
 def _of_army(draft: Draft, machine: Machine) -> ColumnScene:
@@ -117,8 +118,7 @@ def _of_army(draft: Draft, machine: Machine) -> ColumnScene:
         world = army.world_of(sight, rows, (_votes(sight, is_broken), army.outcome(sight, True)), True)
         is_example = not (is_broken or is_bill) and bool(sight.lies_to)
         world = replace(world, note="one of many tries" if is_example else "")
-        traitors = draft.setting.enemy.get("traitors") or len(run.now.traitors)
-        cause = _diagnosis(sight, _spelled_out(draft), traitors) if is_broken else ""
+        cause = _diagnosis(sight, _spelled_out(draft)) if is_broken else ""
     orders, dials = controls.of_plan(draft.dials)
     if task.terms.judge == "bribes" and len(draft.dials) == machine.processes:
         prices = (amount(task.price(each), task.terms.unit) for each in task.knobs)
@@ -171,10 +171,10 @@ def _spelled_out(draft: Draft) -> str:
     return " ".join(each.text for each in chosen if each.text)
 
 
-def _diagnosis(sight: Visibility, seal: str, traitors: int) -> str:
+def _diagnosis(sight: Visibility, seal: str) -> str:
     """Why an attack worked; "" unless the liars outvoted the truth, replayed a letter or had the last word.
 
-    `seal` says what the plan's seals vouch for. `traitors` is how many the enemy has: the attack may use fewer.
+    `seal` says what the plan's seals vouch for.
     """
     name, last = sight.name, sight.model.machine.rounds
     if (check := _closest_check(sight)) and check.is_lost:
@@ -197,11 +197,9 @@ def _diagnosis(sight: Visibility, seal: str, traitors: int) -> str:
             f"It took only {number_word(len(sight.run.now.traitors))} traitors to seal a letter for "
             f"round {last}, and {name(late.receiver)} had no round left to forward it."
         )
-    text = (
+    return (
         f"{name(late.sender)} lied to {name(late.receiver)} in round {last}, and no round was left to check it."
     )
-    is_also_small = len(sight.processes) <= 3 * traitors
-    return f"{text} And that is not this army's only weakness." if is_also_small else text
 
 
 class _Check(NamedTuple):

@@ -112,7 +112,8 @@ def _cause(sight: Visibility, draft: Draft, general: int) -> str:
     if draft.outcome.run is not None:
         return why
     if not sight.lies_to:
-        return f"{why} For traitors, you have been remarkably honest."
+        remarks = draft.task.terms.text
+        return f"{why} {remarks.no_lies}" if remarks and remarks.no_lies else why
     loyal = _loyal_columns(sight, general)
     if not loyal or any(each.tie or each.result != sight.decided[0] for each in loyal):
         return why
