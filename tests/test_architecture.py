@@ -161,8 +161,6 @@ READS_OUTSIDE_TEXT = (
     "levels/format/_nudges.py",
     "levels/phrases.py",
     "tui/plain/_words.py",
-    "tui/view/panels/lines.py",
-    "tui/view/scenes/ring/picture.py",
     # Lecturers' files, learning platforms' exports, students' programs, and results of earlier releases.
     "levels/classroom/",
     "levels/player_data/backup.py",
@@ -174,7 +172,6 @@ READS_OUTSIDE_TEXT = (
     "tui/capture/",
     "tui/look/glyphs.py",
     "tui/web/",
-    "engine/protocols/two_generals/messengers.py",  # It shortens its own letters.
 )
 NOT_ENGLISH = re.compile(
     r"\(\?P?<\w+>|\\[a-zA-Z]|\[[^]]*\]"  # The syntax of a regular expression.
@@ -228,7 +225,6 @@ def test_no_module_searches_the_text_of_another(sources):
         if not file.as_posix().startswith(READS_OUTSIDE_TEXT)
         for text in words_searched_for(nodes)
     }
-    found.discard(("tui/widgets/header.py", "traitor"))  # It reads only the headers of released programs.
     assert not found
 
 

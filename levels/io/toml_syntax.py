@@ -139,7 +139,8 @@ class RecoveredText:
             return False
         end = min((begin for begin in begins if begin > line and begin >= at), default=len(self.text))
         problem = SyntaxProblem(self.original(place), message)
-        if "given twice" in message or problem in self.problems or _starts_multiline(self.text, place):
+        is_twice = _repeats_key(locate(self.text), error)
+        if is_twice or problem in self.problems or _starts_multiline(self.text, place):
             return False
         self.problems.append(problem)
         breaks = "\n" * self.text.count("\n", key.end(), end)
@@ -181,10 +182,14 @@ def _starts_multiline(text: str, place: Place) -> bool:
     return line.startswith(('"""', "'''"), place.column - 1)
 
 
+def _repeats_key(positions: Positions, error: tomli.TOMLDecodeError) -> bool:
+    return bool(positions.twice) and not error.msg.startswith("Expected")
+
+
 def explain_error(text: str, error: tomli.TOMLDecodeError) -> tuple[Place, str]:
     """Where an error is, and what is wrong there."""
     positions = locate(text)
-    if positions.twice and not error.msg.startswith("Expected"):
+    if _repeats_key(positions, error):
         place, path, first = positions.twice[0]
         return place, f"“{path[-1]}” is given twice, first on line {first.line}"
     if positions.stopped is not None and error.msg in _OPEN_STRING:

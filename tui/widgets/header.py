@@ -22,7 +22,11 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
         return ((spell(text, glyphs), style),) if text else ()
 
     seat = f"You are {header.role}. " if header.role else header.seat and f"{upper(header.seat)}. "
-    traitor = "traitor" in seat if header.traitor is None else header.traitor
+    traitor = header.traitor
+    if traitor is None and seat:
+        from strategikon.released._headers import names_traitor
+
+        traitor = names_traitor(seat)
     you = part(seat, "lie bold" if traitor else "gold bold")
     gap, par = f" {glyphs.dot} ", header.par
     spent = part(header.spent and gap + header.spent, "plain")

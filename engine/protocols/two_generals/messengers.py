@@ -6,7 +6,7 @@ messages.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from engine.configuration import Configuration
@@ -30,12 +30,14 @@ class Bundle:
     """`copies` identical messages with the text `words`, which one general sends together.
 
     They are sent when a message of the bundle `after` arrives, or at the start if that is None.
+    Labels of moves have the `words`. The player sees `text` instead, if there is one.
     """
 
     sender: int
     copies: int
     after: int | None
     words: str
+    text: str = field(default="", compare=False, repr=False, kw_only=True)
 
 
 class Messengers(Machine):
@@ -114,7 +116,8 @@ class Messengers(Machine):
         return f"“{self.bundles[payload.bundle].words}”"
 
     def message_text(self, payload: Any) -> str:
-        return self.words(payload).replace("I have your", "Got letter").replace("I have it", "Got it")
+        text = self.bundles[payload.bundle].text
+        return f"“{text}”" if text else self.words(payload)
 
     def number(self, payload: Any, serial: int) -> int:
         """The position in the plan. Serial numbers can differ, since after a capture some are never sent."""
@@ -148,13 +151,19 @@ class Messengers(Machine):
         return Verdict(True, "every message arrived and both march", premise="every message arrived")
 
 
+def _letter(sender: int, answers: int, after: int | None) -> Bundle:
+    """A receipt for the message with the number `answers`, or the order if that is 0."""
+    if not answers:
+        return Bundle(sender, 1, after, "March at dawn")
+    return Bundle(sender, 1, after, f"I have your {answers}", text=f"Got letter {answers}")
+
+
 def acknowledgements(depth: int) -> Messengers:
     """A chain of `depth` messages (at least 1), each sent only if the previous one has arrived.
 
     Each general attacks only after receiving the last message addressed to it.
     """
-    words = ["March at dawn", *(f"I have your {j}" for j in range(1, depth))]
-    bundles = [Bundle(j % 2, 1, j - 1 if j else None, words[j]) for j in range(depth)]
+    bundles = [_letter(j % 2, j, j - 1 if j else None) for j in range(depth)]
     return Messengers(bundles, (depth // 2, (depth + 1) // 2))
 
 
@@ -170,7 +179,7 @@ def act_on_acknowledgement(copies: int, acks: int) -> Messengers:
     """
     bundles = [Bundle(0, copies, None, "March at dawn")]
     if acks:
-        bundles.append(Bundle(1, acks, 0, "I have it"))
+        bundles.append(Bundle(1, acks, 0, "I have it", text="Got it"))
     return Messengers(bundles, (1, 1))
 
 
@@ -204,12 +213,10 @@ def messenger_plan(messages: Sequence[tuple[int, int]], marches: tuple[int, int]
         key = (sender, after)
         if number not in awaited and key in merged:
             bundle = merged[key]
-            old = bundles[bundle]
-            bundles[bundle] = Bundle(old.sender, old.copies + 1, old.after, old.words)
+            bundles[bundle] = replace(bundles[bundle], copies=bundles[bundle].copies + 1)
         else:
             bundle = len(bundles)
-            words = f"I have your {after}" if after else "March at dawn"
-            bundles.append(Bundle(sender, 1, bundle_of[after - 1] if after else None, words))
+            bundles.append(_letter(sender, after, bundle_of[after - 1] if after else None))
             if number not in awaited:
                 merged[key] = bundle
         bundle_of.append(bundle)

@@ -1,5 +1,6 @@
 """Lines that have several wordings, for several widths."""
 
+from tui.view._verdicts.toned import YOU, YOUR, joined
 from tui.view.panels.cells import cell_len
 
 CAMP_WIDTH = 26
@@ -11,3 +12,8 @@ Caption = tuple[str, ...]
 def wording_for(caption: Caption, width: int) -> str:
     """The first wording that fits, or else the last one."""
     return next((text for text in caption if cell_len(text) <= width), caption[-1])
+
+
+def check_title(checker: str, author: str, what: str) -> str:
+    """The title of a cross-check, such as "L2 checks your note:"."""
+    return joined(checker, " checks ", YOUR if author is YOU else f"{author}'s", f" {what}:")

@@ -13,6 +13,7 @@ from engine.orders import ORDERS
 from levels.given_names import given_name
 from levels.phrases import initial, join_names, number_word, shown
 from tui.view._verdicts.captions import Caption
+from tui.view._verdicts.toned import YOU, joined
 from tui.view.boards.visibility import Visibility, VisibleMessage
 
 Vote = tuple[int, str]
@@ -156,7 +157,7 @@ class Account(ABC):
 
     def label(self, process: int) -> str:
         """A process's name in the picture."""
-        return "you" if self.sight.seats == (process,) else self.sight.name(process)
+        return YOU if self.sight.seats == (process,) else self.sight.name(process)
 
     def names(self, *group: int) -> str:
         """The processes' names in a sentence."""
@@ -178,17 +179,17 @@ class Account(ABC):
     def listing(self, what: str, senders: Sequence[int], notes: dict[int, str]) -> Caption:
         """Senders with a note come first, because a note at the end seems to apply to the whole list."""
         senders = sorted(senders, key=lambda p: (self.label(p) == "you", not notes.get(p)))
-        labels = {p: self.label(p) + (f" ({notes[p]})" if notes.get(p) else "") for p in senders}
+        labels = {p: joined(self.label(p), f" ({notes[p]})" if notes.get(p) else "") for p in senders}
         alone = {0, *self.sight.seats, *filter(notes.get, senders)}
         ranges: list[str] = []
         for _, group in groupby(enumerate(senders), lambda at: (at[1] - at[0], at[1] in alone and (at[1],))):
             run = [labels[p] for _, p in group]
             ranges += [f"{run[0]}-{run[-1]}"] if run[2:] else run
         return (
-            f"{what} from {', '.join(labels.values())}",
-            f"{what} from {' '.join(labels.values())}",
-            f"{what} from {', '.join(ranges)}",
-            f"{what}: {' '.join(ranges)}",
+            joined(f"{what} from ", joined(*labels.values(), between=", ")),
+            joined(f"{what} from", *labels.values(), between=" "),
+            joined(f"{what} from ", joined(*ranges, between=", ")),
+            joined(f"{what}:", *ranges, between=" "),
             f"{len(senders)} {what}",
             f"{len(senders)} {initial(what)}",
         )

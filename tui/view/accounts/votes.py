@@ -5,7 +5,8 @@ from engine.orders import ATTACK, RETREAT
 from levels.given_names import given_name
 from levels.phrases import number_word, shown, upper
 from tui.view._missing_reports import missing_reports
-from tui.view._verdicts.captions import CAMP_WIDTH, Caption, wording_for
+from tui.view._verdicts.captions import CAMP_WIDTH, Caption, check_title, wording_for
+from tui.view._verdicts.toned import joined
 from tui.view.accounts.base import Account, Cause, Vote, score, tally
 from tui.view.boards.visibility import VisibleMessage
 
@@ -31,12 +32,11 @@ class Votes(Account):
         ballot = self._check(process)
         if ballot is None:
             return ""
-        whose = "your" if self.sight.seats == ballot.about[1:] else f"{self.label(ballot.about[1])}'s"
         reports = self.by_sender(_votes(process, ballot), missing_reports(self, process, ballot.about))
         lines = (wording_for(each, CAMP_WIDTH - 1) for each in reports)
-        title = f"{self.label(process)} checks {whose} note:"
+        title = check_title(self.label(process), self.label(ballot.about[1]), "note")
         result = f"{'tie' if ballot.tie else tally(ballot.votes)}, counts as {shown(ballot.result)}"
-        return "\n".join((title, *lines, result))
+        return joined(title, *lines, result, between="\n")
 
     def story(self) -> str:
         sight = self.sight

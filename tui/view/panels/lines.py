@@ -7,10 +7,9 @@ in terminal cells, not characters.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import pairwise
 from typing import Final, Literal
 
 from tui.view.panels.cells import cell_len, set_cell_size
@@ -21,21 +20,28 @@ Tone = Literal["plain", "muted", "gold", "attack", "retreat", "lie", "loyal", "n
 Span = tuple[str, str]
 InkLine = tuple[Span, ...]
 Place = tuple[int, int]
-"""A cursor position: a row and column of the body, not of the screen."""
+"""A cursor position: a row and column of the body, not of the screen.
+
+A board in columns only compares positions, so a row there can also be a tuple.
+"""
 
 
 _WORDS: Final = re.compile(r"\b(ATTACKS?|RETREATS?)\b")
-_LETTER: Final = re.compile(r"(?<![\w'\-])([AR])(?=$|[\s.,;:!†%)\]/])(?! +[a-z])")
-_NAMED_LETTER: Final = re.compile(r"(?<=: )(?<!Rule: )([AR])(?=\s)|(?<=[LGC\d] )([AR])(?=$|[\s.,;:!†%)\]])")
-_ARTICLE: Final = re.compile(r"A (?!(?:to|from|for|and|or|is)\b)(?:[a-z“\"]|[A-Z][a-z]|\d+-|RETREAT)")
+_INITIAL: Final = re.compile(r"(?<![\w'\-])[AR](?=$|[\s.,;:!†%)\]/])")
+_LAST_INITIAL: Final = re.compile(rf"{_INITIAL.pattern}(?! (?![AR]\b)[\w“\"])")
+"""An initial that ends its item, as in "L1 A, L2 R". No word follows it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A line of text in one tone. Orders in it get their own colours."""
+    """A line of text in one tone. Orders in it get their own colours.
+
+    If it `has_initials`, every A and R in it stands for an order, wherever it is.
+    """
 
     text: str
     tone: Tone = "plain"
+    has_initials: bool = field(default=False, compare=False, repr=False, kw_only=True)
 
 
 def width_of(line: Iterable[Span]) -> int:
@@ -56,22 +62,23 @@ def tone_of(text: str, otherwise: str = "plain") -> str:
     return otherwise
 
 
-@lru_cache(maxsize=512)
 def tint(text: str, style: str = "plain", *, letters: bool = True, following: str = "") -> InkLine:
     """Split text into spans, colouring the orders in it.
 
-    ATTACK and RETREAT are always coloured. A and R are coloured only where they cannot be words, so the article
-    "A" is left alone. `following` is the next line of a wrapped text, where the article's noun may be.
+    With `letters`, that includes an A or R that ends an item of a list or table. `following` is the next line
+    of a wrapped text.
     """
-    patterns = (_WORDS, _LETTER, _NAMED_LETTER) if letters else (_WORDS,)
-    hits = {match.span() for pattern in patterns for match in pattern.finditer(text)}
-    hits -= {(match.start(), match.start() + 1) for match in _ARTICLE.finditer(f"{text} {following.lstrip()}")}
+    return _tinted(text, style, _LAST_INITIAL if letters else None, f" {following.lstrip()}")
+
+
+@lru_cache(maxsize=512)
+def _tinted(text: str, style: str, initials: re.Pattern[str] | None, rest: str) -> InkLine:
+    found = (*_WORDS.finditer(text), *(initials.finditer(text + rest) if initials else ()))
+    hits = [each.span() for each in found if each.start() < len(text)]
     spans: list[Span] = []
     at = 0
     modifiers = " ".join(word for word in style.split() if word in ("bold", "under", "chosen"))
     for start, end in sorted(hits):
-        if start < at:
-            continue
         if start > at:
             spans.append((text[at:start], style))
         word = text[start:end]
@@ -148,18 +155,25 @@ def _tokens(text: str, width: int) -> list[str]:
 
 def wrap_tinted(text: str, width: int, style: str = "plain", *, letters: bool = True) -> list[InkLine]:
     """Word-wrap text and colour the orders in it."""
-    parts = pairwise([*wrap(text, width), ""])
-    return [tint(part, style, letters=letters, following=following) for part, following in parts]
+    return list(_wrapped(text, width, style, _LAST_INITIAL if letters else None))
+
+
+def _wrapped(text: str, width: int, style: str, initials: re.Pattern[str] | None) -> Iterator[InkLine]:
+    end = 0
+    for part in wrap(text, width):
+        end = text.find(part.strip(), end) + len(part.strip())
+        yield _tinted(part, style, initials, text[end : end + 3])
 
 
 def prose(line: Line, width: int, glyphs: Glyphs, *, letters: bool = True) -> list[InkLine]:
     """Wrap a line and style it with its tone."""
-    return list(_prose(spell(line.text, glyphs), line.tone, width, letters))
+    initials = _INITIAL if line.has_initials else _LAST_INITIAL
+    return list(_prose(spell(line.text, glyphs), line.tone, width, initials if letters else None))
 
 
 @lru_cache(maxsize=2048)
-def _prose(text: str, tone: Tone, width: int, letters: bool) -> tuple[InkLine, ...]:
-    return tuple(wrap_tinted(text, width, tone, letters=letters)) if text else ((),)
+def _prose(text: str, tone: Tone, width: int, initials: re.Pattern[str] | None) -> tuple[InkLine, ...]:
+    return tuple(_wrapped(text, width, tone, initials)) if text else ((),)
 
 
 def all_prose(lines: Sequence[Line], width: int, glyphs: Glyphs) -> list[InkLine]:

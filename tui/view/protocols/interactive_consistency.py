@@ -3,7 +3,8 @@
 from engine.ballot import Ballot
 from levels.phrases import shown
 from tui.view._missing_reports import missing_reports
-from tui.view._verdicts.captions import CAMP_WIDTH, Caption, wording_for
+from tui.view._verdicts.captions import CAMP_WIDTH, Caption, check_title, wording_for
+from tui.view._verdicts.toned import YOU, YOUR, joined
 from tui.view.accounts.base import Account, Cause, score, tally
 from tui.view.protocols.base import Presenter
 
@@ -33,11 +34,15 @@ class VectorAccount(Account):
             return ()
         (other,) = set(votes) - {process}
         name, silent = self.label(other), {t.receiver for t in mine if self.mishap(t)}
-        here = "silence counts as" if process in silent else "your vote here:"
-        relayed = ("your " if other not in silent else "") + votes[other]
+        here = "silence counts as" if process in silent else joined(YOUR, " vote here:")
+        relayed = votes[other] if other in silent else joined(YOUR, f" {votes[other]}")
         return (
-            (f"{here} {votes[process]}", f"you: {votes[process]}"),
-            (f"{name} passes on {relayed}", f"{name} relays {relayed}", f"{name}: {votes[other]}"),
+            (joined(here, f" {votes[process]}"), joined(YOU, f": {votes[process]}")),
+            (
+                joined(name, " passes on ", relayed),
+                joined(name, " relays ", relayed),
+                f"{name}: {votes[other]}",
+            ),
         )
 
     def reason(self, process: int) -> Caption:
@@ -53,8 +58,8 @@ class VectorAccount(Account):
         reports = zip((voter if p == process else p for p in ballot.voters), ballot.votes, strict=True)
         captions = self.by_sender(reports, missing_reports(self, process, ballot.about))
         lines = (wording_for(each, CAMP_WIDTH - 1) for each in captions)
-        title = f"{self.label(process)} checks {self._whose(self.label(voter))} vote:"
-        return "\n".join((title, *lines, f"tie, counts as {shown(ballot.result)}"))
+        title = check_title(self.label(process), self.label(voter), "vote")
+        return joined(title, *lines, f"tie, counts as {shown(ballot.result)}", between="\n")
 
     def cause(self) -> Cause | None:
         if not self.united or not all(map(self._vector, self.followers)):

@@ -5,6 +5,7 @@ from itertools import pairwise
 from engine.orders import ATTACK, ORDERS
 from levels.phrases import number_word, order_of, shown
 from tui.view._verdicts.captions import Caption
+from tui.view._verdicts.toned import YOUR, joined
 from tui.view.accounts.base import Account, Cause
 from tui.view.boards.visibility import VisibleMessage
 from tui.view.protocols.base import Presenter
@@ -24,7 +25,7 @@ class Seals(Account):
         missed = {order_of(e.payload): e.process for e in unpaid if e.peer == process}
         for order in sorted(missed.keys() - held):
             lines.append((f"no gold for {self.sight.name(missed[order])}'s {shown(order)}", "unpaid"))
-        lines += [(f"rejects your {shown(order)}", "rejected") for order in self._rejected(process)]
+        lines += [(joined("rejects ", YOUR, f" {shown(each)}"), "rejected") for each in self._rejected(process)]
         return tuple(lines)
 
     def rank(self, process: int) -> str:

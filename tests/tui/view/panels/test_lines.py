@@ -18,7 +18,6 @@ def coloured(text):
         ("C told me RETREAT", [("RETREAT", "retreat")]),
         ("L1 ATTACKS", [("ATTACKS", "attack")]),
         ("L1 A  L2 R†", [("A", "attack"), ("R", "retreat")]),
-        ("heard from C: A    honest: A to all", [("A", "attack"), ("A", "attack")]),
         ("R R A", [("R", "retreat"), ("R", "retreat"), ("A", "attack")]),
         ("A tie is RETREAT.", [("RETREAT", "retreat")]),
         ("It came. A letter is lost.", []),
@@ -31,6 +30,11 @@ def coloured(text):
 def test_orders_are_coloured_anywhere_but_articles_are_not(text, parts):
     assert coloured(text) == parts
     assert plain(tint(text)) == text
+
+
+def test_a_line_with_initials_has_them_coloured_before_words_too():
+    (line,) = all_prose([Line("heard from C: A    honest: A to all", has_initials=True)], 60, UNICODE)
+    assert [span for span in line if span[1] != "plain"] == [("A", "attack"), ("A", "attack")]
 
 
 def test_an_article_at_the_end_of_a_wrapped_line_is_not_an_order():

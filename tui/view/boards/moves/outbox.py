@@ -247,12 +247,13 @@ def _received_lines(
             yield Line(
                 f"{who}{'true' if sight.has_commander else 'own'} order: {order}    honest: {order} to all",
                 "muted",
+                has_initials=True,
             )
         elif len(truth) == 1:
             path, value = next(iter(truth.items()))
             order = initial(value)
             name = sight.name(path[-1])
-            yield Line(f"{who}heard from {name}: {order}    honest: {order} to all", "muted")
+            yield Line(f"{who}heard from {name}: {order}    honest: {order} to all", "muted", has_initials=True)
         elif truth:
             values = "  ".join(f"{sight.name(path[-1])} {initial(value)}" for path, value in truth.items())
             yield Line(f"{who}heard: {values}", "muted")

@@ -2,6 +2,8 @@
 
 import re
 from dataclasses import dataclass, field
+from itertools import groupby
+from operator import itemgetter
 from typing import NamedTuple
 
 from engine.orders import ATTACK
@@ -9,6 +11,7 @@ from levels.given_names import full_name, given_name
 from tui.view._verdicts.captions import CAMP_WIDTH as CAMP_WIDTH
 from tui.view._verdicts.captions import Caption as Caption
 from tui.view._verdicts.captions import wording_for as wording_for
+from tui.view._verdicts.toned import lines_of, tones_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.cells import cell_len
 from tui.view.panels.drawing import Drawing, Spot
@@ -170,14 +173,17 @@ class Picture:
         return lines[:most]
 
     def _caption(self, sheet: art.Siege, tent: Tent, caption: Caption, width: int) -> InkLine:
-        """Orders and decisions have their colours, and the player's names are gold."""
-        text = spell(_fitting(caption, width - 1, sheet), sheet.glyphs)
-        mine = "|".join(("your?", *(re.escape(each.name) for each in self.tents if each.tone == "gold")))
+        """A caption in its own tones. The names of the player's tents are gold."""
+        text = _fitting(caption, width - 1, sheet)
+        tones = list(tones_of(wording_for(caption, width - 1)))
+        for name in (each.name for each in self.tents if each.tone == "gold"):
+            for found in re.finditer(rf"\b{re.escape(name)}\b", text):
+                tones[found.start() : found.end()] = ["gold"] * len(name)
         style = tent.tone if tent.tone in ("gold", "lie") else "plain"
         spans: list[Span] = []
-        for at, part in enumerate(re.split(rf"\b({mine}|attacks?|retreats?)\b", text)):
-            tone = next((order for order in ("attack", "retreat") if part.startswith(order)), "gold")
-            spans += [(part, f"{tone} bold")] if at % 2 else tint(part, style)
+        for tone, letters in groupby(zip(text, [*tones, ""], strict=False), itemgetter(1)):
+            part = spell("".join(each for each, _ in letters), sheet.glyphs)
+            spans += [(part, f"{tone} bold")] if tone else tint(part, style)
         return tuple((part, f"{tone} chosen" if tent.marked else tone) for part, tone in spans)
 
     def _centre(self, sheet: art.Siege, gap: range, width: int) -> range:
@@ -206,7 +212,7 @@ class Picture:
         """The cross-check of a vote, or else the table of all votes, if it fits in `most` lines."""
         card: list[InkLine] = []
         if tent := next((tent for tent in self.tents if tent.cross_check), None):
-            card = [self._caption(sheet, tent, (line,), CAMP_WIDTH) for line in tent.cross_check.splitlines()]
+            card = [self._caption(sheet, tent, (line,), CAMP_WIDTH) for line in lines_of(tent.cross_check)]
         elif self.votes and not sheet.room.hides_table:
             card = self.votes.lines(self._links(sheet.room.cursor), most)
         return card if len(card) <= most and all(width_of(line) <= CAMP_WIDTH for line in card) else []

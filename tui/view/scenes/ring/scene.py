@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 
 from engine.cached import cached_property
 from levels.given_names import full_name
+from tui.view._verdicts.toned import YOU, joined
 from tui.view.panels.body import Body, RenderContext, Row
 from tui.view.panels.drawing import Drawing, Line
 from tui.view.panels.lines import Place, all_prose
@@ -18,6 +19,7 @@ RIDE, MARCH = 8, 5
 """The lengths in ticks of a round of letters, if there is time for it, and of the march."""
 MAX_RIDERS = 12
 _MAX_ROUNDS = 3
+_NOT_YOU = joined("cannot be ", YOU), joined("not ", YOU)
 
 
 @dataclass(frozen=True)
@@ -73,8 +75,8 @@ class Ring(Picture, Scene):
         tents, tent = list(self.tents), self.tents[cursor[0]]
         for at in set(range(len(tents))) - {seat for seat, _ in self.seats}:
             if tents[at].tone not in ("lie", "gold"):
-                tents[at] = tents[at]._replace(tone="muted", captions=(("cannot be you", "not you"),))
-        offer = ("be the traitor here" if self.army else "be the faulty one", "you?")
+                tents[at] = tents[at]._replace(tone="muted", captions=(_NOT_YOU,))
+        offer = ("be the traitor here" if self.army else "be the faulty one", joined(YOU, "?"))
         writes = "the orders" if tent.rank == "commander" else "his letters"
         captions = (offer, (f"and write {writes}", "")) if self.army else (offer,)
         tents[cursor[0]] = tent._replace(tone="gold", captions=captions, evidence=())

@@ -4,6 +4,7 @@ from engine.orders import ORDERS
 from levels.phrases import shown
 from tui.view._verdicts.evidence import account_of as account_of
 from tui.view._verdicts.evidence import is_army as is_army
+from tui.view._verdicts.toned import YOU, in_tone, joined
 from tui.view.accounts.base import Account
 from tui.view.boards.visibility import Visibility
 from tui.view.scenes.ring.picture import Caption, Tent
@@ -29,10 +30,10 @@ def _tent(account: Account, process: int, verdict: bool) -> Tent:
         faulty = "traitor" if is_army(sight) else "faulty"
         # The player writes no orders to their own traitors.
         told = () if sight.run.over or 0 in sight.seats else _told(account, process, 0, "was told")
-        captions = ((f"you, {faulty}" if mine else faulty,), *told)
+        captions = ((joined(YOU, f", {faulty}") if mine else faulty,), *told)
         return Tent(name, "gold" if mine else "lie", rank, captions)
     if kind == "unknown":
-        told = _told(account, sight.seats[0], process, "told you") if sight.seats else ()
+        told = _told(account, sight.seats[0], process, joined("told ", YOU)) if sight.seats else ()
         return Tent(name, "muted", rank, (), evidence=told)
     if kind == "crashed":
         return Tent(name, "muted", rank, (("crashed",),))
@@ -60,7 +61,7 @@ def _told(account: Account, receiver: int, sender: int, verb: str) -> DecisionRe
     letters = account.sight.messages_to.get(receiver, ()) if not account.sight.stepwise else ()
     last = min(account.rounds, account.sight.rounds_over) if account.sight.has_commander else 0
     order = next((t.order for t in letters if t.sender == sender and t.round <= last), "")
-    return ((f"{verb} {shown(order)}", shown(order)),) if order in ORDERS else ()
+    return ((joined(verb, f" {shown(order)}"), shown(order)),) if order in ORDERS else ()
 
 
 def _verdict(account: Account, process: int, order: str) -> DecisionReason:
@@ -72,7 +73,7 @@ def _verdict(account: Account, process: int, order: str) -> DecisionReason:
     if process in account.voted_out():
         verb = "is voted out"
     elif order and not sight.decided[process]:
-        verb = f"will {order}"
+        verb = joined("will ", in_tone(order, order))
     else:
-        verb = f"{order}s" if order else "waits forever"
-    return ((*(f"{reason} {verb}" for reason in account.reason(process)), verb),)
+        verb = in_tone(f"{order}s", order) if order else "waits forever"
+    return ((*(joined(reason, " ", verb) for reason in account.reason(process)), verb),)
