@@ -118,9 +118,5 @@ class PlanTask(TaskTables):
         "tents, or builds this world beside the one before it. With `oracle`, “tents” shows an army that is "
         "too small in its tents, without the three worlds.",
     )
-    text: _Remarks | None = Field(
-        None,
-        description="With an overview, a remark after a failure: `too_few` if the army is too small for its "
-        "traitors, and `no_lies` if the player has told no lie to the judge `stories`.",
-    )
+    text: _Remarks | None = Field(None, description="[Remarks on a failure](#remarks).")
     knob: tuple[Knob, ...] = Field((), max_length=40, description="The settings that the player can change.")

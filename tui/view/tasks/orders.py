@@ -200,14 +200,15 @@ def _ending(task: StandingOrders, now: OrdersState) -> str:
     return f"{text} Still to find: {join_names(left)}."
 
 
-def _with_removed(story: str, lines: Sequence[str]) -> str:
-    """The story, and as many of the removed lines as it has room for. The others are counted."""
+def _with_removed(night: Night, lines: Sequence[str]) -> str:
+    """The story, and as many of the removed lines as there is room for beside the rule."""
+    story = f"{night.story} {night.removed}"
     for named in range(min(_MOST_NAMED, len(lines)), 0, -1):
         others = [f"{len(lines) - named} more"] if lines[named:] else []
         text = f"{story} Gone: {join_names([*lines[:named], *others])}."
-        if len(text.split()) <= _MOST_WORDS:
+        if len(f"{text} {night.rule}".split()) <= _MOST_WORDS:
             return text
-    return f"{story} Gone: {count(len(lines), 'line')}."
+    return story
 
 
 def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
@@ -216,7 +217,7 @@ def _story(task: StandingOrders, now: OrdersState, run: Run | None) -> str:
     kept = (block for block in night.open if block not in night.given)
     gone = (line for block in kept for line in task.inherited[block] if line.card not in night.hand)
     removed = list(dict.fromkeys(f"“{night.text(line)}”" for line in gone))
-    story = _with_removed(f"{night.story} {night.removed}", removed) if removed else night.story
+    story = _with_removed(night, removed) if removed else night.story
     if now.phase in ("invited", "attacking"):
         # The invitation of a night that is won by attacking only repeats its goal.
         is_told = starts_drafted(night) or night.attack in (None, story, f"{night.goal}.")
