@@ -12,6 +12,11 @@ from tui.view.panels.lines import InkLine, tint, tone_of
 MIN_TENTS = 5
 """In a smaller army, the lines below the tents say as much as the table."""
 
+_LEGEND: InkLine = (
+    ("A", "attack"), (" ", "muted"), ("ATTACK", "attack bold"), (", ", "muted"),
+    ("R", "retreat"), (" ", "muted"), ("RETREAT", "retreat bold"),
+)  # fmt: skip
+
 
 class VoteTable(NamedTuple):
     """`columns` maps each tent to its votes by sender. A vote that is not known yet is ""."""
@@ -37,7 +42,7 @@ class VoteTable(NamedTuple):
         for order in ORDERS if counted else ():
             counts = ((f" {each.count(order)} ", order) if all(each) else _cell("", False) for each in notes)
             lines.append((*tint(f"loyal {initial(order)} ", "muted"), *counts))
-        return lines + ([tint("A ATTACK, R RETREAT", "muted")] if len(lines) < most else [])
+        return lines + ([_LEGEND] if len(lines) < most else [])
 
 
 def _cell(vote: str | None, selected: bool) -> tuple[str, str]:
