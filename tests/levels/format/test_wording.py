@@ -114,6 +114,7 @@ SAMPLES = (
 )
 SLOW_SAMPLES = (
     "the-forgery",
+    "seventh-general",
     "long-lunch",
     "two-traitors",
     "flight-computers",

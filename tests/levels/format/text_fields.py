@@ -33,6 +33,7 @@ WORDING = fields(
     Goal="do done",
     Claim="question",
     ClaimText="rules",
+    _Remarks="too_few no_lies",
     Hall="question",
     HallOption="says",
     Repair="says",
