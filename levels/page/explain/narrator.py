@@ -7,6 +7,7 @@ from itertools import groupby
 from operator import itemgetter
 
 from engine.cached import cached_property
+from engine.checker._abbreviations import abbreviated
 from engine.checker._readable import readable
 from engine.checker.parse._sharing.nodes import SHARING
 from engine.checker.parse.syntax import CodeError
@@ -32,6 +33,7 @@ from levels.page.explain.servers import Servers
 from levels.page.explain.story import CALM, DEATH, HEAL, PARTITION, ROUND, Scene, Sent, Story
 
 _MAX_ERASED = 3
+_MAX_ITEMS = 24
 _MAX_CONSEQUENCE = 400
 _MAX_ACTION = 200
 _MAX_CHANGED = 50
@@ -139,6 +141,8 @@ class Narrator:
         the variable in `places`.
         """
         story, value = self.story, scene.lines[at].assigned[name]
+        if isinstance(value, tuple | frozenset | dict) and len(value) > _MAX_ITEMS:
+            return f"{name} = {abbreviated(value)} ({len(value):,} items)"
         if not story.trace.world.setup.has_seals:
             return f"{name} = {readable(value)}"
         if any(name in scene.lines[each].assigned for each in places if each > at):

@@ -15,7 +15,7 @@ from levels.page.explain._why.answers import Finding, Part
 from levels.page.explain._why.dataflow import all_inputs
 from levels.page.explain._why.goals import living
 from levels.page.explain._why.histories import effect
-from levels.page.explain._why.omissions import blocked_lines, obstacle, skipped
+from levels.page.explain._why.omissions import blocked_lines, obstacle, skipped, why_idle
 from levels.page.explain._why.parts import events_of
 from levels.page.explain._why.paths import keys_of, lookup
 from levels.page.explain._why.phrases import Phrases, finding, indented, joined, steps_named
@@ -40,6 +40,8 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
     if not (letters := record.letters.get(last)):
         return []
     step, kind = record.step_of(last), letters[0].envelope.letter.kind
+    if _has_got_through(say, process, kind, missing.process):
+        return []
     sites = tuple(each for each in retries[process] if each.may_send(kind))
     later = Never(process, sites, f"send {kind} again", range(step.number + 1, END))
     sent = f"{say.names[process]} sends its last {kind} in ", Part(f"step {step.number}", Ran(last))
@@ -47,6 +49,28 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
     reasons = [*undone(say, tests), *skipped(say, later, END)]
     reasons += list(last_timer(say, process, reasons))
     return [finding(sent, ", and ", Part("then no more", later), ".", step=step.number), *indented(reasons)]
+
+
+def _has_got_through(say: Phrases, sender: int, kind: str, waiting: int) -> bool:
+    """Whether the waiting process has read and answered all that a sender retries. More would not help."""
+    sent = [e for step in say.record.steps_of(sender) for e in step.sent if e.envelope.letter.kind == kind]
+    answered = {e.envelope for e in sent if any(step.process == waiting and step.sent for step in e.arrivals)}
+    return all(each.envelope in answered for each in sent)
+
+
+def shelved_request(say: Phrases, process: int, ticket: object) -> list[Finding]:
+    """Say what stops a server that gets a request from sending anything for it, or starting a timer."""
+    record = say.record
+    asked = [each for each in record.steps_of(process) if each.call and each.call.values[0] == ticket]
+    if not asked or any(each.crashed or list(record.commands(each)) for each in asked):
+        return []
+    sites = tuple(each for each in record.sites(process) if each.command == "send")
+    never = Never(process, sites, "send anything", range(asked[-1].number, asked[-1].number + 1))
+    if not (tests := [each.tests[-1] for each in blocked_lines(say, never)]):
+        return []
+    last = max(tests, key=lambda each: each.time)
+    gets = f"{say.names[process]} gets that request in ", steps_named(asked[-1:]), ", and sends nothing: "
+    return [finding(gets, why_idle(say, last), ".", step=asked[-1].number, line=last.line)]
 
 
 def _leading_to(say: Phrases, missing: Never) -> dict[int, list[Site]]:

@@ -36,7 +36,7 @@ from levels.page.explain._why.questions import END, Differ, Never, Ran, Value
 from levels.page.explain._why.recoveries import bad_recovery
 from levels.page.explain._why.reversals import lost_entry, setbacks
 from levels.page.explain._why.statements import copied_seals, statement, test_of, with_values
-from levels.page.explain._why.stoppages import stoppage
+from levels.page.explain._why.stoppages import shelved_request, stoppage
 from levels.page.explain._why.waits import dead_senders, missing_messages
 from levels.page.explain.clients import ClientView
 from levels.page.explain.story import Scene
@@ -184,6 +184,9 @@ def _stall(say: Phrases, says: Template) -> Summary:
     else:
         dead = () if senders or found.stoppage else dead_senders(say, first)
         found.findings = [*dead, *own, *senders, *idle]
+    if missing.ticket is not None and not (found.stoppage or any(each.step for each in senders)):
+        shelved = shelved_request(say, first.process, missing.ticket)
+        found.findings[:0] = (each for each in shelved if each.line not in {e.line for e in own})
     if calls := given_by_others(record, says, first.process):
         callers = [Part(say.names[record.step_of(each).process], Ran(each)) for each in calls]
         fact = f"{say.action(calls[0])[1]} is called by ", joined(callers), f", but not by {who}."

@@ -155,6 +155,8 @@ def _conditions(say: Phrases, question: Never, receiver: int) -> Iterator[Findin
     """The last conditions that block a question's lines, after any change that has made one do so."""
     blocked = list[Blocked]()
     for line in blocked_lines(say, question):
+        if line.ran and not is_answer(line.site) and _when(say, line.ran[-1]) > _when(say, line.tests[-1]):
+            continue  # It does run in the end, but writes to somebody else.
         answers = {e.ancestry[0] for e in question.sites if e.line == line.site.line and is_answer(e)}
         if tests := [e for e in line.tests if e.site.ancestry[0] not in answers or _asker(say, e) == receiver]:
             blocked.append(line._replace(tests=tests))
@@ -169,7 +171,10 @@ def _conditions(say: Phrases, question: Never, receiver: int) -> Iterator[Findin
         last = blocked[-1].tests[-1]
         own = [each for each in blocked if each.tests[-1].recording is not last.recording or not last.outcome]
         lines = {each.tests[-1]: each for each in (*own, blocked[-1])}
-        yield from (obstacle(say, each) for each in list(lines.values())[-_MAX_LINES:])
+        shown = list(lines.values())[-_MAX_LINES:]
+        # The latest step comes first, since a long opening is cut at its end.
+        shown.sort(key=lambda each: -_when(say, each.tests[-1])[0])
+        yield from (obstacle(say, each) for each in shown)
 
 
 def _asker(say: Phrases, execution: Execution) -> int | None:

@@ -2,6 +2,8 @@
 
 import re
 from functools import cache
+from itertools import takewhile
+from pathlib import Path
 from textwrap import wrap
 
 import pytest
@@ -224,3 +226,30 @@ def test_a_series_of_requests_is_summed_up_before_the_first_question(period):
     assert any("more requests run the same lines" in each for each in paragraphs)
     assert narrator_of(ruling).conflict.count("Ticket") <= 3
     assert_is_true(narrator_of(ruling))
+
+
+@pytest.mark.parametrize(
+    ("name", "cause", "distraction"),
+    [
+        ("first-page-wrong-dedup-key", "`key not in ledger` is false", "sends its last BILL"),
+        ("the-audit-wrong-report-to-sender", "sends REPORT(audit=47, coins=0) to Pisa", "markers[audit]"),
+        soak("chronicle-wrong-stays-busy", "sends nothing: in line 27, `ballot == 0` is false", "sends no "),
+        soak("town-crier-wrong-amplify-threshold", "`votes > 2` is false", "echoes.values()"),
+    ],
+)
+def test_an_opening_names_the_condition_that_still_matters_and_not_an_ordinary_wait(name, cause, distraction):
+    text = (Path(__file__).with_name("misleading") / f"{name}.txt").read_text(encoding="utf-8")
+    parts = report(ruling_on(name, text), why=())
+    opening = " ".join(takewhile(lambda each: isinstance(each, str), parts))
+    assert cause in opening
+    assert distraction not in opening
+    assert_is_true(narrator_of(ruling_on(name, text)))
+
+
+def test_a_step_abbreviates_a_collection_with_many_items():
+    text = SENDS_ONCE.replace("    ballots = {}\n", "    ballots = {}\n    junk = []\n", 1)
+    steps = everything(
+        told("treaty", text.replace("on start():\n", "on start():\n    junk = list(range(100))\n"))
+    )
+    assert "(100 items)" in steps
+    assert "50, 51" not in steps
