@@ -85,8 +85,7 @@ class _Reader:
                 refuse((*path, name), f"a block holds at most {MAX_LINES} lines: join some cards into one")
             for at, text in enumerate(texts):
                 id_, _, setting = (part.strip() for part in text.partition(":"))
-                fitting = [each for each, card in cards.items() if block in card.blocks]
-                settings = cards[known(id_, fitting, "card", (*path, name, at))].settings
+                settings = self._card_for(block, id_, cards, (*path, name, at)).settings
                 if setting not in settings and (setting or exact):
                     choices = " or ".join(f"“{id_}: {each}”" if each else f"“{id_}”" for each in settings)
                     refuse((*path, name, at), f"write {choices}")
@@ -95,6 +94,17 @@ class _Reader:
                 )
             blocks[block] = tuple(lines)
         return blocks
+
+    def _card_for(self, block: Block, id_: str, dealt: Mapping[str, Card], path: Path) -> Card:
+        self._require_dealt(id_, dealt, path, "add it to this night's “new”")
+        if id_ in dealt and block not in dealt[id_].blocks:
+            places = " or ".join(f"“{each}”" for each in dealt[id_].blocks)
+            refuse(path, f"the card “{id_}” does not fit “{block}”: put it in {places}")
+        return dealt[known(id_, [each for each, card in dealt.items() if block in card.blocks], "card", path)]
+
+    def _require_dealt(self, id_: str, dealt: Collection[str], path: Path, remedy: str) -> None:
+        if id_ in self._file.cards and id_ not in dealt:
+            refuse(path, f"the player has not been dealt the card “{id_}”, or it is retired: {remedy}")
 
     def _lines(
         self, table: OrdersTable, cards: Mapping[str, Card], path: Path
@@ -157,6 +167,8 @@ class _Reader:
                 before, cards[id_] = cards[known(id_, cards, "card", place)], defined.card(card, place)
                 if len(cards[id_].settings) < (count := len(before.settings)):
                     refuse(place, f"the player's lines may use any of its {count} settings: keep as many")
+            for id_ in table.retire:
+                self._require_dealt(id_, hand, (*path, "retire"), "remove it here")
             retired = [known(id_, hand, "card", (*path, "retire")) for id_ in table.retire]
             hand = [id_ for id_ in hand if id_ not in retired]
             hand += (known(id_, cards, "card", (*path, "new")) for id_ in table.new)

@@ -42,7 +42,7 @@ CLERK = Block("server", "PAY")
         ("Rider {it} has", "Rider {it has", "a brace has no partner"),
         ('["forget", "last"', '["forgot", "last"', "did you mean “forget”?"),
         ('["compare: equal to"', '["compare"', "write “compare: equal to” or “compare: below”"),
-        ('start" = ["ask", "turn"]', 'start" = ["ask", "pay"]', "there is no card “pay” here"),
+        ('start" = ["ask", "turn"]', 'start" = ["ask", "pay"]', "“client.start”: put it in “server.PAY”"),
         (', victims = ["Clerk"]', "", "say who may crash"),
         ('victims = ["Clerk"]', 'victims = ["Clark"]', "did you mean “Clerk”?"),
         ('captures = "any" }]', "capture = 1 }]", "captures"),
@@ -57,6 +57,15 @@ def test_a_mistake_is_reported_at_its_line_with_a_remedy(old, new, message):
         "old-paymaster.toml",
         TEXTS["old-paymaster"].split(old)[0].count("\n") + 1,
     )
+
+
+def test_a_card_that_exists_but_was_not_dealt_is_called_that():
+    with pytest.raises(LevelErrors) as caught:
+        nights_in(source("old-paymaster", '["forget", "last"', '["last"'))
+    [error] = caught.value.errors
+    assert error.message.startswith("the player has not been dealt the card “forget”")
+    assert error.message.endswith("add it to this night's “new”")
+    assert "forget" in error.source_line
 
 
 @pytest.mark.sample(every=3)
