@@ -39,7 +39,7 @@ _OF_STEP: Final = {"cards": CARD, "ran": CARD, "event": EVENT, "sent": EVENT, "w
 
 
 class Doubt(Problem):
-    """A text that looks misspelt, but that the code could also build from parts."""
+    """A likely mistake that is only a warning, such as a misspelt text that the code could build from parts."""
 
 
 def unknown_names(nights: Sequence[Night]) -> Iterator[Problem]:
@@ -186,9 +186,12 @@ class _Reader:
                 )
         for one, other in _compared(node):
             meaning = self.meaning(one, scope)
-            if isinstance(meaning, Process) and (literals(other) or self.meaning(other, scope) == NAME):
+            if isinstance(meaning, Process):
                 message = f"“{ast.unparse(one)}” is a process, which never equals a name: add .name to it"
-                yield Problem((), message)
+                if literals(other) or self.meaning(other, scope) == NAME:
+                    yield Problem((), message)
+                elif isinstance(other, ast.Attribute) and isinstance(self.meaning(other.value, scope), Process):
+                    yield Doubt((), message)  # Released levels may do this, so it is only a warning.
             for text in literals(other):
                 if isinstance(meaning, str) and meaning in self.known:
                     yield from (Problem((), each) for each in _unknown(text, self.known[meaning], meaning))

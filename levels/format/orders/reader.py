@@ -157,10 +157,7 @@ class _Reader:
         last: Night | None = None
         for at, (table, paths) in enumerate(self._inherited()):
             path = ("night", at)
-            has_enemy = table.faults or (table.rule and table.enemies)
-            if not (table.goal and table.cast and table.goals and has_enemy and table.open):
-                needs = "faults" if LevelFormat(file.format).has_fault_tables else "rule, enemies"
-                refuse(path, f"this night needs goal, cast, goals, {needs} and open: add them")
+            _check_required(table, file, path)
             _check_way_to_win(table, file, path)
             for id_, card in table.cards.items():
                 place = (*path, "cards", id_)
@@ -293,6 +290,14 @@ def _sections(table: OutcomeTable) -> tuple[str, ...]:
     for row in table.row:
         titles += [row.section] if row.section else titles[-1:]
     return tuple(titles)
+
+
+def _check_required(table: NightTable, file: OrdersFile, path: Path) -> None:
+    enemy = "faults (write {} for none)" if LevelFormat(file.format).has_fault_tables else "rule and enemies"
+    keys: dict[str, object] = {"goal": table.goal, "cast": table.cast, "goals": table.goals, "open": table.open}
+    keys[enemy] = table.faults or (table.rule and table.enemies)
+    if missing := [key for key, value in keys.items() if not value]:
+        refuse(path, f"this night needs more keys: add {', '.join(missing)}")
 
 
 def _check_way_to_win(table: NightTable, file: OrdersFile, path: Path) -> None:

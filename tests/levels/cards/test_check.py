@@ -179,6 +179,13 @@ def test_an_unknown_name_is_an_error_in_format_2_and_a_warning_in_format_1(check
 
 
 @pytest.mark.soak
+def test_a_process_that_is_compared_with_a_variable_gets_a_warning(check):
+    code, output = check(changed(when("Anna.sure == Bruno"), format=2))
+    assert code == 0
+    assert "warning: line 32: “Bruno” is a process, which never equals a name: add .name to it" in output
+
+
+@pytest.mark.soak
 def test_a_part_that_never_applies_is_only_a_warning(check):
     code, output = check(changed(when("step.early"), format=2), "--format", "json")
     assert code == 0
