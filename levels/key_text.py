@@ -1,6 +1,7 @@
 """Key placeholders in texts: `{undo}` stands for the key of the command with that ID.
 
-`{Undo}` starts a sentence, and `{pointing}` marks a clause about the cursor. Other braces are ordinary text.
+`{Undo}` starts a sentence, and `{pointing}` marks a clause about the cursor. Before a key, `{press}` is the
+verb, which plain mode replaces. Other braces are ordinary text.
 """
 
 import re
@@ -55,6 +56,8 @@ def fill_keys(text: str, keys: Mapping[str, str] = DEFAULT_KEYS) -> str:
 
     def name(found: re.Match[str]) -> str:
         key = keys.get(found[1].lower(), found[0])
+        if found[1].lower() == "press":
+            key = keys.get("press", "press") if _PLACEHOLDER.match(found.string, found.end() + 1) else found[0]
         # A single letter is never capitalised: U is not the same key as u.
         return key[0].upper() + key[1:] if found[1][0].isupper() and len(key.split()[0]) > 1 else key
 

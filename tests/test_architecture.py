@@ -228,6 +228,12 @@ def test_no_module_searches_the_text_of_another(sources):
     assert not found
 
 
+def test_no_text_that_plain_mode_prints_relies_on_its_verb_being_replaced(sources):
+    files = (each for each in sources if each.as_posix().startswith(("levels/", "tui/view/", "tui/plain/")))
+    texts = ((file, node.value) for file in files for node in sources[file] if isinstance(node, ast.Constant))
+    assert not [each for each in texts if re.search(r"\b[Pp]ress \{", str(each[1]))]
+
+
 @pytest.mark.parametrize(
     ("code", "is_found"),
     [

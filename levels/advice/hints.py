@@ -227,7 +227,7 @@ def _default(choice: Choice) -> str | None:
 
 def _send(reminder: str) -> str:
     """The hint for complete drafts. A single choice is named again, since the cursor may have left it."""
-    return KeyText(f"{reminder} Now press {{act}} to make your move.")
+    return KeyText(f"{reminder} Now {{press}} {{act}} to make your move.")
 
 
 # The goal cannot be reached.
@@ -273,5 +273,5 @@ def _lost_text(asked: HintContext, tier: Tier) -> str:
         where = f" The losing move was “{asked.back}”." if asked.back else ""
         return f"You can no longer win from here.{where}"
     if not asked.returns:
-        return KeyText("Press {restart} to restart this stage: nothing else undoes the losing move.")
-    return KeyText("Press {undo} until the losing move is taken back, then ask for a hint again.")
+        return KeyText("{Press} {restart} to restart this stage: nothing else undoes the losing move.")
+    return KeyText("{Press} {undo} until the losing move is taken back, then ask for a hint again.")

@@ -148,7 +148,7 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     if not home.student:
         message = KeyText(
             f"{message} It has no student ID: set one with strategikon whoami ID, "
-            "then press {hand-in} or run export again."
+            "then {press} {hand-in} or run export again."
         )
     total = f"Total: {out_of(sum(mark.points for mark, _ in marks.values()), pack.max_points)} points"
     counted = attempts | {id: _counted(*each) for id, each in marks.items()}

@@ -197,7 +197,7 @@ def next_change(position: Position, limits: SearchLimits) -> str:
     if solution.verdict != "winnable" or solution.run is None:
         return ""
     if turns.judge(answers.run).reached:
-        return KeyText("There is nothing more to change. Press {act} to run it.")
+        return KeyText("There is nothing more to change. {Press} {act} to run it.")
     wanted = _made(position, solution.run)
     wrong = (
         each for key, each in wanted.items() if key in answers.open and answers.open[key].label != each.label

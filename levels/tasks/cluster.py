@@ -280,7 +280,7 @@ class Cluster(Task[State]):
             return Hint(1, "A leader needs a majority of all servers, both to be elected and to commit.")
         line = explore(run, lambda end: bool(self.judge(end, over=True).reached)).witness
         if line is None and run.picks:
-            return Hint(tier, KeyText("You can no longer win from here. Press {undo} to take back a move."))
+            return Hint(tier, KeyText("You can no longer win from here. {Press} {undo} to take back a move."))
         if line is None or run.over:
             return Hint(tier, "You are done." if line else "Nobody can reach this goal.")
         moves = line.now.picks[len(run.picks) :]

@@ -408,12 +408,14 @@ class StandingOrders(Task[OrdersState]):
         if now.phase == "won":
             return Hint(tier, "You are done.", free=True)
         if now.phase == "invited":
-            return _run_hint(tier, f"Press {{act}} to watch a quiet run. Then play {self.night.words.enemy}.")
+            return _run_hint(
+                tier, f"{{Press}} {{act}} to watch a quiet run. Then play {self.night.words.enemy}."
+            )
         if self._attack_works(now):
-            return _run_hint(tier, "These letters work. Press {act} to send them.")
+            return _run_hint(tier, "These letters work. {Press} {act} to send them.")
         if self.may_claim(now):
             claim = "no attack can work" if self.night.futile else "no orders can hold"
-            text = KeyText(f"If you think that {claim}, say so. Press {{no-orders}}.")
+            text = KeyText(f"If you think that {claim}, say so. {{Press}} {{no-orders}}.")
             return Hint(tier, text, place=0, label=CLAIM.label, free=True)
         attack = self.verdicts(now.orders).attack
         if now.phase == "attacking" and now.trace and attack:
@@ -422,18 +424,18 @@ class StandingOrders(Task[OrdersState]):
             if isinstance(trick := self._best(now), Trick):
                 advice = f"In {moment(now.trace, trick.at)}: {trick.text(self.night, now.trace)}."
                 return Hint(tier, advice, place=0, label=trick.label, free=True)
-            return _run_hint(tier, "Press {act} to send this attack, and see what happens.")
+            return _run_hint(tier, "{Press} {act} to send this attack, and see what happens.")
         is_cause = tier == 1 and attack and not (self.night.impossible or self.shortening)
         if is_cause or not self._knows_a_way(now):  # The cause needs no search for a solution.
             return self._hint_from_failure(attack, tier)
         if self.night.impossible:
             edit = edit_towards(self.night, now.orders, self._aim(now))
-            advice = "Press {act} to run these orders."
+            advice = "{Press} {act} to run these orders."
         elif self.shortening and self._is_too_long(now.orders):
             edit, advice = edit_towards(self.night, now.orders, self.night.solution), ""
         else:
             edit = next_edit(self.night, now.orders, self._wins)
-            advice = "These orders hold. Press {act} to run them."
+            advice = "These orders hold. {Press} {act} to run them."
         if edit is None:
             return _run_hint(tier, advice)
         if tier == 3:

@@ -15,11 +15,13 @@ _TYPED: Final = {
 KEY_WORDS: Final = {
     **DEFAULT_KEYS,
     **{id: f'"{word}"' for id, word in _TYPED.items()},
+    "press": "type",
     "cycle": "a number",
     "left-right": "numbers",
 }
 
 _PRESS: Final = re.compile(r"\b([Pp])ress(?= \{[a-z-]+\})")
+"""The verb before a key in a level's text. The game's own texts have the placeholder `{press}` instead."""
 
 
 def with_words(text: str) -> str:

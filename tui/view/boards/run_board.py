@@ -73,7 +73,7 @@ def seat_panels(sight: Visibility) -> ChoicePanels:
     if sight.seats:
         status = f"You are {join_names([sight.name(p) for p in sight.seats])}: choose the next tent."
     if drafted:
-        status = KeyText(f"Press {{act}} to take {drafted}'s tent.")
+        status = KeyText(f"{{Press}} {{act}} to take {drafted}'s tent.")
     vote_panel = votes.panel(sight) if sight.viewers is None else None
     return [decision.seats(sight), vote_panel, goal.panel(snapshot, sight)], status
 
@@ -100,10 +100,10 @@ def decision_panels(sight: Visibility) -> ChoicePanels:
         choice.subject.kind == "decision" and p in snapshot.drafts for p, choice in enumerate(snapshot.batch)
     )
     status = KeyText(
-        "All letters are in. Choose {letter-attack} (attack) or {letter-retreat} (retreat), then press {act}."
+        "All letters are in. Choose {letter-attack} (attack) or {letter-retreat} (retreat), then {press} {act}."
     )
     if drafted:
-        status = KeyText("Press {act} to confirm your decision.")
+        status = KeyText("{Press} {act} to confirm your decision.")
     # With three generals, or generals who misread each other, messages reveal nothing about who is a traitor.
     misread = sight.model.faults.roads.mirrored
     suspicious = sight.model.machine.processes > 3 and sight.viewers is not None and not misread

@@ -16,7 +16,7 @@ from tui.view.panels.grid import Cell, Grid, GridRow
 
 HELP = KeyText(
     "Each row is one general's report of what the others told him. Under each column is its majority: A, R, "
-    "or = for a tie. Fill in the blanks, then press {act} to check them."
+    "or = for a tie. Fill in the blanks, then {press} {act} to check them."
 )
 BALLOT_HELP = KeyText(
     "The votes that this tent counts, one for each lieutenant: what he says he was told. Fill in what is "

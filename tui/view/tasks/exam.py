@@ -29,7 +29,7 @@ from tui.view.scenes.sketch import Sketch
 
 QUESTION_HELP = "Everything you need to answer. The correct answers are shown at the end."
 ANSWER_HELP = KeyText(
-    "{pointing}The arrows select an answer and {act} marks it. Press {act} again to submit it. "
+    "{pointing}The arrows select an answer and {act} marks it. {Press} {act} again to submit it. "
     "You get one try for each question."
 )
 ANSWERS_HELP = "Your answers, the right ones, and why they are right."

@@ -290,7 +290,9 @@ def status(sight: Visibility) -> str:
     names = join_names([sight.name(p) for p in senders])
     verb = "writes" if len(senders) == 1 else "write"
     letters = plural(len(sight.scene.batch), "letter")
-    return brief(KeyText(f"{upper(names)} {verb} {letters}. Choose what to say, then press {{act}} to send."))
+    return brief(
+        KeyText(f"{upper(names)} {verb} {letters}. Choose what to say, then {{press}} {{act}} to send.")
+    )
 
 
 def brief(text: str, most: int = 150) -> str:

@@ -228,10 +228,10 @@ def status(sight: Visibility) -> str:
     if not batch:
         if sight.run.over:
             return "The run is over."
-        return KeyText("You have nothing to choose. Press {act} to continue.")
+        return KeyText("You have nothing to choose. {Press} {act} to continue.")
     kinds = {choice.subject.kind for choice in batch}
     if kinds == {"delivery"}:
-        return KeyText("Choose what happens next, then press {act}.")
+        return KeyText("Choose what happens next, then {press} {act}.")
     if kinds == {"word"}:
         return tricks.status(sight) or outbox.status(sight)
     if kinds == {"fate"}:
@@ -242,7 +242,7 @@ def status(sight: Visibility) -> str:
     if falls.fits(sight):
         return falls.STATUS
     if kinds == {"crash"}:
-        return KeyText("Choose who crashes and who gets his last letters, then press {act}.")
+        return KeyText("Choose who crashes and who gets his last letters, then {press} {act}.")
     if len(batch) == 1:
-        return brief(KeyText(f"{format_sentence(batch[0].subject.text)} Choose, then press {{act}}."))
-    return KeyText("Make your choices, then press {act}.")
+        return brief(KeyText(f"{format_sentence(batch[0].subject.text)} Choose, then {{press}} {{act}}."))
+    return KeyText("Make your choices, then {press} {act}.")

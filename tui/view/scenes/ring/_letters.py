@@ -73,7 +73,7 @@ def _way_back(choice: Choice) -> str:
     truth = choice.option(None).label
     if truth not in ORDERS or all(option.label != NOTHING for option in choice.options):
         return ""
-    return KeyText(f"Press {{letter-{truth}}} to take this lie back. Sending nothing is also a lie.")
+    return KeyText(f"{{Press}} {{letter-{truth}}} to take this lie back. Sending nothing is also a lie.")
 
 
 def _written(sight: Visibility, choice: Choice, slot: Slot | None, row: Row, signed: str) -> _Wording:
