@@ -171,8 +171,34 @@ def _is_student(table: Table, row: Row) -> bool:
     return len(table.columns) == 1 or sum(map(bool, row.cells)) > 1 or not _REMARK.search(known[0])
 
 
+def _header_doubt(table: Table) -> str:
+    """A warning if a list of one column may have lost a student to its header, or gained its header as one."""
+    header, (first, *others) = table.header, table.rows
+    if any(sum(map(bool, row.cells)) > 1 for row in (header, *table.rows)):
+        return ""
+    if header.cells:
+        if header.line == 1 and "sid" not in table.columns:  # Sid is also a name.
+            return ""
+        return (
+            f"warning: line {header.line}, “{''.join(header.cells)}”, is read as the header, so only the lines "
+            "below it count. If it is a student, add a first line that says “id”"
+        )
+    is_numbered = "0" in _shape(first[0]) and any(_shape(first[0]) == _shape(row[0]) for row in others)
+    if is_numbered or "@" in first[0] or not _is_student(table, first):
+        return ""
+    return (
+        f"warning: line {first.line}, “{first[0][:60]}”, counts as a student. If it is a header, change it to "
+        "“id”; otherwise, add such a line above it"
+    )
+
+
+def _shape(text: str) -> str:
+    """The pattern of an ID, such as "a0" for both s123 and ab7."""
+    return re.sub(r"\d+", "0", re.sub(r"[^\W\d]+", "a", text))
+
+
 def _roster(file: str, table: Table) -> Roster:
-    notes = [table.note] if table.note else []
+    notes = [each for each in (table.note, _header_doubt(table)) if each]
     above: list[Row] = []
     rows: list[Row] = []
     canvas = table.kind == "canvas"

@@ -157,6 +157,26 @@ def test_bare_ids_need_no_header_and_bare_names_serve_as_ids(tmp_path):
     ]
 
 
+@pytest.mark.parametrize(
+    ("content", "warning"),
+    [
+        ("Studierende\nada\nzoe\n", "line 1, “Studierende”, counts as a student. If it is a header"),
+        ("Uni ID\ns123\ns456\n", "line 1, “Uni ID”, counts as a student"),
+        ("Class of 2027\n1815\n1906\n", "line 1, “Class of 2027”, counts as a student"),
+        ("Contact\nada@uni.edu\n", "line 1, “Contact”, counts as a student"),
+        ("sid\nada\nzoe\n", "line 1, “sid”, is read as the header"),
+        ("ada\nuser\nzoe\n", "line 2, “user”, is read as the header"),
+        ("id\nsid\nada\n", ""),
+        ("s123\nab7\n", ""),
+        ("ada@uni.edu\nzoe@uni.edu\n", ""),
+        ("Week 3\nid,name\nada,Ada\n", ""),
+    ],
+)
+def test_a_single_column_gets_a_warning_if_its_header_is_in_doubt(tmp_path, content, warning):
+    notes = _read(tmp_path, content).notes
+    assert [note.startswith(f"warning: {warning}") for note in notes] == [True] * bool(warning)
+
+
 def test_students_with_the_same_name_are_distinguished(tmp_path):
     roster = _read(tmp_path, "id,name\na1,Ada Lovelace\na2,Ada Lovelace\n")
     assert roster.find("Ada Lovelace") is None
