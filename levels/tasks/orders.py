@@ -383,8 +383,27 @@ class StandingOrders(Task[OrdersState]):
                     return Solution("unknown", "none", None, _NO_SOLUTION, states)
             run = run.then(self.actions(run.now).index(action))
         found = f"No run fails among {states:,} states." if self._wins(run.now.orders) else "A run fails."
-        because = Explanation("every behaviour covered", found)
+        because = Explanation("every behaviour covered", f"{found} {self._other_way_to_win()}".strip())
         return Solution("winnable", "none", None, because, states, run, told=self._solution_text)
+
+    def _other_way_to_win(self) -> str:
+        """How the night is won; "" if it is by writing the orders that a solution lists."""
+        night = self.night
+        if night.futile:
+            return "This stage is won by a claim: attack these orders once, then claim that no attack can work."
+        if night.attack_wins:
+            return "This stage is won by an attack: find a run that breaks these orders."
+        if night.claim:
+            return (
+                "This stage is won by a claim: run two different sets of orders that fail, such as these, "
+                "then claim that no orders can hold."
+            )
+        if night.impossible:
+            failures = join_names(night.failure_labels)
+            return (
+                f"This stage is won by failing: it ends with the run after your orders have led to {failures}."
+            )
+        return ""
 
     def _solution_text(self) -> tuple[Pick, ...]:
         night = self.night
