@@ -7,8 +7,8 @@ from typing import Final
 
 from levels._formats import PackFormat
 from levels.classroom._attack_marks import has_attack, has_fix
-from levels.classroom._copied_answers import has_own_cases
 from levels.classroom._numbers import points_text
+from levels.classroom._own_cases import has_own_cases
 from levels.classroom.assignment import SUFFIX, file_names, submission_name
 from levels.classroom.pack import Pack, round_points
 from levels.format.page.page import page_of

@@ -98,8 +98,8 @@ def test_assign_writes_each_student_their_own_variants(desk, capsys):
     assert _assign() == 0
     told = capsys.readouterr()
     assert told.out == (
-        "my-level: 6 variants, proved to be equally hard. They exchange seats, so the first one's answers"
-        " win only 4 of them\n"
+        "my-level: 6 variants, proved to be equally hard. They exchange seats. One typed solution wins 4 of"
+        " them, but another, or a script that tries several answers, may win more\n"
         "last-word: no variants, because each general has a distinct role in the protocol"
         " acknowledgements\n"
         "the-order: 2 variants, proved to be equally hard. They only relabel seats: one list of answers"

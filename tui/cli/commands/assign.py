@@ -4,7 +4,7 @@ from collections import Counter
 from pathlib import Path
 from typing import TextIO
 
-from levels.classroom._copied_answers import has_own_cases, variants_won_by_copying
+from levels.classroom._own_cases import has_own_cases
 from levels.classroom.assignment import SUFFIX, variants_in
 from levels.classroom.assignment_folder import (
     AssignmentFolder,
@@ -26,6 +26,7 @@ from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
 from tui.cli._progress import counted
+from tui.cli.commands._copied_script import variants_won_by_copying
 from tui.cli.commands._handout import MAIL_MERGE, moodle_enrollment, write_handout
 from tui.cli.commands._overwrites import same_file
 from tui.cli.commands.output import print_json
@@ -148,7 +149,10 @@ def _describe(level: dict[str, object]) -> str:
     if level["won_by_copying"] == level["variants"]:
         effect = "They only relabel seats: one list of answers wins them all"
     else:
-        effect = f"They exchange seats, so the first one's answers win only {level['won_by_copying']} of them"
+        effect = (
+            f"They exchange seats. One typed solution wins {level['won_by_copying']} of them, "
+            "but another, or a script that tries several answers, may win more"
+        )
     return f"{start}, proved to be equally hard. {effect}{cases}"
 
 
