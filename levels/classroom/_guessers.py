@@ -5,14 +5,14 @@ stage, and is then marked as if they had played the level again with those answe
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from random import Random
-from statistics import median
-from typing import Final
+from typing import Final, NamedTuple
 
 from engine.oracle.question import SearchLimits
 from levels._formats import PackFormat
-from levels.certification._persistence import best_guess
+from levels.certification._persistence import Win, best_guess
+from levels.certification.guessing import stage_start
 from levels.certification.limits import Limits
 from levels.classroom._attack_marks import ATTACK, has_attack, has_fix
 from levels.classroom._numbers import out_of
@@ -22,27 +22,30 @@ from levels.classroom.pack import Pack
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.page._attack.random_play import random_attack
+from levels.session import moves
 from levels.session.level_game import LevelGame
+from levels.session.play import play
 from levels.session.stars import NightWin, Score, stars_so_far
 from levels.stage.turns import Stopped
 
 GUESSERS: Final = 5
-FAILURES: Final = 100
-SLOW_FAILURES: Final = 25
+FAILURES: Final = 200
+SLOW_FAILURES: Final = 50
 """The losses and wrong answers that a guesser allows at one stage, and in a level with `slow = true`."""
 MOVES: Final = 300
 """The answers that a guesser gives to one series of cases, counting those that they replay."""
 METHOD: Final = (
-    f"for “guessing earns”, {GUESSERS} simulated students choose at random, take no hint, and give up after "
-    f"{FAILURES} failures at one stage ({SLOW_FAILURES} in slow levels). Except with cards, they then "
-    f"try as often again, repeating no failure, and learn a series of cases in up to {MOVES} moves, over "
-    "several attempts. The figure is their median mark. A student with more patience can earn more"
+    f"for “guessing earns”, {GUESSERS} simulated students choose moves, whole plans and sets of cards at "
+    f"random, take no hint, and give up after {FAILURES} failures at one stage ({SLOW_FAILURES} in slow "
+    "levels). After half of those, they avoid their earlier failures, and learn a series of cases in up to "
+    f"{MOVES} moves. The figure is the best of their marks. A student who is more patient, or reads why a try "
+    "failed, can earn more"
 )
 
 
 @dataclass(frozen=True)
 class Guessed:
-    """The guessers' median mark, and the share of them that won the whole level, without memory and with."""
+    """The guessers' best mark, and the share of them that won the whole level, without memory and with."""
 
     points: float
     maximum: float
@@ -58,24 +61,34 @@ class Guessed:
         return 2 * self.points > self.maximum
 
 
+class Guesser(NamedTuple):
+    points: float
+    wins: bool
+    wins_without_memory: bool
+
+
 def guessed(pack: Pack, level: Level, limits: Limits) -> Guessed | None:
     """None for an exam, which allows one answer to each question, or if time runs out."""
     if level.once:
         return None
-    game, homework = LevelGame(level), Homework(pack.title, pack.ids, pack)
     try:
-        attempts, forgetful = zip(
-            *(
-                _attempt(game, Random(seed), limits, PackFormat(pack.format).gives_shares)
-                for seed in range(GUESSERS)
-            ),
-            strict=True,
-        )
+        results = list(guessers(pack, level, limits))
     except Stopped:
         return None
-    wins = sum(each.solved for each in attempts) / GUESSERS
-    points = median(map(homework.points_of, attempts))
-    return Guessed(points, pack.max_points_of(level.id), sum(forgetful) / GUESSERS, wins)
+    return Guessed(
+        max(each.points for each in results),
+        pack.max_points_of(level.id),
+        sum(each.wins_without_memory for each in results) / GUESSERS,
+        sum(each.wins for each in results) / GUESSERS,
+    )
+
+
+def guessers(pack: Pack, level: Level, limits: Limits) -> Iterator[Guesser]:
+    """Simulate one guesser after the other. Raises `Stopped` if time runs out."""
+    game, homework = LevelGame(level), Homework(pack.title, pack.ids, pack)
+    for seed in range(GUESSERS):
+        attempt, is_forgetful = _attempt(game, Random(seed), limits, PackFormat(pack.format).gives_shares)
+        yield Guesser(homework.points_of(attempt), attempt.solved, is_forgetful)
 
 
 def _attempt(game: LevelGame, random: Random, limits: Limits, has_shares: bool) -> tuple[Attempt, bool]:
@@ -85,16 +98,19 @@ def _attempt(game: LevelGame, random: Random, limits: Limits, has_shares: bool) 
         wins = tuple(_attacks(level, random, limits.agents)) if has_attack(level) else None
         is_solved = bool(wins) and not has_fix(level)
         return Attempt(level.id, "ok", "", solved=is_solved, wins=wins), is_solved
-    failures, remembers = SLOW_FAILURES if level.slow else FAILURES, False
-    score, stars = Score((0,) * level.first_stage, bet=level.bet.answer if level.bet else ""), list[int]()
+    failures, remembers, stars = SLOW_FAILURES if level.slow else FAILURES, False, list[int]()
+    score = Score((0,) * level.first_stage, bet=level.bet.answer if level.bet else "")
+    won: Win | None = None
     for number in range(level.first_stage, len(level.stages)):
         with limits.stage(number):
-            won = best_guess(game, number, failures, random, limits.agents)
-            if won is None and not level.has_nights:  # Orders are too many for a try to be repeated.
-                won, remembers = best_guess(game, number, failures, random, limits.agents, MOVES), True
+            if won:  # The next stage may build on this guesser's own answer.
+                start = play(won.end, moves.NextStage(), limits.agents, answers=False).position
+            else:
+                start = stage_start(game, number, limits.agents).updated(score=score)
+            won = best_guess(start, failures, MOVES, random, limits.agents)
         if won is None:
             break
-        score = replace(score, spent=(*score.spent, won.spent[number]), wins=score.wins + won.wins)
+        score, remembers = won.end.score, remembers or won.needs_memory
         stars.append(stars_so_far(level, score))
     is_solved = len(score.spent) == len(level.stages)
     return Attempt(

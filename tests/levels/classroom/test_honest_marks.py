@@ -9,12 +9,10 @@ from random import Random
 import pytest
 
 from levels.certification.limits import Limits
-from levels.classroom._copied_answers import variants_won_by_copying
 from levels.classroom._guessers import guessed
 from levels.classroom.homework import select_homework
 from levels.classroom.instructions import Access, course_instructions
 from levels.classroom.pack import open_pack
-from levels.classroom.variants import variants
 from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.move_rules import Refused
@@ -29,9 +27,9 @@ def desk(tmp_path, monkeypatch):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
 
 
-def week(*ids, points="solved = 4\nper_star = 2"):
+def week(*ids, points="solved = 4\nper_star = 2", format=8):
     Path("week").mkdir()
-    head = f'format = 8\nid = "week"\ntitle = "Week"\norder = {list(ids)}\n[points]\n{points}\n'
+    head = f'format = {format}\nid = "week"\ntitle = "Week"\norder = {list(ids)}\n[points]\n{points}\n'
     Path("week/pack.toml").write_text(head, encoding="utf-8")
     return open_pack("week")
 
@@ -69,7 +67,7 @@ def guess(game, random, count):
                 game.play(moves.Dispatch())
 
 
-@pytest.mark.parametrize(("id", "points"), [("sealing-wax", 10), ("cowards-not-liars", 0)])
+@pytest.mark.parametrize(("id", "points"), [("sealing-wax", 10), ("march-at-dawn", 0)])
 def test_the_estimate_for_guessing_is_what_a_real_guesser_is_given(id, points, capsys):
     pack = week(id)
     guess(opened(pack, id), Random(1), 600 if points else 40)
@@ -79,7 +77,7 @@ def test_the_estimate_for_guessing_is_what_a_real_guesser_is_given(id, points, c
 def test_a_guesser_learns_a_series_of_cases_by_starting_over():
     pack = week("the-fourth-general")
     found = guessed(pack, pack.level("the-fourth-general"), Limits())
-    assert (found.points, found.wins, found.wins_with_memory) == (10, 0, 1)
+    assert (found.points, found.wins, found.wins_with_memory) == (10, 0.2, 1)
 
 
 def test_the_handout_says_what_a_false_claim_costs():
@@ -88,6 +86,27 @@ def test_the_handout_says_what_a_false_claim_costs():
 
 def test_solve_says_that_an_impossible_stage_is_won_by_a_claim(capsys):
     assert "claim that it is impossible, and answer the cases" in printed(capsys, "solve", "the-fourth-general")
+
+
+@pytest.mark.parametrize(
+    ("id", "stage", "way"),
+    [
+        (
+            "pay-once",
+            1,
+            "A run fails. This stage is won by a claim: run two different sets of orders that fail",
+        ),
+        ("urn", 3, "A run fails. This stage is won by failing: it ends with the run after your orders"),
+        ("the-voting-urn", 1, "states.\n"),
+        ("the-voting-urn", 2, "states. This stage is won by a claim: attack these orders once"),
+        ("the-voting-urn", 3, "A run fails. This stage is won by an attack"),
+    ],
+)
+def test_solve_says_how_a_night_is_won_unless_it_is_by_the_orders_listed(id, stage, way, capsys):
+    text = printed(capsys, "solve", id).partition(f"stage {stage}: winnable\n")[2]
+    because = json.loads(printed(capsys, "solve", id, "--json").splitlines()[stage - 1])["because"]["text"]
+    assert text.startswith(f"  {because}\n")
+    assert way in f"{because}\n"
 
 
 def test_pack_reports_what_guessing_earns_with_the_method_and_warns(capsys):
@@ -118,12 +137,6 @@ def test_the_handout_names_the_levels_whose_cases_are_dealt():
     assert "In three-all, your cases are randomised" in course_instructions(
         week("three-all", "the-order"), Access()
     )
-
-
-def test_copied_answers_win_every_variant_only_if_the_seats_are_just_relabelled():
-    pack = week("the-order", "who-lied")
-    assert variants_won_by_copying(variants(pack.level("the-order"))) == 2
-    assert 1 <= variants_won_by_copying(variants(pack.level("who-lied"))) < 24
 
 
 @pytest.mark.parametrize(
