@@ -29,16 +29,17 @@ class CardGuesser:
         task = position.turns.model
         assert isinstance(task, StandingOrders)
         self._task, self._night, self._random, self._limits = task, task.night, random, limits
-        # Accept the invitation to attack, and give up at once unless the attack wins the night.
-        while position.run.now.phase in ("invited", *(() if task.night.attack_wins else ("attacking",))):
-            position = self._after(position, None)
+        self._phase = "attacking" if task.night.attack_wins else "writing"
+        for _ in range(2):  # Accept the invitation to attack, and give up unless an attack wins the night.
+            if position.run.now.phase not in (self._phase, "won"):
+                position = self._after(position, None)
         self._start = position
         self._won: Orders | None = None
         self._tried: set[Orders] = set()
 
     def attempt(self, remembers: bool) -> Position:
         """Make one more try. The result is still playing if it fails. One who `remembers` repeats no orders."""
-        if self._start.status != "playing":
+        if self._start.run.now.phase != self._phase:
             return self._start
         if self._limits.stopped:
             raise Stopped
@@ -84,7 +85,8 @@ class CardGuesser:
 
     def _draw(self, remembers: bool) -> Orders:
         """The first try changes nothing. After a win, only shorter orders are worth a try."""
-        night, given = self._night, self._start.run.now.orders
+        night = self._night
+        given: Orders = self._start.run.now.orders
         for _ in range(_DRAWS if self._tried else 0):
             guess = _new_set if self._random.random() < 0.5 else _edited
             orders = guess(night, self._won or given, self._random)

@@ -12,6 +12,7 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.session.play import play, start
 from levels.session.position import Position
+from levels.stage.playable import PlayableStage
 from levels.stage.solution import batch_along
 from tui.plain.options import options
 from tui.view.game_board import board_of
@@ -81,6 +82,7 @@ def _skipped(position: Position) -> Position:
 
 def _solved(opening: Position, sets_all: bool) -> tuple[_Script | None, Position]:
     """The script for a stage, and the position after it."""
+    assert isinstance(opening.turns, PlayableStage)
     run = solve_within_limits(opening.turns, TIMEOUT_SECONDS)[0].run
     position, script = opening, _Script()
     with suppress(Refused):
