@@ -264,9 +264,15 @@ class Show(Presentation):
         self._resume(kept, ballots | {vote: self._guess(vote) for vote in self._guesses})
 
 
-def show_for(level: Level, home: Home) -> Show:
+def show_for(level: Level, home: Home) -> Presentation:
     """Resume a level's presentation at the saved page. May raise `NothingToVoteOn`."""
-    return Show(level, str(home.settings.get(_setting_name(level, home)) or ""))
+    saved = str(home.settings.get(_setting_name(level, home)) or "")
+    if level.is_page:
+        from tui.view.hall._attack import AttackShow, has_vote  # Other levels do not need the page's board.
+
+        if has_vote(level):
+            return AttackShow(level, saved)
+    return Show(level, saved)
 
 
 def save_show(show: Presentation, home: Home) -> None:
