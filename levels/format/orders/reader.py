@@ -157,7 +157,9 @@ class _Reader:
         last: Night | None = None
         for at, (table, paths) in enumerate(self._inherited()):
             path = ("night", at)
-            _check_required(table, file, path)
+            has_enemy = table.faults or (table.rule and table.enemies)
+            if not (table.goal and table.cast and table.goals and has_enemy and table.open):
+                refuse(path, f"this night needs more keys: add {', '.join(_missing_keys(table, file))}")
             _check_way_to_win(table, file, path)
             for id_, card in table.cards.items():
                 place = (*path, "cards", id_)
@@ -292,12 +294,11 @@ def _sections(table: OutcomeTable) -> tuple[str, ...]:
     return tuple(titles)
 
 
-def _check_required(table: NightTable, file: OrdersFile, path: Path) -> None:
+def _missing_keys(table: NightTable, file: OrdersFile) -> list[str]:
     enemy = "faults (write {} for none)" if LevelFormat(file.format).has_fault_tables else "rule and enemies"
     keys: dict[str, object] = {"goal": table.goal, "cast": table.cast, "goals": table.goals, "open": table.open}
     keys[enemy] = table.faults or (table.rule and table.enemies)
-    if missing := [key for key, value in keys.items() if not value]:
-        refuse(path, f"this night needs more keys: add {', '.join(missing)}")
+    return [key for key, value in keys.items() if not value]
 
 
 def _check_way_to_win(table: NightTable, file: OrdersFile, path: Path) -> None:

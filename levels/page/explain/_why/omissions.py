@@ -78,8 +78,8 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
             subject = f"Line {line}"
         absent = [each for each in events_of(say.record, question.process, sites) if each not in handled]
         if not (ran or blocked):
-            what = _awaited(say, question, absent) if in_full or absent != needed else "the same."
-            yield finding(subject, " needs ", what, line=line)
+            awaited = _awaited(say, question, absent) if in_full or absent != needed else "the same."
+            yield finding(subject, " needs ", awaited, line=line)
             needed = absent
         elif absent := [each for each in absent if can_be_awaited(say, each)]:
             yield finding(subject, " could also run on ", _awaited(say, question, absent), line=line)
