@@ -30,6 +30,7 @@ class PackFormat(int):
     """Its copies of `high-watermark` and `expired-lease` accept the harmless protocols that 0.8.0 refutes."""
     has_nicknames = Since(9)
     """Its copies of the campaign's levels have `nicknames`, and the other keys that 0.9.0 rejects."""
+    has_weights = Since(9)
 
     @property
     def releases(self) -> tuple[Release, ...]:

@@ -150,6 +150,10 @@ def _points(pack: Pack) -> str:
         lines += ["" if pack.move_hints else "Hints never give the move."]
     if any(level.exam for level in pack.levels):
         lines.append(f"An exam gives {_amount(pack.points(0, True, 1))} for each right answer.")
+    factors = ((id, pack.weighted(id, 1)) for id in pack.ids)
+    lines += (
+        f"The points for {id} are multiplied by {points_text(each)}." for id, each in factors if each != 1
+    )
     return "**Points:** " + "\n".join(filter(None, lines)) if lines else ""
 
 

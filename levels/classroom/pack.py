@@ -121,6 +121,9 @@ class PackTables(Table):
         "day. It needs an offset without `time_zone`, or if daylight saving time repeats it.",
     )
     points: Points = Field(Points(per_star=1), description="The marking scheme. Default: 1 point per star.")
+    weights: dict[Label, Annotated[float, Field(gt=0, le=100)]] = Field(
+        default_factory=dict, description="From format 9: a factor on a level's points, by level. Default: 1."
+    )
     alike: tuple[Label, ...] = Field((), max_length=MAX_LEVELS, description="IDs of levels with no variants.")
     move_hints: bool = Field(True, description="Whether hints may give a move away.")
     needs_proof: bool = Field(
@@ -195,7 +198,7 @@ class Pack(campaign.Pack):
         self.file, self.texts, self.assignment = file, texts, assignment
         self.id, self.title, self.due = tables.id, tables.title, tables.due
         self.alike = frozenset(tables.alike)
-        self._points = tables.points
+        self._points, self._weights = tables.points, tables.weights
         self.format, self.upgraded, self.move_hints = tables.format, tables.upgraded, tables.move_hints
         self.nights, self.needs_proof = tables.nights, tables.needs_proof
         self._loaded = {
@@ -256,7 +259,7 @@ class Pack(campaign.Pack):
 
     def with_points_of(self, other: "Pack") -> "Pack":
         pack = copy(self)
-        pack._points = other._points
+        pack._points, pack._weights = other._points, other._weights
         return pack
 
     def under_own_rules(self, variant: Level) -> Level:
@@ -295,12 +298,13 @@ class Pack(campaign.Pack):
             **({"needs_proof": True} if self.needs_proof and self._format.accepts_tests else {}),
             **({"upgraded": True} if self.upgraded else {}),
             "points": points,
+            **({"weights": {id: round_points(e) for id, e in self._weights.items()}} if self._weights else {}),
             **({"nights": nights} if nights and self._format.marks_each_night else {}),
             **({"rules": rules} if rules else {}),
         }
 
     def points(self, stars: int, solved: bool, answers: int | None = None) -> int | float:
-        """The points for one level. `answers` is how many are right, if it is an exam."""
+        """The points for one level of weight 1. `answers` is how many are right, if it is an exam."""
         given = self._points
         if answers is not None:
             return round_points(given.per_answer * answers)
@@ -313,11 +317,15 @@ class Pack(campaign.Pack):
         shares = (points * won / stages for won, points in enumerate(whole, 1))
         return round_points(round(max(shares, default=0), 2))
 
+    def weighted(self, id: str, points: float) -> int | float:
+        """These points, times a level's weight."""
+        return round_points(points * self._weights.get(id, 1))
+
     def night_marks(self, id: str, wins: Sequence[NightWin]) -> tuple[NightMark, ...]:
         """What each night earns, in a level that is marked by night; or a page's attack and fix."""
         weights = self.nights.get(id, SetNights()).weights
         marks = part_marks if has_attack(self.level(id)) else night_marks
-        return marks(self.level(id), weights, wins, lambda stars: self.points(stars, True))
+        return marks(self.level(id), weights, wins, lambda stars: self.weighted(id, self.points(stars, True)))
 
     def night_points(self, id: str, wins: Sequence[NightWin]) -> int | float:
         return round_points(round(sum(each.points for each in self.night_marks(id, wins)), 2))
@@ -327,7 +335,7 @@ class Pack(campaign.Pack):
         return round_points(sum(self.max_points_of(id) for id in self.ids))
 
     def max_points_of(self, id: str) -> int | float:
-        return self.points(3, True, QUESTIONS if self.level(id).exam else None)
+        return self.weighted(id, self.points(3, True, QUESTIONS if self.level(id).exam else None))
 
 
 def _needs_record(level: Level) -> bool:
@@ -389,14 +397,17 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         levels[name], texts[name] = level, read.text
     ids = [level.id for level in levels.values()]
     unknown = [
-        Problem(("alike", i), f"there is no level “{id}” in this pack{suggestion(id, ids)}")
-        for i, id in enumerate(tables.alike)
+        Problem((key, at), f"there is no level “{id}” in this pack{suggestion(id, ids)}")
+        for key, named in (("alike", enumerate(tables.alike)), ("weights", ((e, e) for e in tables.weights)))
+        for at, id in named
         if id not in ids
     ]
     unknown += _wrong_rules(tables, levels.values())
     fix = f"write format = {NEWEST_PACK}, unless this homework is already handed out"
     if "needs_proof" in tables.model_fields_set and not PackFormat(tables.format).accepts_tests:
         unknown.append(Problem(("needs_proof",), f"format {tables.format} does not have this key: {fix}", True))
+    if tables.weights and not PackFormat(tables.format).has_weights:
+        unknown.append(Problem(("weights",), f"format {tables.format} does not have this key: {fix}", True))
     unknown += _unwinnable_pages(tables, levels.values())
     if tables.nights and not PackFormat(tables.format).marks_each_night:
         unknown.append(Problem(("nights",), f"format {tables.format} cannot set nights: {fix}", True))

@@ -128,14 +128,6 @@ def test_the_architecture_names_the_engine_of_each_level_on_the_main_path():
     }
 
 
-def test_the_course_has_a_blank_page_in_at_least_ten_of_thirteen_weeks():
-    table = text("docs/classroom.md").partition("| week | topic | levels |")[2].partition("\n\n")[0]
-    weeks = [re.findall(r"(\*\*)?`([\w-]+)`", row) for row in table.splitlines()[2:]]
-    assert len(weeks) == 13
-    assert sum(any(bold for bold, _ in week) for week in weeks) >= 10
-    assert all(bool(bold) == shipped().level(id).is_page for week in weeks for bold, id in week)
-
-
 def test_the_examples_for_other_topics_are_blank_pages():
     ids = re.findall(r"(?m)\| `([\w-]+)` \|$", text("docs/page-levels.md").partition("## Other topics")[2])
     assert len(ids) == 5

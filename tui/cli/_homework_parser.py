@@ -77,7 +77,7 @@ def pack(folder: str, **options: Any) -> int:
     """Bundle a folder of levels into one file for students.
 
     DIR contains level files and a pack.toml that sets their order, points and due date. It can also be
-    a .pack file, which is then packed again.
+    a .pack file, which is then packed again, or a week of the built-in course, from week-01 to week-13.
     """
     from tui.cli.commands.pack import write_pack
 

@@ -68,9 +68,11 @@ class Homework:
         if self.pack and attempt.wins is not None:
             return self._marking(self.pack, attempt).night_points(attempt.level, attempt.wins)
         points = self.points(attempt.stars, attempt.solved, attempt.right)
-        if self.pack is None or not attempt.stage_stars:
+        if self.pack is None:
             return points
-        return max(points, self.pack.share(attempt.stage_stars[: attempt.stages - 1], attempt.stages))
+        if attempt.stage_stars:
+            points = max(points, self.pack.share(attempt.stage_stars[: attempt.stages - 1], attempt.stages))
+        return self.pack.weighted(attempt.level, points)
 
     def nights_of(self, attempt: "Attempt") -> tuple[NightMark, ...]:
         """What each night of an attempt earns; () unless it counts and is marked by night."""
@@ -92,7 +94,8 @@ class Homework:
 
     def max_points_of(self, id: str) -> int | float:
         level = self.level(id)
-        return self.points(3, True, QUESTIONS if level is not None and level.exam else None)
+        points = self.points(3, True, QUESTIONS if level is not None and level.exam else None)
+        return self.pack.weighted(id, points) if self.pack else points
 
     @property
     def id(self) -> str:

@@ -1,5 +1,6 @@
 """`strategikon pack`: bundles a folder of levels into one file."""
 
+import os
 import sys
 from collections.abc import Iterator
 from io import StringIO
@@ -10,7 +11,9 @@ from levels._formats import PackFormat
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import warnings_of
 from levels.certification.limits import Limits
+from levels.classroom._course import week_named
 from levels.classroom._guessers import METHOD, MOVES, guessed
+from levels.classroom._numbers import out_of
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.file_names import misnamed_levels
 from levels.classroom.pack import PACK_FILE, Pack, open_pack
@@ -42,7 +45,8 @@ def write_pack(
     err: TextIO | None = None,
 ) -> int:
     """Check a pack (folder or zip) and write it if `check_paths` returns 0. The output is reproducible."""
-    pack = open_pack(folder)
+    week = None if os.path.exists(folder) else week_named(folder)
+    pack = open_pack(week or folder)
     if pack.assignment is not None:
         raise file_error(folder, f"this assignment is for {pack.student}; use the original pack instead")
     file = Path(output or f"{pack.id}{SUFFIX}")
@@ -67,7 +71,12 @@ def write_pack(
     guessing = {id: first for id, (first, _) in measured.items() if first}
     marks = {id: mark for id, (_, mark) in measured.items() if mark}
     warnings = _warnings(pack) + [f"{id}: {text}" for id, each in guessing.items() for text in each.warnings]
-    warnings += [f"{id}: guessing earns most of the marks" for id, each in marks.items() if each.is_most]
+    total = sum(each.points for each in marks.values())
+    is_weighted = any(pack.weighted(id, 1) != 1 for id in pack.ids)
+    if not is_weighted:
+        warnings += [f"{id}: guessing earns most of the marks" for id, each in marks.items() if each.is_most]
+    elif 2 * total > pack.max_points:  # Its easy levels may be meant as a warm-up, so only the total counts.
+        warnings.append(f"{pack.id}: guessing earns most of the marks")
     unknown = (level.id for level in pack.levels if level.id not in marks and not level.once)
     warnings += [f"{id}: guessing was not measured within the time limit; raise --seconds" for id in unknown]
     own_pages = (level for level in pack.levels if level.is_page and not is_built_in(level))
@@ -76,6 +85,8 @@ def write_pack(
     pack = pack.in_format(pack.format, move_hints=move_hints)
     warnings += _format_warnings(pack, file)
     notes = list(handout_notes(pack))
+    if week:
+        notes.append(f"this week ships with the game. To set a deadline, copy and edit the folder {week}")
     write_file(file, pack_file(pack))
     if as_json:
         record = {
@@ -101,6 +112,8 @@ def write_pack(
             text for text in (first and f"{first.summary} at the first try", mark and mark.summary) if text
         ]:
             print(f"{id}: {'; '.join(figures)}", file=out)
+    if marks and is_weighted:
+        print(f"in all: guessing earns {out_of(total, pack.max_points)} points", file=out)
     if marks:
         print(f"method: {METHOD}", file=out)
     if left:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 from zlib import crc32
 
-from levels.certification.reference_play import follow
+from levels.certification.reference_play import _stage, follow
 from levels.format import campaign
 from levels.format.level import Level
 from levels.player_data.transcript import Header
@@ -66,7 +66,10 @@ def win(session: LevelSession) -> None:
         session.play(Bet(session.level.bet.options.index(session.level.bet.answer)))
     while session.status == "playing":
         solution, claim = session.solution_of(session.stage), session.tables.claim
-        if solution.verdict == "impossible" and claim is not None:
+        if solution.verdict == "impossible" and claim is not None and claim.shown:
+            # Only the author knows which try allows this claim.
+            _stage(session, shipped(session.level.id).stages[session.stage].reference)
+        elif solution.verdict == "impossible" and claim is not None:
             session.play(Claim())
             if claim.play is None:
                 session.play(Argue(session.workings.number(session.stage, claim)))
