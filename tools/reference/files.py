@@ -126,13 +126,16 @@ def protocols() -> str:
 
 def _protocol(protocol: Protocol, shared: list[Parameter]) -> str:
     common = [parameter.name for parameter in protocol.parameters if parameter in shared]
+    own = [parameter for parameter in protocol.parameters if parameter not in shared]
+    fixed = [f"{each.name} = {json.dumps(each.only)}" for each in own if each.only is not None]
     example = read_scenario(ROOT / f"levels/war_room/scenarios/{protocol.id}.toml").scenario.machine
     return paragraphs(
         f"### {protocol.id}",
         protocol.sentence + (f" Source: {protocol.source}." if protocol.source else ""),
-        f"Processes, from number 0, in the war room's example: {', '.join(example.names)}.",
+        f"Example processes: {', '.join(example.names)}.",
         f"Properties: {names(protocol.promises)}. Shared keys: {names(common) or 'none'}.",
-        _parameters(parameter for parameter in protocol.parameters if parameter not in shared),
+        f"Always {names(fixed)}." if fixed else "",
+        _parameters(parameter for parameter in own if parameter.only is None),
     )
 
 

@@ -50,10 +50,9 @@ def keys() -> str:
 
 
 def _screen(scope: Scope) -> Iterator[str]:
-    """A command is described under the first screen that has it, and only named under later ones."""
+    """A command is listed only under the first screen that has it."""
     earlier = list(SCREENS)[: list(SCREENS).index(scope)]
-    here = [command for command in COMMANDS if scope in command.scopes]
-    new = [command for command in here if not set(command.scopes) & set(earlier)]
+    new = [each for each in COMMANDS if scope in each.scopes and not set(each.scopes) & set(earlier)]
     # Commands that share a description, such as the arrows, share a row.
     groups = {each.help: [other for other in new if other.help == each.help] for each in new}
     rows = (
@@ -62,8 +61,6 @@ def _screen(scope: Scope) -> Iterator[str]:
     )
     yield f"### {SCREENS[scope]}"
     yield grid(("keys", "command", "action"), rows)
-    if others := [command.id for command in here if command not in new]:
-        yield f"Also: {names(others)}."
 
 
 def placeholders() -> str:

@@ -26,6 +26,6 @@ def side(folder: Path) -> str:
 def packages(layer: str) -> str:
     files = sorted((ROOT / layer).rglob("__init__.py"), key=lambda file: file.parent.parts)
     folders = ((file.parent.relative_to(ROOT), file) for file in files)
-    shown = ((folder, file) for folder, file in folders if len(folder.parts) <= 3)
+    shown = ((folder, file) for folder, file in folders if len(folder.parts) <= 2)
     rows = ((f"`{folder.as_posix()}/`{side(folder)}", summary(file)) for folder, file in shown)
     return grid(("package", "job"), rows)
