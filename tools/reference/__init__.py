@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
-from tools.reference import files, interface, source
+from tools.reference import files, interface
 
 FOLDER = Path(__file__).parents[2] / "docs" / "reference"
 BLOCK = re.compile(r"(<!-- generated: ([^>]+) -->\n).*?(<!-- end -->)", re.DOTALL)
@@ -24,7 +24,6 @@ BLOCKS: dict[str, Callable[..., str]] = {
     "network": files.network,
     "moves": files.moves,
     "mutants": files.mutants,
-    "packages": source.packages,
 }
 
 

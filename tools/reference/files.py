@@ -134,7 +134,7 @@ def _protocol(protocol: Protocol, shared: list[Parameter]) -> str:
         protocol.sentence + (f" Source: {protocol.source}." if protocol.source else ""),
         f"Example processes: {', '.join(example.names)}.",
         f"Properties: {names(protocol.promises)}. Shared keys: {names(common) or 'none'}.",
-        f"Always {names(fixed)}." if fixed else "",
+        f"Fixed: {names(fixed)}." if fixed else "",
         _parameters(parameter for parameter in own if parameter.only is None),
     )
 
