@@ -165,7 +165,11 @@ def campaign(
             question += " To find a level, type search and a topic."
         browse = partial(_browse, game, matches, home, pack, student)
         other = partial(_handle_code, game, home, pack, sent, browse)
-        picked = game._choose(question, texts, other, first=range(before, last + 1))
+        # A script's menu begins with retired levels, which keep their numbers.
+        path = main_path(pack) if game.scripted and pack.exams else ()
+        listed = (*enumerate(every), *enumerate(newer, last + 1))
+        first = {*range(before, last + 1), *(at for at, level in listed if level.id in path)}
+        picked = game._choose(question, texts, other, first)
         if picked < 0:
             for level in sent:
                 play_level(game, matches, home, pack, student, level)

@@ -13,7 +13,7 @@ def story_text(board: Board, level: Level) -> list[str]:
     lines = [board.story or " ".join(level.text.before.split()), ""]
     scene = board.scene
     if isinstance(scene, OrdersScene) and scene.now.phase == "attacking" and scene.night.attack:
-        lines.insert(1, scene.night.attack)
+        lines[1:1] = [] if scene.night.attack in lines[0] else [scene.night.attack]
     if isinstance(goal := bodies.get("goal"), Goal):
         lines.append(f"Goal: {goal.sentence}")
     if board.rules:

@@ -171,6 +171,15 @@ def test_the_level_menu_offers_to_resume_on_its_first_screen(monkeypatch):
     assert "resume One last letter" in Reader([]).run(monkeypatch, "play")[0][0]
 
 
+def test_a_piped_menu_shows_the_main_path_and_not_the_retired_levels_that_come_first(monkeypatch, capsys):
+    monkeypatch.setattr("sys.stdin", io.StringIO())
+    run([])
+    lines = capsys.readouterr().out.splitlines()
+    titles = [each.split(maxsplit=1)[1] for each in lines if re.match(r" +\d+  ", each)]
+    assert len(lines) <= 24
+    assert set(titles) >= {shipped().level(id).title for id in ("one-last-letter", "three-worlds", "last-city")}
+
+
 def test_a_player_is_asked_before_the_game_ends_on_a_full_screen():
     reader = Reader([])
     with paged(console := Console(reader, reader.out)):
