@@ -79,7 +79,7 @@ def test_a_card_that_exists_but_was_not_dealt_is_called_that():
             "remove “enemies” and",
         ),
         ('title = "Three riders"', 'title = "Three riders"\nrule = "Any."', "cannot have “rule”"),
-        ('title = "Three riders"', 'title = "Three riders"\nenemies = [{}]', "more keys: add rule and enemies"),
+        ('title = "Three riders"', 'title = "Three riders"\nenemies = [{}]', "needs more keys: add faults"),
         ("asynchronous = true }", "asynchronous = true }\nrounds = 2", "write rounds = 0"),
         ('lost = "any"', 'lost = "any", asynchronous = true', "cannot be combined with “lost”"),
         ('lost = "any"', 'lost = "any", bounds = { client = 2 }', "there is no bound “client”"),

@@ -63,7 +63,7 @@ def test_a_win_shows_the_conditional_lesson_instead_of_the_general_one(last, fit
     ("condition", "message"),
     [
         ('has = { "server.PAY" = ["pai"] }', "did you mean “pay”"),
-        ('has = { "server.PAY" = ["commit"] }', "no card “commit”"),  # It is not dealt yet.
+        ('has = { "server.PAY" = ["commit"] }', "has not been dealt the card “commit”"),
         ('lacks = { "server.PAI" = ["pay"] }', "did you mean “server.PAY”"),
         ('lacks = { "server.PAY" = ["flagged: halt"] }', "write “flagged: stop”"),
         ("has = {}", "needs a line"),
