@@ -262,3 +262,15 @@ def test_letters_of_the_path_are_changed_by_touch_alone(browser, url):
     tab.tap_text("Got letter 1", "lost")
     tab.tap("run", "Stage 2 of 4 won")
     assert_usable(tab)
+
+
+@pytest.mark.parametrize("device", [touch(844, 390)])
+def test_a_tap_just_below_the_cursor_is_not_moved_to_the_cursors_line(browser, url):
+    tab = Tab(browser.new_page(), url)
+    tab.sees("enter play")
+    tab.page.wait_for_selector("#cover", state="hidden")
+    tab.page.evaluate("addEventListener('mousedown', event => { window.tapped = event.clientY }, true)")
+    cursor = tab.page.locator(".xterm-helper-textarea").bounding_box()
+    below = cursor["y"] + 1.5 * cursor["height"]
+    tab.page.touchscreen.tap(cursor["x"] + cursor["width"], below)
+    assert tab.page.wait_for_function("window.tapped").json_value() == pytest.approx(below, abs=1)
