@@ -15,7 +15,7 @@ from levels.classroom.pack import open_pack
 from levels.player_data.home import Home
 from levels.session.opening import open_match
 from tests.docs.pages import File, save, steps, text
-from tests.levels.classroom.grading.plays import shipped, win
+from tests.levels.classroom.grading.plays import shipped, solve, win
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("quick_course")
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.usefixtures("quick_course")
 PAGE = "docs/classroom.md"
 GRADEBOOK = """\
 Student,ID,SIS User ID,SIS Login ID,Section,Week 3: liars and retries (991),Current Score
-    Points Possible,,,,,20,(read only)
+    Points Possible,,,,,50,(read only)
 "Lovelace, Ada",4711,900,ada,CS 1,,
 "Kahn, Bob",4712,901,bob,CS 1,,
 "Özdemir, Cleo",4713,902,cleo,CS 1,,
@@ -37,7 +37,7 @@ def played(file: str, student: str, home: Path) -> None:
     there = Home(home)
     there.pack, there.student = pack.id, student
     for level in pack.levels:
-        win(open_match(level, student=student, home=there))
+        solve(open_match(level, student=student, home=there))
 
 
 def exported(student: str, home: Path, monkeypatch: pytest.MonkeyPatch) -> str:
@@ -88,7 +88,8 @@ def test_classroom_guide_works_from_empty_folder_to_marks(tmp_path, monkeypatch,
                 to_gradebook, summary = arguments, err
 
     first, whole_class, _, _ = (out for line, out in printed.items() if " grade " in line)
-    assert "Total: 20 of 20" in first
+    # The first solution of first-page earns two stars: 10 + 4 * 8.
+    assert "Total: 42 of 50" in first
     rows = [row for row in whole_class.splitlines() if "Total: withheld" not in row]
     assert [row.split(": ")[0].split("  ")[-1] for row in rows if row.startswith("  ")] == [
         "ok",
@@ -108,10 +109,10 @@ def test_classroom_guide_works_from_empty_folder_to_marks(tmp_path, monkeypatch,
     marks = Path("import.csv").read_text("utf-8-sig")
     assert [row[-1] for row in csv.reader(StringIO(marks))] == [
         "Week 3: liars and retries (991)",
-        "20",
-        "20",
+        "50",
+        "42",
         "0",
-        "20",
+        "42",
         "",
     ]
 

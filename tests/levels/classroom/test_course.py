@@ -11,13 +11,10 @@ from levels.classroom.instructions import Access, course_instructions
 from levels.classroom.pack import open_pack
 from levels.format.campaign import page_topics, shipped
 from levels.io.errors import LevelErrors
-from levels.page._attack.progress import attack_text
 from levels.player_data.home import Home
-from levels.session import moves
 from levels.session.opening import open_match
 from tests.docs.pages import text
-from tests.levels.classroom.grading.plays import win
-from tests.levels.page.samples import page_for
+from tests.levels.classroom.grading.plays import solve, win
 from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
 from tui.cli.entry import run
@@ -82,18 +79,6 @@ def test_a_week_is_packed_assigned_won_and_graded_and_guessing_earns_at_most_hal
     assert 2 * sum(row["points"] for row in rows.values()) > packed["points"]
     for id, row in rows.items():
         assert row["points"] == own.max_points_of(id) or row["stars"] < 3
-
-
-def solve(game):
-    """Students' files have no solutions to pages, so this takes them from the campaign."""
-    if not game.level.is_page:
-        win(game)
-        return
-    page = page_for(game.level.id)
-    if page.target:
-        game.play(moves.Write(attack_text(page.target.solution)))
-    game.play(moves.Write(page.solutions[0]))
-    game.play(moves.Dispatch())
 
 
 def weighted(weights, format=9):

@@ -8,10 +8,12 @@ from zlib import crc32
 from levels.certification.reference_play import _stage, follow
 from levels.format import campaign
 from levels.format.level import Level
+from levels.page._attack.progress import attack_text
 from levels.player_data.transcript import Header
 from levels.session.level_session import LevelSession
-from levels.session.moves import Argue, Bet, Claim, Dispatch, Draft, NextStage
+from levels.session.moves import Argue, Bet, Claim, Dispatch, Draft, NextStage, Write
 from levels.stage.solution import batch_along
+from tests.levels.page.samples import page_for
 
 BEGAN = "2026-12-20T10:00:00Z"
 
@@ -55,6 +57,18 @@ def _moves(level: Level, way: str) -> list[dict[str, Any]]:
             again.move(move)
         moves.append({"move": "end", "won": again.status == "won", "stars": sum(s.earned for s in again.stars)})
     return moves
+
+
+def solve(game: LevelSession) -> None:
+    """Students' files have no solutions to pages, so this takes them from the campaign."""
+    if not game.level.is_page:
+        win(game)
+        return
+    page = page_for(game.level.id)
+    if page.target:
+        game.play(Write(attack_text(page.target.solution)))
+    game.play(Write(page.solutions[0]))
+    game.play(Dispatch())
 
 
 def win(session: LevelSession) -> None:
