@@ -30,7 +30,7 @@ async def test_the_summary_fits_on_one_screen_and_leads_to_the_main_path() -> No
         for level in map(shipped().level, FIRST_LESSON):
             assert f"◆◆◇ {level.title} {level.recap}" in " ".join(text.split())
         assert "You earned 8 of 12 stars." in text
-        assert await level_opened_by_enter(game) == "long-lunch"
+        assert await level_opened_by_enter(game) == "seventh-general"
 
 
 async def test_the_outcome_is_hidden_until_the_letters_are_sent() -> None:
