@@ -1,9 +1,9 @@
-"""The thirteen weeks of labs that ship with the game. Each is a folder in `levels/course/`, ready to pack."""
+"""The thirteen weeks of labs that ship with the game. Each is a folder in `levels/weeks/`, ready to pack."""
 
 from pathlib import Path
 from typing import Final
 
-FOLDER: Final = Path(__file__).parents[1] / "course"
+FOLDER: Final = Path(__file__).parents[1] / "weeks"
 
 
 def weeks() -> list[Path]:

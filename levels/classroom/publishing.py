@@ -27,7 +27,7 @@ DATA: Final = {
         "format/_art/*.toml",
         "campaign/**/*.toml",
         "codex/*.toml",
-        "course/*/pack.toml",
+        "weeks/*/pack.toml",
         "war_room/*/*.toml",
     ),
     "tui": ("styles/*.tcss",),
