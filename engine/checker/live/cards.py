@@ -2,14 +2,16 @@
 
 from collections.abc import Iterator, Mapping
 from functools import partial
+from math import ceil
 from typing import Any, Final, NamedTuple
 
 from engine.checker.parse.syntax import CodeError, Template
 from engine.checker.run.interpreter import fill
 from engine.checker.run.machine import LineResult, Variables
-from engine.checker.setup import DAWN, RESTART, START, TIMER, Goal, Letter, Orders, Setup
+from engine.checker.setup import DAWN, RESTART, START, TIMER, Clock, Goal, Letter, Orders, Setup
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
+from engine.cluster.clock import LATENCY
 from engine.configuration import Configuration
 from engine.events import Command, Event, Receive, Restart, RestartTimer, Send, Start, Timeout
 from engine.machine import Machine, Timing
@@ -31,6 +33,12 @@ A protocol that answers each message with two would soon fill the memory.
 SO_FAR: Final = "If the run ends like this: "
 
 _KINDS: Final[Mapping[str, PropertyKind]] = {"never": "always", "at-the-end": "eventually"}
+
+
+class _TimedKey(str):
+    """The key of a process's timer in a setup with a clock. It equals `TIMER`, and knows its duration."""
+
+    milliseconds: int
 
 
 class Step(NamedTuple):
@@ -138,9 +146,24 @@ class LiveOrders(Machine):
             sent=state.sent + sum(isinstance(each, Send) for each in commands),
             held=state.held + held,
         )
+        if self.setup.clock:
+            key = self._timer_key(process, after.variables, self.setup.clock)
+            commands = [RestartTimer(key) if each == RestartTimer(TIMER) else each for each in commands]
         return after, (*(each for each in commands if each not in held), *more)
 
+    def _timer_key(self, process: int, variables: Variables, clock: Clock) -> str:
+        """Time is scaled so that the cluster's slowest message takes the clock's `max_delay`."""
+        role = self.setup.roles[self._orders.role_ids[process]]
+        length = dict(zip(role.variables, variables, strict=True)).get(clock.timer)
+        if not isinstance(length, int):
+            return TIMER
+        key = _TimedKey(TIMER)
+        key.milliseconds = max(1, ceil(length * LATENCY[1] / clock.max_delay))
+        return key
+
     def timer_duration(self, process: int, key: Any) -> tuple[int, int] | None:
+        if isinstance(key, _TimedKey):
+            return key.milliseconds, key.milliseconds
         if key == WAKE:
             wait = LATE * (1 + self.setup.latecomers.index(self.names[process]))
             return wait, wait

@@ -37,10 +37,25 @@ def test_every_solution_meets_its_goals_when_it_is_left_alone(id):
     for each in (each for each in nights_of(level(id)) if not each.impossible):
         if not play(World(each.setups[0], each.solution)).moves:
             continue  # Nothing happens until the traitor writes.
-        run(session := open_cluster(each, each.solution))
+        if each.attack_wins and each.setups[0].clock:
+            continue  # The cluster's own latencies can make the attack.
+        moment = run(session := open_cluster(each, each.solution))
+        if (id, each.number) == ("one-vote-each", 5):  # Heartbeats never end.
+            assert (moment.time, list(moment.violations)) == (5_000, [])
+            continue
         assert board_of(session).status == "Nothing is left to happen. This one run has met every goal.", (
             each.number
         )
+
+
+def test_with_a_clock_a_timer_has_the_length_that_the_orders_give_it():
+    reign = night("one-vote-each", 5)
+    timers = moment_of(open_cluster(reign, reign.solution).step.position).timers
+    assert [span.end for _, span in sorted(timers.items())] == [60, 120, 180]  # 20, 40 and 60 minutes
+    assert not run(open_cluster(reign, reign.solution), until=1_000).violations
+    for name in ("too slow", "no heartbeat"):
+        moment = run(open_cluster(reign, reign.wrong[name]), until=1_000)
+        assert moment.violations[0].name == "deposed"
 
 
 def test_a_lost_answer_makes_a_clerk_without_a_check_pay_twice():
