@@ -216,7 +216,7 @@ async def test_the_hall_watches_the_enemy_attack_and_votes_on_a_line(tmp_path: P
         assert "no coin" in lecturer.shown()
         lecturer.screen.animator.manual = False
         await lecturer.press("down")
-        assert lecturer.says("PAY 1: lost")
+        assert (lecturer.says("PAY 1"), lecturer.says("lost"), lecturer.says("no steps")) == (True, True, False)
         assert "Spare cards" not in lecturer.shown()
         await lecturer.press("enter*5")
         assert "Where does" in lecturer.shown()
@@ -225,3 +225,19 @@ async def test_the_hall_watches_the_enemy_attack_and_votes_on_a_line(tmp_path: P
         await lecturer.press("enter")
         assert "Rider 1 has" in lecturer.screen.show.page.lines[0]
         assert (lecturer.screen.show.page.big, lecturer.screen.show.page.deed) == ("7", "lost")
+
+
+async def test_the_arrows_go_through_the_steps_of_a_run_of_cards(tmp_path: Path) -> None:
+    async with player(tmp_path, (100, 30)) as lecturer:
+        await show(lecturer, "paymaster")
+        await lecturer.press("enter*14")
+        assert lecturer.footer["up down"] == "step"
+        screens = []
+        for _ in range(3):
+            await lecturer.press("down")
+            screens.append(lecturer.shown())
+        assert len(set(screens)) == 3
+        await lecturer.press("up")
+        assert lecturer.shown() == screens[1]
+        await lecturer.press("up up")
+        assert lecturer.says("There is no earlier step.")
