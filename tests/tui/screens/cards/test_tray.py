@@ -87,6 +87,16 @@ async def test_a_letter_is_written_under_its_receiver_and_changed_in_place(tmp_p
         assert you.match.run.now.trace.moves == ()
 
 
+async def test_a_man_who_has_had_his_one_letter_is_offered_no_other(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "one-man-one-vote", 1)
+        for left in (2, 1):
+            await you.press("space down")
+            assert you.shown().count("[+]") + you.shown().count("‹+›") == left
+        await you.press("space")
+        assert (you.says("write"), you.shown().count("ORDER┄")) == (False, 3), you.shown()
+
+
 async def test_a_winning_attack_shows_no_outcome_until_it_is_run(tmp_path):
     async with player(tmp_path) as you:
         await open_stage(you, "swordfish", 3)

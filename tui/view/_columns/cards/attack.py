@@ -23,7 +23,7 @@ from levels.cards.lie_form import LieForm, Part
 from levels.cards.tricks import Trick, longer_hold, next_delay
 from tui.view._columns.cards.changes import Change, Focus
 from tui.view._columns.cards.crashes import crash_of
-from tui.view._columns.cards.entries import BLANKS, LETTERS, VICTIMS, Entry, entries_of, tricks_in
+from tui.view._columns.cards.entries import BLANKS, LETTERS, VICTIMS, Entry, entries_of, further_lies, tricks_in
 from tui.view._columns.cards.wording import wording_of
 from tui.view._columns.description import digit_for
 from tui.view.panels.lines import Place
@@ -195,7 +195,7 @@ class _Options:
     def for_blank(self, receiver: int) -> Iterator[Change | None]:
         """A new letter of each kind, and then a copy of each letter that the traitors have seen."""
         trace, name = self._trace, self._trace.world.machine.names[receiver]
-        lies = [e for e in tricks_in(self._run) if e.kind == "lie" and self._envelope(e).receiver == receiver]
+        lies = [lie for lie, envelope in further_lies(self._run) if envelope.receiver == receiver]
         for kind in (
             each
             for each in trace.world.setup.letters

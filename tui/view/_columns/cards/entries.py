@@ -5,6 +5,7 @@ from functools import lru_cache
 from typing import Final, Literal, NamedTuple
 
 from engine.checker.setup import DAWN, SEALS, START, Block
+from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
 from engine.grammar import join_names
 from levels.cards.journeys import Journey
@@ -42,6 +43,13 @@ class Entry(NamedTuple):
 @lru_cache(maxsize=8)
 def tricks_in(run: Run) -> tuple[Trick, ...]:
     return tuple(tricks(run.trace))
+
+
+def further_lies(run: Run) -> list[tuple[Trick, Envelope]]:
+    """The lies that can be added to a run, with their letters. A process may be limited to one lie."""
+    trace, lies = run.trace, (each for each in tricks_in(run) if each.move.kind == "lie")
+    found = ((e, trace.world.envelope(trace.world.lies(trace.states[e.at])[e.move.subject])) for e in lies)
+    return [(lie, letter) for lie, letter in found if letter.receiver not in trace.states[-1].lied_to]
 
 
 @lru_cache(maxsize=16)

@@ -16,9 +16,9 @@ from tui.view._columns.cards.entries import (
     Entry,
     deed_in,
     entries_of,
+    further_lies,
     is_ignored,
     spies_in,
-    tricks_in,
     was_sent_before,
 )
 from tui.view._columns.cards.ranks import Ranks
@@ -205,18 +205,15 @@ def _silences(telling: Telling) -> Iterator[Message]:
 
 def _blanks(telling: Telling) -> Iterator[Message]:
     """The empty row in which a traitor writes. With rounds, it is in the last one, like a new letter."""
-    trace = telling.run.trace
-    lies = [each for each in tricks_in(telling.run) if each.move.kind == "lie"]
-    envelopes = {trace.world.envelope(trace.world.lies(trace.states[at])[move.subject]) for at, move in lies}
-    if envelopes:
+    trace, lies = telling.run.trace, further_lies(telling.run)
+    if envelopes := {envelope for _, envelope in lies}:
         receivers = sorted({each.receiver for each in envelopes}, key=telling.columns.__getitem__)
         letters = tuple(
             Letter(telling.columns[to], "+", "blank", at=(to, BLANKS), is_open=True) for to in receivers
         )
         sender = telling.columns[min(each.sender for each in envelopes)]
-        when = (
-            max(trace.states[at].round for at, _ in lies) if trace.world.setup.rounds else len(trace.moves) + 1
-        )
+        last_round = max(trace.states[lie.at].round for lie, _ in lies)
+        when = last_round if trace.world.setup.rounds else len(trace.moves) + 1
         yield Message(sender, "write", letters, tone="gold", arrives=when)
 
 
