@@ -212,11 +212,14 @@ def test_unreadable_input_is_reported_and_nothing_is_written(desk, capsys, name,
 
 
 @pytest.mark.soak
-def test_every_shipped_level_can_be_assigned(desk):
-    ids = json.dumps(campaign.shipped().ids)
-    (desk / "levels" / "pack.toml").write_text(f'format = 5\nid = "all"\ntitle = "All"\norder = {ids}\n')
+@pytest.mark.parametrize("format", [5, 9])
+def test_every_shipped_level_can_be_assigned(desk, format):
     from levels.classroom.assignment import assignment_of
+    from levels.classroom.pack import _FORMAT_9_LEVELS
 
+    ids = json.dumps([id for id in campaign.shipped().ids if format == 9 or id not in _FORMAT_9_LEVELS])
+    text = f'format = {format}\nid = "all"\ntitle = "All"\norder = {ids}\n'
+    (desk / "levels" / "pack.toml").write_text(text)
     pack = open_pack(desk / "levels")
     (desk / "ada.assignment").write_bytes(assignment_of(pack, b"0123456789abcdef", "ada"))
     assert open_pack(desk / "ada.assignment").ids == pack.ids

@@ -84,7 +84,7 @@ def test_a_lecturers_level_works_as_a_file_and_in_a_pack(cli):
         ("paymaster o.txt o.txt", "give one file"),
         ("paymaster --starter o.txt", "already exists"),
         ("paymaster --starter no/o.txt", "cannot be written"),
-        ("pay-onse o.txt", "pay-once"),
+        ("paydai o.txt", "payday"),
         ("buried-alive o.txt", "is not a level of standing orders"),
         ("four-generals o.txt --night 1", "--night needs a level"),
     ],

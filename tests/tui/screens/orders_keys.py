@@ -68,7 +68,9 @@ async def attack(player):
     task, now = player.match.turns.model, player.match.run.now
     for step in plan(player.screen.board.scene, task.verdicts(now.orders).attack):
         await _take(player, step)
-        assert player.screen.board.scene.run.trace.moves == step.trace.moves, player.shown()
+        # An option can stand for several tricks, and the game takes none after the one that wins.
+        trace = player.screen.board.scene.run.trace
+        assert trace.moves == step.trace.moves or (trace.failure and step.trace.failure), player.shown()
     if player.match.drafts:  # A trick that wins waits for enter.
         await player.hands.run()
     await player.settled()

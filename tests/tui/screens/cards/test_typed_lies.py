@@ -61,9 +61,8 @@ async def test_a_number_is_typed_corrected_or_clicked(tmp_path):
         for _ in range(4):
             you.skip_stage()
         await you.press("space")
-        await you.hands.option(
-            next(at for at, each in enumerate(you.hands.tray.options) if each.text.endswith("…"))
-        )
+        assert you.says("1 Feet: [0] (opens a form)")
+        await you.press("1")
         await you.press("7 1 0")
         assert "Radar sends HEIGHT 700 to Ada" in you.shown()
         assert "the nearest to 710" in you.shown()

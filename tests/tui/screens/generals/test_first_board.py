@@ -38,6 +38,8 @@ def check_buttons(you):
     for command in you.screen.available_commands():
         # Where space does the same as a letter, they share a button.
         shared = command.letter and keys.get("space") in [each.words for each in you.screen.letters()]
+        # In the editor, the attack's key for losing a letter deletes a line, and shares that button.
+        shared = shared or (command.id == "remove" and keys.get("minus") == "delete")
         if not shared and command.id not in ("leave", "previous-panel", *you.screen.unsupported_commands()):
             # The claim gets its button with its place in the footer, after the first failed try.
             offered = command.id not in you.screen.unoffered_commands()

@@ -49,7 +49,7 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
         await traitor.settled()
         assert isinstance(traitor.screen, PlayScreen)
 
-        await traitor.click("scene", at=(0, 1))
+        await traitor.click("scene", at=((0, 0, 0, 0), 1))
         letter = max(traitor.panel.choices)
 
         # A click on a letter changes it.

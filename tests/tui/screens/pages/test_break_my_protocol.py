@@ -34,7 +34,8 @@ async def test_the_par_is_reached_with_the_keys(name: str, tmp_path: Path) -> No
             await you.press("enter")
             task = you.match.step.position.turns.model
             await attack(you)
-            assert you.match.run.now.trace.tricks == task.night.par.tricks
+            tricks, par = you.match.run.now.trace.tricks, task.night.par
+            assert tricks == par.tricks if par.proven else tricks <= par.tricks
             assert you.says("Your attack works")
         return
     assert any(
