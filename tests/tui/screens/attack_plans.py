@@ -2,6 +2,7 @@
 
 from heapq import heappop, heappush
 from itertools import count, takewhile
+from math import inf
 from typing import NamedTuple
 
 from engine.checker.world.state import Envelope
@@ -12,6 +13,7 @@ from levels.cards._worlds import giveaway
 from levels.cards.tricks import Trick
 from levels.tasks.orders import OrdersState, _is_untouched
 from tui.view._columns.cards.attack import changes_at, lies_at
+from tui.view._columns.cards.crashes import crash_on_arrival
 from tui.view.panels.lines import Place
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
@@ -20,10 +22,13 @@ MOST_BOARDS = 300
 
 
 class Step(NamedTuple):
-    """An option by its index, and the run that it gives. If it opens the form, `lie` is what to enter."""
+    """An option by its index, and the run that it gives. If it opens the form, `lie` is what to enter.
+
+    The option None is the key that crashes the reader of a letter.
+    """
 
     at: Place
-    option: int
+    option: int | None
     trace: Trace
     lie: Trick | None = None
 
@@ -31,9 +36,13 @@ class Step(NamedTuple):
 def plan(scene, model):
     """The steps to a win. The run that is most like the `model` attack is always tried next."""
     night, order, wanted = scene.night, count(), wishes_of(model) if model else []
-    if any(each.kind == "capture" for each in wanted) and (found := _by_losses(night, scene.run.trace, 2)):
+    if (
+        not night.typed
+        and any(each.kind == "capture" for each in wanted)
+        and (found := _by_losses(night, scene.run.trace, 2))
+    ):
         return found
-    queue, seen = [(0, next(order), scene.run.trace, [])], {scene.run.trace.moves}
+    queue, seen = [((), next(order), scene.run.trace, [])], {scene.run.trace.moves}
     for _ in range(MOST_BOARDS):
         if not queue:
             break
@@ -43,7 +52,10 @@ def plan(scene, model):
                 if _wins(night, step.trace):
                     return [*path, step]
                 seen.add(step.trace.moves)
-                cost = _distance(wishes_of(step.trace), wanted) + len(path) / 20
+                if night.typed:
+                    cost = _lag(step.trace, model, wanted)
+                else:
+                    cost = (_distance(wishes_of(step.trace), wanted) + len(path) / 20,)
                 heappush(queue, (cost, next(order), step.trace, [*path, step]))
     raise AssertionError(f"No options win “{night.title}”. The enemy's attack is {wanted}.")
 
@@ -70,6 +82,9 @@ def _steps(night, trace, wanted, only=None):
     scene = OrdersScene(night, OrdersState("attacking", trace.world.orders, trace), run := Run(night, trace))
     letters = {each.subject for each in wanted}
     for at in scene.choices():
+        entry = scene._board.entry_at(at) if night.typed else None
+        if crash := entry and crash_on_arrival(run, entry.step):
+            yield Step(at, None, crash.make()[0])
         for index, change in enumerate(changes_at(run, at)):
             if only not in (None, change.text):
                 continue
@@ -79,6 +94,18 @@ def _steps(night, trace, wanted, only=None):
             for lie in lies_at(run, scene._board.entry_at(at).step):
                 if wish_of(trace.world, trace.states[lie.at], lie.move).subject in letters:
                     yield Step(at, index, with_lie_replaced(trace, lie.at, lie.move), lie)
+
+
+def _lag(trace, model, wanted):
+    """How early a run leaves the model, and how far off the model's next step is. This suits long attacks."""
+    same = sum(takewhile(bool, (a == b for a, b in zip(trace.states[1:], model.states[1:], strict=False))))
+    gaps = (
+        at + _difference(wish, goal) / 3
+        for goal in wanted[same : same + 1]
+        for at, wish in enumerate(wishes_of(trace)[same:])
+        if _difference(wish, goal) < 2 or wish.subject == goal.subject
+    )
+    return -same, min(gaps, default=inf), trace.tricks
 
 
 def _distance(wishes, wanted):

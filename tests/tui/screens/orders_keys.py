@@ -78,7 +78,10 @@ async def attack(player):
 
 async def _take(player, step):
     changes = changes_at(player.screen.board.scene.run, step.at)
-    if len(changes) == 1 and changes[0].key:
+    if step.option is None:
+        await player.hands.select(step.at)
+        await player.hands.key("k")
+    elif len(changes) == 1 and changes[0].key:
         await player.hands.change(step.at)
     else:
         await player.hands.select(step.at)

@@ -120,9 +120,18 @@ class _Options:
             yield undo or self._trick("Copy it, to arrive twice", self._at(step, "copy")[:1], focus)
 
     def _long_hold(self, step: int, letter: Journey) -> Iterator[Change | None]:
-        """A letter that others could overtake can also be held, where that is the only way to outlast them."""
-        if self._run.night.typed and letter.held is None and self._enemy.asynchronous and self._delay(step):
-            yield self._trick("Hold it back for longer", self._at(step, "hold")[:1], Focus(step, letter.number))
+        """The further ways to delay a letter that an attack on a typed protocol may need.
+
+        Holding can be the only way to outlast other letters, and a release has to fit in between them.
+        """
+        if not self._run.night.typed:
+            return
+        focus = Focus(step, letter.number)
+        if letter.held is None and self._enemy.asynchronous and self._delay(step):
+            yield self._trick("Hold it back for longer", self._at(step, "hold")[:1], focus)
+        elif self._trace.moves[step].kind == "release":
+            oldest = [each for each in self._at(step, "deliver") if each.move.subject == 0]
+            yield self._trick("Let the next letter go first", oldest, focus)
 
     def _others_first(self, step: int) -> list[Trick]:
         made = self._trace.moves[step]
