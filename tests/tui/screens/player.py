@@ -113,6 +113,10 @@ class Player:
     async def settled(self) -> None:
         """Until slow moves are made and everything is drawn."""
         await self.heard()
+        await self.laid_out()
+
+    async def laid_out(self) -> None:
+        """Until everything is drawn. A search may still be running."""
         await self.pilot.pause()
         # On a busy machine Pilot returns before the callbacks that wait for the next refresh.
         for _ in range(20):

@@ -412,6 +412,7 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
         await quick(traitor, "1 enter")
         assert len(traitor.match.run.picks) == 1
         await quick(traitor, "up")
+        await traitor.laid_out()
         assert "thinking …" in traitor.shown()
         slow.let.set()
         await traitor.settled()
