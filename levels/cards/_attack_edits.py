@@ -149,7 +149,8 @@ def _continued(trace: Trace, start: int, old: Trace, old_start: int) -> Trace:
 def route(trace: Trace, wanted: Trace) -> tuple[list[Trick], Trace]:
     """The tricks that make a run like the `wanted` one, and the run that they give.
 
-    They fall short if the orders fail on the way, or if a lie at the end of the run would have to go.
+    They fall short if the orders fail on the way, if the run repeats itself before a later trick, or if a lie
+    at the end of the run would have to go.
     """
     made = list[Trick]()
     while not trace.failure and len(made) < _MOST_TRICKS and (trick := trick_towards(wanted, trace)):

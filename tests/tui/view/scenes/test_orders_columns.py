@@ -133,5 +133,8 @@ def test_every_option_of_an_attack_gives_a_run_that_moves_can_reach(night):
         made = [each.make()[0] for each in random.sample(changes, min(5, len(changes)))]
         for each in made:
             reached = route(start, each)[1]
-            assert reached.moves == each.moves or reached.failure
+            # A run is shown until it first repeats itself, and without idle timeouts at its end.
+            rest = each.moves[len(reached.moves) :]
+            is_hidden = reached.ending == "loop" or all(move.kind == "timeout" for move in rest)
+            assert (is_hidden and reached.moves + rest == each.moves) or reached.failure
         trace = next((each for each in made if not each.failure), start)
