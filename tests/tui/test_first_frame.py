@@ -16,7 +16,7 @@ from tui.app import StrategikonApp
 from tui.screens.campaign.screen import CampaignScreen
 
 async def begin():
-    app = StrategikonApp(home=Home.default(), pack=packs.shipped(), lesson=packs.LESSON)
+    app = StrategikonApp(home=Home.default(), pack=packs.shipped(), lesson=packs.FIRST_LESSON)
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.pause()
         await app.workers.wait_for_complete()
@@ -33,7 +33,6 @@ NEEDED = {
 
 HEAVY = NEEDED | {
     "click",
-    "engine",
     "tui.view.board",
     "levels.format.level",
     "levels.session.level_session",
@@ -63,9 +62,10 @@ drawn = []
 def looked(app):
     drawn.append("One last letter" in app.export_screenshot(simplify=True).replace("&#160;", " "))
     drawn.append(sorted({HEAVY} & set(sys.modules)))
+    drawn.append([each for each in sys.modules if each.startswith("engine.")])
 preload, StrategikonApp.preload = StrategikonApp.preload, looked
 asyncio.run(begin())
-assert drawn == [True, []], drawn
+assert drawn == [True, [], ["engine._nicknames"]], drawn
 StrategikonApp.preload = preload
 asyncio.run(begin())
 missing = {NEEDED} - set(sys.modules)
