@@ -100,8 +100,8 @@ async def test_the_animated_opening_shows_orders_being_broken_and_repaired() -> 
     first, later = (
         "".join(t for g in groups if g.get("opacity") == seen for t in g.itertext()) for seen in "10"
     )
-    assert "Write its number in the ledger" in first
-    for text in ("2 coins", "Tear up the draft page", "Your orders hold"):
+    assert "Keep its number in my head" in first
+    for text in ("2 coins", "Write its number in the ledger", "Your orders hold", "3 coins"):
         assert text in later
         assert text not in first
 

@@ -117,7 +117,7 @@ def test_over_ssh_a_key_may_arrive_in_two_parts(tmp_path):
         terminal.press(b"\x1b")
         sleep(0.12)
         terminal.press(b"[B")
-        terminal.shows("Caesar (C) told you")  # The card of the second level.
+        terminal.shows("Caesar told you")  # The card of the second level.
 
 
 def test_user_escdelay_is_preserved():

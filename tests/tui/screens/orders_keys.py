@@ -51,8 +51,9 @@ async def _edit(player, night, edit):
         await hands.option(
             min(range(len(spare)), key=lambda n: (spare[n].card != edit.line.card, spare[n] != edit.line))
         )
-        if is_detour and not is_below:
-            await hands.select(place_of(night, block, edit.at))  # A new card with a setting takes the cursor.
+        # A card lands below the newest line, and above any other.
+        if is_detour != is_below and (is_detour or edit.at < len(own)):
+            await hands.select(place_of(night, block, edit.at + is_below))
             await hands.tool(TOOLS["up"])
     elif edit.kind in TOOLS:
         await hands.select(place_of(night, block, edit.at))

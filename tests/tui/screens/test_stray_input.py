@@ -116,7 +116,7 @@ async def test_a_double_enter_places_no_bet(tmp_path: Path) -> None:
         assert isinstance(you.screen, PlayScreen)
 
 
-FIRST_WIN = "down down > up 1 2 end 1 2 enter"
+FIRST_WIN = "down down > 1 2 end 1 2 enter"
 """The keys that win the first stage of `post-office`."""
 
 
