@@ -17,24 +17,12 @@ from levels.classroom.hall.missing_line import missing_line
 from levels.format.orders.night import Night
 from levels.phrases import format_sentence
 from levels.tasks.orders import OrdersState
-from tui.view._columns.cards.entries import LETTERS
 from tui.view.hall._evidence import HEIGHT, PROSE_WIDTH, evidence_pages, with_evidence
 from tui.view.hall.pages import Page, for_audience, paragraphs, tally
-from tui.view.panels.lines import Place
 from tui.view.scenes.film import Animation
 from tui.view.scenes.orders.run import Run
 from tui.view.scenes.orders.scene import OrdersScene
 from tui.view.tasks.orders import step_lines
-
-
-class _WatchedRun(OrdersScene):
-    """A run that the hall only watches. The arrows go through all its steps, since none can be changed."""
-
-    def start(self) -> Place | None:
-        return (len(entries) - 1, LETTERS) if (entries := self._board.entries) else None
-
-    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
-        return (cursor[0] + dy, LETTERS) if 0 <= cursor[0] + dy < len(self._board.entries) else None
 
 
 class NightPages:
@@ -155,7 +143,7 @@ class NightPages:
     def _run(self, trace: Trace, head: str, won: bool = False) -> Page:
         run, state = Run(self._night, trace), OrdersState("writing", trace.world.orders, trace, "refuted")
         shown = replace(state, phase="won", news="") if won else replace(state, phase="invited")
-        scene = _WatchedRun(self._night, shown, run)
+        scene = OrdersScene(self._night, shown, run, _is_watched=True)
         film = Animation(OrdersScene(self._night, OrdersState("writing", state.orders), None), scene)
         return Page("text", head, film=film, described=tuple(line.text for line in step_lines(run)))
 

@@ -59,6 +59,8 @@ class OrdersScene(InColumns, Scene):
     _newest: Place | None = field(default=None, kw_only=True)
     _was_tried: bool = field(default=False, kw_only=True)
     """Whether the player has just run an attack that does not work. That is no move, so `now` does not say."""
+    _is_watched: bool = field(default=False, kw_only=True)
+    """Whether an audience only watches the run. The arrows then go through all its steps."""
 
     @cached_property
     def _board(self) -> CardsBoard:
@@ -111,6 +113,8 @@ class OrdersScene(InColumns, Scene):
 
     def start(self) -> Place | None:
         """The first thing that can be changed, unless changing it once is the whole attack."""
+        if self._is_watched:
+            return (len(entries) - 1, LETTERS) if (entries := self._board.entries) else None
         stops = sorted(self._choices, key=lambda at: (at[1] != BLANKS, at[1] == VICTIMS))
         return next((each for each in stops if not self._wins_at_once(each)), stops[0] if stops else None)
 
@@ -133,6 +137,8 @@ class OrdersScene(InColumns, Scene):
         return any(len(each.stops) > 1 for each in self._describe(None).worlds[-1].messages)
 
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
+        if self._is_watched:
+            return (cursor[0] + dy, LETTERS) if 0 <= cursor[0] + dy < len(self._board.entries) else None
         return neighbour(self._describe(None), cursor, dx, dy)
 
     # The film.
