@@ -73,7 +73,7 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
             yield finding(subject, " runs in ", links, last, ".", line=line)
             subject = f"Line {line}"
         for same in blocked:
-            yield _obstacle(say, subject, same, ran)
+            yield _obstacle(say, subject, same, ran, brief=len(blocked) > 1 and not in_full)
             yield from behind(say, same[-1]) if in_full else ()
             subject = f"Line {line}"
         absent = [each for each in events_of(say.record, question.process, sites) if each not in handled]
@@ -173,7 +173,9 @@ def _attempts(
     return sorted(blocked.values(), key=lambda same: same[0].line), ran
 
 
-def _obstacle(say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Sequence[Execution]) -> Finding:
+def _obstacle(
+    say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Sequence[Execution], brief: bool = False
+) -> Finding:
     """Describe a condition that blocked a line, with its values on the last such occasion."""
     last, record = same[-1], say.record
     steps = list(map(record.step_of, same))
@@ -206,7 +208,9 @@ def _obstacle(say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Seq
             ".",
             _not_tested(say, last),
         ]
-    return finding(subject, verb, steps_named(steps), ": ", reason, step=steps[-1].number, line=last.line)
+    return finding(
+        subject, verb, steps_named(steps, brief), ": ", reason, step=steps[-1].number, line=last.line
+    )
 
 
 def _values_in(say: Phrases, test: Execution) -> list[Phrase]:

@@ -69,15 +69,19 @@ def shortened(phrases: Sequence[Phrase], most: int = _MAX_LISTED) -> Phrase:
     return [joined(phrases[-most:]), f" (the last {most} of {len(phrases)})"]
 
 
-def step_links(questions: dict[int, Question]) -> Phrase:
-    """List step numbers, as in "steps 3 and 5", each as a link to its question."""
+def step_links(questions: dict[int, Question], brief: bool = False) -> Phrase:
+    """List step numbers, as in "steps 3 and 5", each as a link to its question.
+
+    If the list has to be cut, a `brief` one keeps only half as many.
+    """
     if len(questions) == 1:
         return [Part(f"step {number}", each) for number, each in questions.items()]
-    return ["steps ", shortened([Part(str(number), questions[number]) for number in sorted(questions)])]
+    most = _MAX_LISTED // 2 if brief and len(questions) > _MAX_LISTED else _MAX_LISTED
+    return ["steps ", shortened([Part(str(number), questions[number]) for number in sorted(questions)], most)]
 
 
-def steps_named(steps: Iterable[Scene]) -> Phrase:
-    return step_links({each.number: AboutStep(each.number) for each in steps})
+def steps_named(steps: Iterable[Scene], brief: bool = False) -> Phrase:
+    return step_links({each.number: AboutStep(each.number) for each in steps}, brief)
 
 
 def handlers_named(steps: Iterable[Scene]) -> Phrase:
