@@ -72,7 +72,7 @@ def shortened(phrases: Sequence[Phrase], most: int = _MAX_LISTED) -> Phrase:
 def step_links(questions: dict[int, Question], brief: bool = False) -> Phrase:
     """List step numbers, as in "steps 3 and 5", each as a link to its question.
 
-    If the list has to be cut, a `brief` one keeps only half as many.
+    With `brief`, a list longer than `_MAX_LISTED` is cut to half of that limit.
     """
     if len(questions) == 1:
         return [Part(f"step {number}", each) for number, each in questions.items()]
