@@ -37,7 +37,8 @@ def score_line(ruling: Ruling) -> str:
     if not ruling.scores:
         return score_note(ruling) if ruling.best else ""
     best = {name: ruling.best[name] for name in ruling.scores.keys() - ruling.records}
-    comparison = f"Best known: {amounts(dict(sorted(best.items())))}." if best else "That matches every record."
+    record = "every record" if ruling.scores.keys() == ruling.best.keys() else "the record"
+    comparison = f"Best known: {amounts(dict(sorted(best.items())))}." if best else f"That matches {record}."
     endless = " It never stops sending, so its letters are not counted." if ruling.keeps_sending else ""
     return f"Score: {amounts(ruling.scores)}. {comparison}{endless}"
 
