@@ -2,8 +2,6 @@
 
 import ast
 import re
-import subprocess
-import sys
 from collections import defaultdict
 from fnmatch import fnmatchcase
 from graphlib import TopologicalSorter
@@ -17,10 +15,6 @@ from tests.sources import nodes_of
 
 ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
-HOOK = {
-    f"strategikon.released{part}"
-    for part in ("", "._listing", "._spellings", "._warn", ".members", ".mocking", ".modules", ".moved")
-}
 
 
 @pytest.fixture(scope="module")
@@ -117,27 +111,6 @@ def test_private_attributes_are_used_only_inside_their_package(sources):
     ours = ((file, name) for file, name in uses if name in packages and name != "_replace")
     leaks = [f"{file}: {name}" for file, name in ours if not any(map(file.is_relative_to, packages[name]))]
     assert not leaks, "\n".join(sorted(leaks))
-
-
-@pytest.mark.soak
-def test_the_game_loads_no_compatibility_code_except_the_hook(sources):
-    modules = [".".join(file.with_suffix("").parts).removesuffix(".__init__") for file in sources]
-    code = f"import gc, sys; gc.disable(); import {', '.join(modules)}"
-    code += "; print(*(m for m in sys.modules if 'strategikon.released' in m))"
-    done = subprocess.run([sys.executable, "-W", "error", "-c", code], cwd=ROOT, capture_output=True, text=True)
-    assert (set(done.stdout.split()), done.stderr) == (HOOK, "")
-
-
-def test_only_the_compatibility_tests_use_old_names():
-    """An old name warns, and pytest turns warnings into errors unless a test opts out."""
-    files = (file for file in (ROOT / "tests").rglob("*.py") if file != Path(__file__))
-    users = [
-        file
-        for file in files
-        if not file.is_relative_to(ROOT / "tests/released")
-        and re.search(r"DeprecationWarning|strategikon\.released", file.read_text("utf-8"))
-    ]
-    assert users == []
 
 
 READS_OUTSIDE_TEXT = (

@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from levels._splits import SPLIT_FROM
-from levels.certification.reference_play import follow
 from levels.classroom.assignment import assignment_of
 from levels.classroom.grading.assigned_variants import ByKey, ByTable
 from levels.classroom.grading.grader import Grader
@@ -26,8 +25,6 @@ from levels.format.friend_code_level import letters_text
 from levels.format.load import loads
 from levels.format.today_file import short_level, today_id
 from levels.player_data.home import Home
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
 from levels.session.opening import resume
 from levels.session.today import result_of
 from tests.soak import soak, soak_except
@@ -178,31 +175,6 @@ def test_the_report_draws_a_losing_move_on_the_version_that_was_played():
     (loss,) = attempt.course.losses
     session = board_of(shipped().level("seven-tents"), None, CommonLosingMove(loss.told, 1, 1, "ada", loss))
     assert (session.level.play_digest, session.run.picks) == (lines[0]["digest"], loss.picks)
-
-
-@pytest.mark.parametrize("id", soak_except(IDS, "last-word", "three-tents", "reliable"))
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_a_level_that_had_a_bet_accepts_one_and_does_not_save_it(id):
-    saved = []
-    session = LevelSession(shipped().level(id), record=saved.append)
-    assert session.status == "playing"
-    bets = [line for line in game(id) if line.get("move") == "bet"]
-    for bet in bets:
-        with pytest.raises(Refused, match="no such option"):
-            session.bet(9)
-        session.move(bet)
-        assert (session.bet_place, session.status, saved) == (bet["option"], "playing", [])
-    with pytest.raises(Refused, match="final" if bets else "no bet"):
-        session.bet(0)
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_a_former_bet_costs_no_star():
-    for option in (0, 1):
-        session = LevelSession(shipped().level("last-word"))
-        session.bet(option)
-        follow(session)
-        assert [star.earned for star in session.stars] == [True] * 3
 
 
 @pytest.mark.soak

@@ -22,8 +22,6 @@ from levels.session.play import play, play_record, start
 from tests.levels.stages import at_stage
 from tests.soak import soak_except
 
-pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
-
 CLAIMS = {
     "all-the-kings": (4, "won"),
     "another-round": (5, "won"),

@@ -16,7 +16,7 @@ from levels.cards.explain.diagnosis import explain
 from levels.cards.puzzle import NoPuzzleError
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
-from levels.format.friend_code import FriendCodeError, parse_friend_code
+from levels.format.friend_code import FriendCodeError, OrdersCode, parse_friend_code
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
@@ -24,10 +24,15 @@ from levels.io.errors import LevelErrors
 from levels.page import puzzle
 from levels.page.protocol_code import puzzle_text
 from levels.session.fooled import open_sent
-from strategikon.released.page_codes import code_of_text
 
 LEVEL = shipped().level("first-page")
 STARTER = page_of(LEVEL).file.page.starter
+
+
+def code_of_text(level, text):
+    """The code that 0.5.0 wrote for a protocol."""
+    packed = zlib.compress(puzzle.shared_text(text).encode(), 9)
+    return OrdersCode(level.id, OrdersCode.version_of(level.play_digest), 0, int.from_bytes(packed))
 
 
 @cache
@@ -76,16 +81,10 @@ def test_a_long_attack_is_refused_without_replaying_all_of_it(monkeypatch):
     monkeypatch.setattr(par, "trick_towards", next_trick)
     monkeypatch.setattr(puzzle, "MAX_PAR", 3)
     with pytest.raises(NoPuzzleError, match="more than the 3 tricks"):
-        code_of_text(LEVEL, text)
+        puzzle_text(code_of_text(LEVEL, text))
     assert next_trick.call_count == 4
 
 
-def test_a_code_has_a_size_limit():
-    code = code_of_text(LEVEL, with_noise(46))
-    assert len(code.line) > 3_400
-    assert parse_friend_code(f"> {code.line} :)") == code
-    with pytest.raises(NoPuzzleError, match="a code holds 2,000 bytes"):
-        code_of_text(LEVEL, with_noise(60))
 
 
 @pytest.mark.parametrize(

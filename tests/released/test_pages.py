@@ -3,7 +3,6 @@
 import json
 import shutil
 import tomllib
-from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -17,9 +16,8 @@ from levels.page.saved_tries import saved_ruling, saved_tries
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.opening import resume
-from tests.levels.page import treaty
 from tests.soak import soak
-from tui.view.page.results import narrator_of, saved_texts
+from tui.view.page.results import saved_texts
 
 DRAFTS = sorted(Path(__file__).parent.glob("data-*/pages/drafts/*.txt"))
 WITH_RESULTS = [each for each in DRAFTS if (each.parents[1] / "verdicts").is_dir()]
@@ -87,14 +85,3 @@ def test_a_breakit_code_gives_the_same_puzzle(draft):
     if draft.stem == "treaty":  # A code has no inputs, and since 40c156d8 this one is broken with others.
         puzzle["situation"] = 1
     assert tomllib.loads(puzzle_text(parse_friend_code(code)))["night"] == [puzzle]
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_the_rules_that_named_a_cause_still_answer():
-    story = narrator_of(rule(treaty.PAGE, tidied(treaty.COUNTS_COPIES))).story
-    causes = import_module("levels.page.explain.causes")
-    step, text = causes.causes(story, str)[1]
-    assert (step, "calls sign()" in text) == (story.steps[-1], True)
-    assert [each.step for each in import_module(f"{causes.__name__}.faults").stale_letters(story)] == [step]
-    assert not import_module(f"{causes.__name__}.decisions").has_shared_number(story)
-    assert not import_module(f"{causes.__name__}.waiting").has_final_loss(story)

@@ -85,8 +85,7 @@ class Header:
     role: str = ""
     short_clock: str = ""
     short_spent: str = ""
-    traitor: bool | None = None
-    """None in a header from a released program, which said so only in `seat`."""
+    traitor: bool = False
     short_stage: str = ""
 
 

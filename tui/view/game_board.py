@@ -65,21 +65,12 @@ def build_board(position: Position, snapshot: Snapshot) -> Board:
         costly=snapshot.costly,
         stake="" if viewing else snapshot.stake,
         fresh=position.tree.newest.number == 0 and not snapshot.over,
-        build_scene=cache(lambda: _released_scene(picture, frame(), snapshot)) if overview else picture,
+        build_scene=frame if overview else picture,
         build_frame=frame,
     )
     if isinstance(viewing, Recording):
         return replay_board(viewing, position, board)
     return without_choices(board, viewing.READ_ONLY) if viewing else board
-
-
-def _released_scene(
-    picture: Callable[[], Scene | None], board: Scene | None, snapshot: Snapshot
-) -> Scene | None:
-    """`Board.scene` in a level with an overview. The game shows `Board.framed` there."""
-    from strategikon.released._overview import scene_of
-
-    return scene_of(picture, board, snapshot)
 
 
 def _in_columns(
@@ -90,8 +81,7 @@ def _in_columns(
         return picture()
     from tui.view._columns.generals.build import build
 
-    board = build(position, snapshot, overview)
-    return replace(board, source=picture) if board else picture()
+    return build(position, snapshot, overview) or picture()
 
 
 def _story(position: Position) -> str:

@@ -22,12 +22,7 @@ def draw(header: Header, width: int, glyphs: Glyphs, goal: Goal | None = None) -
         return ((spell(text, glyphs), style),) if text else ()
 
     seat = f"You are {header.role}. " if header.role else header.seat and f"{upper(header.seat)}. "
-    traitor = header.traitor
-    if traitor is None and seat:
-        from strategikon.released._headers import names_traitor
-
-        traitor = names_traitor(seat)
-    you = part(seat, "lie bold" if traitor else "gold bold")
+    you = part(seat, "lie bold" if header.traitor else "gold bold")
     gap, par = f" {glyphs.dot} ", header.par
     spent = part(header.spent and gap + header.spent, "plain")
     target, brief = (part(par and gap + text, "muted") for text in (par, header.short_par or par))

@@ -1,6 +1,6 @@
 """A board in columns as the scene of a stage: what the cursor can change, and the animation of a run."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, ClassVar
 
@@ -67,7 +67,6 @@ class ColumnScene(InColumns, Scene):
         defaults: place -> the label that the board shows, for a choice of a task that has no draft yet.
         worlds_at: the world to show instead while the cursor is at a position.
         is_run: whether the board shows a run that has been played, and so has an animation.
-        source: builds the scene that released programs get.
     """
 
     content: Columns = field(hash=False)
@@ -80,7 +79,6 @@ class ColumnScene(InColumns, Scene):
     defaults: Mapping[int, str] = field(default_factory=dict, hash=False)
     worlds_at: Mapping[Place, World] = field(default_factory=dict, hash=False)
     is_run: bool = False
-    source: Callable[[], Scene | None] | None = field(default=None, compare=False)
 
     @property
     def _is_run(self) -> bool:
