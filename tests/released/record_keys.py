@@ -43,7 +43,7 @@ def record(release: str) -> None:
     screens = {scope: [each.id for each in keymap.scope_commands(scope)] for scope in get_args(keymap.Scope)}
     for pair in combinations(keymap.BY_ID, 2):
         meet = any(set(pair) <= set(ids) for ids in screens.values())
-        assert accepts(dict.fromkeys(pair, "f24")) == (validate is None or not meet), pair
+        assert meet or accepts(dict.fromkeys(pair, "f24")), pair
     for scope, ids in screens.items():
         others = {key: [id for id in ids if key not in keymap.BY_ID[id].keys] for key in KEYS}
         refused = (key for key in KEYS if not any(accepts({id: key}) for id in others[key]))

@@ -38,6 +38,7 @@ RELEASES = (
     "3db329c9",
     "fff95b30",
     "73296f3e",
+    "034dd25c",
     "now",
 )
 CAMPAIGN = ("three-tents", "the-fourth-general", "seven-tents", "retreat-to-be-safe", "seal-and-wax")

@@ -20,6 +20,7 @@ from tui.cli.entry import run
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
 RELEASES = (
+    "034dd25c",
     "73296f3e",
     "fff95b30",
     "3db329c9",
