@@ -47,4 +47,4 @@ def test_the_documented_command_has_every_other_library():
     documented = re.search(r'pip install "(textual.*)" (.*)', page)
     textual, *others = install.libraries()
     assert documented[1] == textual
-    assert set(documented[2].split()) == {re.match(r"\w+", each)[0] for each in others}
+    assert set(documented[2].split()) == {re.match(r"[\w-]+", each)[0] for each in others}

@@ -1,6 +1,7 @@
-"""Deadlines in the course's local time."""
+"""Dates as people and platforms write them, and deadlines in the course's local time."""
 
 import re
+import warnings
 from datetime import datetime, time, timedelta, timezone
 from difflib import get_close_matches
 from math import ceil
@@ -9,10 +10,35 @@ from zoneinfo import ZoneInfo, available_timezones
 
 DAY: Final = timedelta(days=1)
 END_OF_DAY: Final = time(23, 59, 59)
-ISO_TIME: Final = re.compile(r"\d{4}-?\d\d-?\d\d([T ]\d\d:\d\d(:\d\d(\.\d+)?)? ?(Z|[+-]\d\d(:?\d\d)?)?)?")
-"""The forms that `fromisoformat` parses as intended. It would read the offset in 2027-01-18+02:00 as a time."""
 
 _ZONE: Final = re.compile(r"UTC|(?!Etc/GMT)[A-Z][a-z]+(/[A-Z][\w+-]+){1,2}")
+
+
+class AmbiguousDateError(ValueError):
+    """The day and the month could be either way round. The message names both readings."""
+
+
+def read_time(text: str) -> datetime:
+    """A date, with or without a time and an offset. Raises `ValueError` unless it has exactly one reading."""
+    from dateutil import parser  # Only homework has dates.
+
+    # Nobody writes the day between the year and the month, or the month first in a date with points.
+    orders = (False,) if re.match(r"\d{4}", text) else (True,) if re.match(r"\d+\.", text) else (False, True)
+    try:
+        with warnings.catch_warnings(action="error"):  # It only warns of a time zone that it does not know.
+            # A part that the text lacks comes from the default, so it differs between the two.
+            first, second = (
+                {parser.parse(text, default=default, dayfirst=order) for order in orders}
+                for default in (datetime(2000, 1, 1), datetime(2004, 3, 3))
+            )
+    except (OverflowError, Warning) as error:
+        raise ValueError(str(error)) from None
+    if first != second:
+        raise ValueError("the date is incomplete")
+    if len(first) > 1:
+        raise AmbiguousDateError(" or ".join(f"{each.day} {each:%B}" for each in sorted(first)))
+    moment: datetime = first.pop()
+    return moment.replace(tzinfo=None if (offset := moment.utcoffset()) is None else timezone(offset))
 
 
 def zone_named(name: object) -> ZoneInfo:

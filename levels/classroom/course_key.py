@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import Final
 
 from levels.io.file_errors import file_error, read_file
-from levels.io.files import as_utf8, reason
+from levels.io.files import reason
+from levels.io.text_encoding import decode, encoding_of
 
 MIN_KEY_LENGTH: Final = 16
 MAX_KEY_BYTES: Final = 4_096
@@ -17,7 +18,8 @@ def read_key(path: str | os.PathLike[str]) -> bytes:
     """Read a key, ignoring surrounding whitespace. Raises `LevelErrors` if the file has none."""
     file = os.fspath(path)
     raw = read_file(file, MAX_KEY_BYTES)
-    key = as_utf8(raw).strip()
+    # A key may be random bytes, so it is read as text only if an editor has given it a byte-order mark.
+    key = (decode(raw).encode() if encoding_of(raw) in ("utf-8-sig", "utf-16") else raw).strip()
     if len(raw) > MAX_KEY_BYTES or len(key) < MIN_KEY_LENGTH:
         lengths = f"{MIN_KEY_LENGTH} to {MAX_KEY_BYTES:,} characters"
         message = f"invalid key: it needs {lengths}; strategikon assign creates one"

@@ -89,10 +89,10 @@ def _from_friend_code(path: str) -> Source | None:
         if isinstance(letters, OrdersCode):
             from levels.page.protocol_code import puzzle_text
 
-            return source_of(puzzle_text(letters).encode(), path)
+            return source_of(puzzle_text(letters), path)
     except FriendCodeError as damaged:
         raise file_error(path, str(damaged)) from None
-    return source_of(letters_text(letters).encode(), path) if isinstance(letters, Letters) else None
+    return source_of(letters_text(letters), path) if isinstance(letters, Letters) else None
 
 
 def _in_pack(path: str) -> Iterator[Source]:

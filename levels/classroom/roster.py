@@ -18,9 +18,9 @@ from levels.classroom.identity import (
     same_id,
 )
 from levels.classroom.roster_columns import NUMBERED, Kind, Table, table_of
-from levels.classroom.sheet import Row, read_sheets
+from levels.classroom.sheet import BAD_QUOTES, Row, Sheet, read_sheets
 from levels.io.errors import LevelError, LevelErrors
-from levels.io.file_errors import file_error
+from levels.io.file_errors import file_error, line_errors
 from levels.io.sanitize import clean, without_joiners
 from levels.player_data.transcript import STUDENT
 
@@ -45,6 +45,19 @@ LATE_STATUS: Final = re.compile(
 """Moodle's status for a late submission: “Submitted for grading - 2 hours late”."""
 _NAME_SUFFIX: Final = re.compile(r"(?i:jn?r|sn?r|esq|ph\.? ?d|[bm]\.? ?sc)\.?|II|III|IV|M\.?D\.?|MBA")
 """What follows a comma without being a given name."""
+_NO_GROUP: Final = re.compile(
+    # What people type, and what programs write for a missing value. A cell of punctuation has no words.
+    r"|n ?[adv]|k a|nan|null?|nil|none|no|not? (\w+ )*(groups?|teams?|applicable|assigned|set|yet)( yet)?"
+    r"|(un|not )(assigned|grouped|allocated|decided|known)|without (a )?(group|team)|tb[acd]|pending|false"
+    r"|blank|empty|solo|alone|individual(ly)?|(keine?|ohne)( gruppen?| team)?|einzeln|allein"
+    r"|(aucune?|sans|pas de)( groupes?)?|ninguno|(sin|sem) grupos?|nenhum|nessuno|senza gruppo|geen( groep)?"
+    # Moodle's `defaultteam`, `noteam` and `multipleteams`.
+    r"|default (group|team)|standard ?gruppe|groupe par defaut|grupo (por defecto|predefinido|padrao)"
+    r"|.*\b(kein(er)? (mitglied|gruppe)|d’aucun groupe|ningun grupo|nenhum grupo|nessun gruppo)\b.*"
+    r"|member of more than one group.*"
+)
+"""The cells that mean "no group", as `plain_words`."""
+_FORMULA_ERROR: Final = re.compile(r"#([A-Z]+|DIV/0)[!?]|#NV")
 STATUS_HEADERS: Final = ("status", "statut", "estado", "estat", "stato")
 
 
@@ -143,15 +156,17 @@ def read_roster(path: str | os.PathLike[str]) -> Roster:
         LevelErrors: the file is unreadable, has no column that identifies students, or repeats an ID.
     """
     file = os.fspath(path)
-    tables = [table_of(sheet) for sheet in read_sheets(path)]
-    table = max(tables, key=lambda table: len(table.columns), default=None)
+    tables = [(table_of(sheet), sheet) for sheet in read_sheets(path)]
+    table, sheet = max(tables, key=lambda each: len(each[0].columns), default=(None, Sheet(())))
+    if sheet.bad_line:
+        raise line_errors(file, {sheet.bad_line: BAD_QUOTES})
     if table is None or not table.rows:
         raise file_error(file, "there are no students in this list")
     if not table.columns:
         found = ", ".join(f"“{cell[:40]}”" for cell in table.rows[0].cells[:6] if cell)
         message = f"no column is called “id”, “email” or “name”: rename one; the first row has {found}"
         raise file_error(file, message)
-    return _roster(file, table)
+    return _roster(file, sheet, table)
 
 
 def _untyped_identity(student: Student) -> Identity:
@@ -197,7 +212,7 @@ def _shape(text: str) -> str:
     return re.sub(r"\d+", "0", re.sub(r"[^\W\d]+", "a", text))
 
 
-def _roster(file: str, table: Table) -> Roster:
+def _roster(file: str, sheet: Sheet, table: Table) -> Roster:
     notes = [each for each in (table.note, _header_doubt(table)) if each]
     above: list[Row] = []
     rows: list[Row] = []
@@ -217,6 +232,8 @@ def _roster(file: str, table: Table) -> Roster:
             rows.append(row)
     if not rows:
         raise file_error(file, "there are no students in this list")
+    if problems := sheet.problems(table.header, rows) or dict(_run_on_cells(table, rows)):
+        raise line_errors(file, problems)
     id_column = _id_column(table, rows)
     students: dict[str, Student] = {}
     errors: list[LevelError] = []
@@ -229,14 +246,20 @@ def _roster(file: str, table: Table) -> Roster:
         elif earlier is None:
             students[same_id(student.id)] = student
         else:
-            twice = f"{student.id} is listed twice, in lines {earlier.row.line} and {row.line}, and counts once"
             notes.append(
-                twice
-                + (". If these are two students, add an “id” column" if student.id == student.name else "")
+                f"{student.id} is listed twice, in lines {earlier.row.line} and {row.line}, and counts once"
             )
     if errors:
         raise LevelErrors(errors)
     return Roster(file, table.kind, tuple(students.values()), table.header, tuple(above), tuple(notes))
+
+
+def _run_on_cells(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
+    """Two stray quotation marks make one valid cell of all the students between them."""
+    for row in rows:
+        cells = (cell for column, cell in enumerate(row.raw) if column in table.columns.values())
+        if any(re.search(r"\n.*[,;\t|]", cell) for cell in cells):
+            yield row.line, BAD_QUOTES
 
 
 def _id_column(table: Table, rows: Sequence[Row]) -> str:
@@ -289,7 +312,8 @@ def _identifiers(table: Table, cells: Mapping[str, str]) -> Iterator[Identifier]
             yield Identifier(id_type, numbered[2])
     yield Identifier("name", _name(cells))
     for group in (cells.get("group", ""), *cells.get("groups", "").split(",")):
-        yield Identifier("group", group.strip())
+        if not _NO_GROUP.fullmatch(plain_words(group)) and not _FORMULA_ERROR.fullmatch(group.strip()):
+            yield Identifier("group", group.strip())
 
 
 def _name(cells: Mapping[str, str]) -> str:
@@ -314,10 +338,12 @@ def _problem(student: Student, earlier: Student | None, header: str) -> str:
         return f"a spreadsheet has shortened the number {student.id}: format {column} as text and save it again"
     if earlier is not None and name_key(earlier.name) != name_key(student.name):
         return f"{student.name} has the same id as {earlier.name} in line {earlier.row.line}: “{student.id}”"
+    is_named_only = student.id == student.name and not student.email
     if (
-        earlier is not None
+        earlier
         and student.id == student.name
-        and contradict(earlier.identifiers, student.identifiers)
+        and (is_named_only or contradict(earlier.identifiers, student.identifiers))
     ):
-        return f"another student in line {earlier.row.line} is also called {student.name}: add an “id” column"
+        fix = "add an “id” column, or delete one row if they are the same person"
+        return f"another student in line {earlier.row.line} is also called {student.name}: {fix}"
     return ""

@@ -6,7 +6,7 @@ import re
 import sys
 import warnings
 import zipfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from io import BytesIO, StringIO
 from typing import Any, Final
@@ -14,6 +14,8 @@ from typing import Any, Final
 from levels.io.file_errors import file_error
 from levels.io.files import Unreadable, read_bytes
 from levels.io.sanitize import clean
+from levels.io.text_encoding import decode, encoding_of
+from levels.phrases import count
 
 MAX_BYTES: Final = 8 * 2**20
 MAX_UNPACKED: Final = 64 * 2**20
@@ -22,13 +24,14 @@ MAX_COLUMNS: Final = 1_000
 MAX_CELL_LENGTH: Final = 400
 """Limits: bytes per file and per unpacked workbook, rows, columns, and characters per cell."""
 
-SEPARATORS: Final = ",;\t|"
+_SEPARATORS: Final = ",;\t|"
 _SEPARATOR_LINE: Final = re.compile(r"sep=(.)\s*\Z", re.IGNORECASE)
 """A first line that Excel reads as the separator."""
 _KEPT_AS_TEXT: Final = re.compile(r'="(.*)"\Z')
 """A number written as a formula, so that spreadsheets keep its leading zeros."""
 _ZEROS: Final = re.compile(r"00+\Z")
 _BINARY: Final = re.compile(r"[\0-\x08\x0e-\x19\x1b-\x1f]")
+BAD_QUOTES: Final = "quotation marks must enclose a whole cell: close or remove them"
 _OTHER_FORMATS: Final = {
     b"\xd0\xcf\x11\xe0": "this is an old Excel file (.xls): save it as .xlsx or as CSV UTF-8",
     b"%PDF": "this is a PDF file: save the table as CSV UTF-8",
@@ -50,10 +53,36 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    """One interpretation of a file: its non-empty `rows`, and a `note` on any assumption made."""
+    """One interpretation of a file.
+
+    Attributes:
+        rows: the rows that are not empty.
+        note: any assumption that was made.
+        separator: between the cells of a CSV file; "" in a workbook.
+        bad_line: the line whose quotation marks ended the reading early; 0 if the whole file was read.
+    """
 
     rows: tuple[Row, ...]
     note: str = ""
+    separator: str = ""
+    bad_line: int = 0
+
+    def problems(self, header: Row, rows: Sequence[Row]) -> dict[int, str]:
+        """A message for each line that keeps these rows from being read under this header."""
+        found = {self.bad_line: BAD_QUOTES} if self.bad_line else {}
+        if not self.separator:
+            return found
+        named = max((at for at, cell in enumerate(header.cells, 1) if cell), default=1)
+        # Some programs end every row with a separator.
+        is_padded = len({len(row.cells) for row in rows}) == 1
+        for row in rows:
+            sizes = f"this row has {count(len(row.cells), 'cell')}, but the header has {named}"
+            if len(row.cells) < named:
+                found[row.line] = f"{sizes}: add the missing ones, even if they are empty"
+            elif (extra := row.cells[len(header.cells) or 1 :]) and (any(extra) or not is_padded):
+                fix = f"remove the rest, or put quotation marks around a cell that contains “{self.separator}”"
+                found[row.line] = f"{sizes}: {fix}"
+        return found
 
 
 def read_sheets(path: str | os.PathLike[str]) -> tuple[Sheet, ...]:
@@ -72,41 +101,15 @@ def read_sheets(path: str | os.PathLike[str]) -> tuple[Sheet, ...]:
         for start, message in _OTHER_FORMATS.items():
             if raw.startswith(start):
                 raise Unreadable(message)
-        return tuple(_workbook(raw) if raw.startswith(b"PK") else _text(raw))
+        return tuple(_workbook(raw) if raw.startswith(b"PK") else csv_sheets(raw))
     except Unreadable as unreadable:
         raise file_error(file, str(unreadable)) from None
 
 
-def _text(raw: bytes) -> Iterator[Sheet]:
-    text, note = decode(raw)
-    first, _, rest = text.partition("\n")
-    declared = _SEPARATOR_LINE.match(first)
-    if declared is not None:
-        yield Sheet(tuple(csv_rows(rest, declared[1], 2)), note)
-        return
-    used = [separator for separator in SEPARATORS if separator in text]
-    for separator in used or [","]:
-        yield Sheet(tuple(csv_rows(text, separator, 1)), note)
-
-
-def detect_encoding(raw: bytes) -> str:
-    # In UTF-16 without a byte-order mark, every ASCII character has a zero byte.
-    if raw.startswith(b"\xff\xfe") or raw[1:2] == b"\0":
-        return "utf-16-le"
-    if raw.startswith((b"\xfe\xff", b"\0")):
-        return "utf-16-be"
-    try:
-        raw.decode()
-    except UnicodeDecodeError:
-        return "cp1252"
-    return "utf-8"
-
-
-def decode(raw: bytes) -> tuple[str, str]:
-    """The text, and what had to be assumed about its encoding."""
-    encoding, note = detect_encoding(raw), ""
-    text = raw.decode(encoding, errors="replace").removeprefix("\ufeff")
-    if encoding == "cp1252":
+def csv_sheets(raw: bytes) -> Iterator[Sheet]:
+    """A CSV file, read with each separator that it may have. Raises `Unreadable`."""
+    text, note = decode(raw).replace("\r\n", "\n").replace("\r", "\n"), ""
+    if encoding_of(raw) == "cp1252":
         note = "it is not in UTF-8, so it was read as Windows text: if accents are wrong, save it as CSV UTF-8"
     if control := _BINARY.search(text[:4_096]):
         line = text.count("\n", 0, control.start()) + 1
@@ -114,24 +117,29 @@ def decode(raw: bytes) -> tuple[str, str]:
             f"this is neither a CSV file nor an Excel file (.xlsx): line {line} has a control character; "
             "remove it, or save the table as CSV UTF-8"
         )
-    return text.replace("\r\n", "\n").replace("\r", "\n"), note
+    first, _, rest = text.partition("\n")
+    if declared := _SEPARATOR_LINE.match(first):
+        yield _csv_sheet(rest, declared[1], 2, note)
+        return
+    for separator in [each for each in _SEPARATORS if each in text] or [","]:
+        yield _csv_sheet(text, separator, 1, note)
 
 
-def csv_rows(text: str, separator: str, first: int) -> Iterator[Row]:
-    # The reader is not strict, so an unclosed quotation mark takes in the remaining rows without an error.
-    reader = csv.reader(StringIO(text), delimiter=separator)
+def _csv_sheet(text: str, separator: str, first: int, note: str) -> Sheet:
+    reader = csv.reader(StringIO(text), delimiter=separator, skipinitialspace=separator != " ", strict=True)
     # Feedback comments with embedded images exceed the default limit.
     csv.field_size_limit(max(csv.field_size_limit(), MAX_BYTES))
-    line = first
+    rows, line = [], first
     try:
         for number, cells in enumerate(reader):
             if number >= MAX_ROWS:
                 raise Unreadable(f"has more than {MAX_ROWS:,} rows")
             if any(cell.strip() for cell in cells):
-                yield Row(line, _cells(cells), tuple(cells))
+                rows.append(Row(line, _cells(cells), tuple(cells)))
             line = first + reader.line_num
-    except csv.Error as error:
-        raise Unreadable(f"line {line} cannot be read as CSV: {error}") from None
+    except csv.Error:
+        return Sheet(tuple(rows), note, separator, line)
+    return Sheet(tuple(rows), note, separator)
 
 
 def _cells(cells: list[str]) -> tuple[str, ...]:

@@ -98,7 +98,7 @@ def _generate(key: _Key) -> tuple[tuple[Level, ...], str]:
 
 
 def _level(data: dict[str, Any], file: str) -> Level:
-    return level_in(source_of(toml_text(data).encode(), file))
+    return level_in(source_of(toml_text(data), file))
 
 
 def _gameplay_key(data: dict[str, Any]) -> str:

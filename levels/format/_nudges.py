@@ -1,4 +1,4 @@
-"""Decides which written hints a pack with `move_hints = false` shows.
+"""Decides which written hints give no move away, for homework.
 
 The rule reads only the text, so it also covers packs that are already handed out. It errs towards withholding.
 """

@@ -14,8 +14,9 @@ from levels.format.friend_code import (
     Reply,
     parse_friend_code,
 )
-from levels.io.files import Unreadable, as_utf8, read_bytes
+from levels.io.files import Unreadable, read_bytes
 from levels.io.sanitize import clean
+from levels.io.text_encoding import decode
 
 PREFIX: Final = "letters-"
 
@@ -82,7 +83,7 @@ def find_letters(name: str) -> Letters | Reply | OrdersCode | None:
     if name.lower().endswith(_OTHER_SUFFIXES):
         return None
     try:
-        text = as_utf8(read_bytes(name, 2 * MAX_TEXT_LENGTH)).decode("utf-8", errors="replace")
+        text = decode(read_bytes(name, 2 * MAX_TEXT_LENGTH))
     except Unreadable:
         return None
     if _INSIDE.search(text) is None:

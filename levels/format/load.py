@@ -26,18 +26,13 @@ def load(path: str | os.PathLike[str]) -> Level:
 
 def loads(text: str, file: str = "level") -> Level:
     """Load a level from a string, or raise `LevelErrors`. `file` is the name used in messages."""
-    return level_in(source_of(text.encode("utf-8", "surrogatepass"), file))
+    return level_in(source_of(text, file))
 
 
 def read(source: Traversable) -> Level:
     """Load a pack's level file, which must be named after its ID. Raises `LevelErrors` if it is invalid."""
-    return _check_file_name(level_in(_source(source)), source)
-
-
-def _source(entry: Traversable) -> Source:
-    if isinstance(entry, Path):
-        return read_source(entry)
-    return source_of(entry.read_bytes(), entry.name)
+    file = str(source) if isinstance(source, Path) else source.name
+    return _check_file_name(level_in(source_of(source.read_text("utf-8"), file)), source)
 
 
 def is_scenario(source: Source) -> bool:

@@ -1,9 +1,11 @@
-"""Shortcuts for errors that concern a whole file."""
+"""Shortcuts for errors that concern a whole file or a whole line."""
 
+from collections.abc import Mapping
 from pathlib import Path
 
-from levels.io.errors import LevelErrors, whole_file_error
+from levels.io.errors import LevelError, LevelErrors, whole_file_error
 from levels.io.files import Unreadable, read_bytes, reason, replace_bytes
+from levels.io.sanitize import clean
 
 
 def file_error(file: str, message: str) -> LevelErrors:
@@ -24,3 +26,8 @@ def write_file(file: str | Path, content: bytes) -> None:
         replace_bytes(Path(file), content)
     except OSError as error:
         raise file_error(str(file), f"cannot be written: {reason(error)}") from None
+
+
+def line_errors(file: str, messages: Mapping[int, str]) -> LevelErrors:
+    """The exception for these messages, which are given by line."""
+    return LevelErrors([LevelError(clean(file), line, 1, messages[line]) for line in sorted(messages)])

@@ -31,15 +31,6 @@ def read_bytes(file: str | os.PathLike[str], limit: int) -> bytes:
         raise Unreadable("this is not a valid file name") from None
 
 
-def as_utf8(raw: bytes) -> bytes:
-    """The content of a text file in UTF-8, without a byte-order mark. Windows may have saved it in UTF-16."""
-    if raw.startswith(b"\xff\xfe"):
-        return raw[2:].decode("utf-16-le", errors="replace").encode()
-    if raw.startswith(b"\xfe\xff"):
-        return raw[2:].decode("utf-16-be", errors="replace").encode()
-    return raw.removeprefix(b"\xef\xbb\xbf")
-
-
 def read_open(descriptor: int, limit: int) -> bytes:
     """Read an open file from the start, up to `limit` + 1 bytes.
 

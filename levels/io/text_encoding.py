@@ -1,36 +1,31 @@
-"""Decodes a text file so that it can be written back in the same encoding and with the same line endings."""
+"""Turns the bytes of a file that somebody has saved into text."""
 
-import codecs
 import re
-from typing import Final, NamedTuple
+from typing import Final
 
-_MARKS: Final = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
+_ENCODINGS: Final = ("ascii", "utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
+"""What editors, shells and spreadsheets write. More candidates would cause wrong guesses in short files."""
+
+
+def encoding_of(raw: bytes) -> str:
+    """The name of a file's codec. ASCII and binary files count as UTF-8."""
+    import chardet  # The first frame does not need it.
+
+    found = chardet.detect(raw, max_bytes=len(raw) + 1, include_encodings=_ENCODINGS, compat_names=False)
+    return "utf-8" if found["encoding"] in (None, "ascii") else str(found["encoding"])
+
+
+def decode(raw: bytes) -> str:
+    """A file's text, without a byte-order mark. Invalid bytes become U+FFFD."""
+    return raw.decode(encoding_of(raw), "replace")
+
+
+def newline_of(text: str) -> str:
+    """The first line ending in a text."""
+    found = re.search("\r\n|\r|\n", text)
+    return found[0] if found else "\n"
 
 
 def with_plain_newlines(text: str) -> str:
     r"""Leave `\n` as the only line break for `str.splitlines`. Form feeds and the like become spaces."""
     return re.sub("[\v\f\x1c-\x1e]", " ", re.sub("\r\n?|[\x85\u2028\u2029]", "\n", text))
-
-
-class TextEncoding(NamedTuple):
-    """`mark` is the byte-order mark. In UTF-8, an invalid byte is a lone surrogate in the text."""
-
-    mark: bytes = b""
-    newline: str = "\n"
-
-    def encode(self, text: str) -> bytes:
-        codec = _MARKS.get(self.mark, "utf-8")
-        text = text.replace("\n", self.newline)
-        try:
-            return self.mark + text.encode(codec, "surrogateescape" if codec == "utf-8" else "strict")
-        except UnicodeEncodeError:
-            return self.mark + text.encode(codec, "replace")
-
-
-def decoded(raw: bytes) -> tuple[str, TextEncoding]:
-    """The text, `with_plain_newlines`, and how the file stores it. The first line ending stands for all."""
-    mark = next(filter(raw.startswith, _MARKS), b"")
-    codec = _MARKS.get(mark, "utf-8")
-    text = raw[len(mark) :].decode(codec, "surrogateescape" if codec == "utf-8" else "replace")
-    newline = re.search("\r\n|\r|\n", text)
-    return with_plain_newlines(text), TextEncoding(mark, newline[0] if newline else "\n")

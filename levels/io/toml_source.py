@@ -15,9 +15,9 @@ import tomli
 
 from levels.io.errors import LevelError, LevelErrors, error_at_line, whole_file_error
 from levels.io.file_errors import file_error, read_file
-from levels.io.files import as_utf8
 from levels.io.problems import MAX_PROBLEMS, Problem
 from levels.io.sanitize import clean
+from levels.io.text_encoding import decode
 from levels.io.toml_positions import MAX_NESTING, Path, Place, Positions, locate
 from levels.io.toml_syntax import GUESSES, UNREADABLE, RecoveryError, SyntaxProblem, explain_error, parse
 
@@ -89,7 +89,7 @@ def read_source(path: str | os.PathLike[str]) -> Source:
     return source_of(read_file(file, BYTES), file)
 
 
-def source_of(raw: bytes, file: str, *, dates: bool = False) -> Source:
+def source_of(raw: bytes | str, file: str, *, dates: bool = False) -> Source:
     """Parse a file's content, or raise `LevelErrors`. `file` is the name used in messages.
 
     Dates and times are rejected unless `dates` is true, which converts them to ISO 8601 strings.
@@ -152,19 +152,10 @@ def _order(problem: SyntaxProblem) -> tuple[int, int]:
     return problem.place.line, problem.place.column
 
 
-def _text(raw: bytes, file: str) -> str:
+def _text(raw: bytes | str, file: str) -> str:
     if len(raw) > BYTES:
         raise file_error(file, f"is larger than {BYTES // 1024} KiB")
-    try:
-        text = as_utf8(raw).decode("utf-8")
-    except UnicodeDecodeError as error:
-        before = error.object[: error.start].decode("utf-8")
-        line, column = before.count("\n") + 1, len(before) - before.rfind("\n")
-        shown = before[before.rfind("\n") + 1 :]
-        raise LevelErrors(
-            [error_at_line(file, shown, line, column, "this is not UTF-8 text: save the file as UTF-8")]
-        ) from None
-    text = text.replace("\r\n", "\n").replace("\r", "\n")
+    text = (raw if isinstance(raw, str) else decode(raw)).replace("\r\n", "\n").replace("\r", "\n")
     if "\0" in text:
         at = text.index("\0")
         line, start = text.count("\n", 0, at) + 1, text.rfind("\n", 0, at) + 1

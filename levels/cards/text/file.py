@@ -8,7 +8,7 @@ from engine.checker.parse.spelling import straightened
 from engine.checker.parse.syntax import CodeError, IndentError
 from levels.io.errors import LevelErrors, error_at_line
 from levels.io.file_errors import file_error, read_file
-from levels.io.files import as_utf8
+from levels.io.text_encoding import decode
 
 MAX_BYTES: Final = 100_000
 
@@ -99,8 +99,7 @@ def read_text(file: str) -> OrdersText:
     raw = read_file(file, MAX_BYTES)
     if len(raw) > MAX_BYTES:
         raise file_error(file, f"orders may have at most {MAX_BYTES:,} bytes: shorten this file")
-    # Bytes that are not UTF-8 are most likely in a comment, where they do no harm.
-    text = as_utf8(raw).decode(errors="replace")
+    text = decode(raw)
     if "\0" in text or text.startswith("{\\rtf"):
         raise file_error(file, "this is not plain text: save it as a text file in UTF-8")
     if not text.strip():

@@ -1,6 +1,6 @@
 """`python host.py FILE SECONDS`: serves a file's `say` and `decide` as JSON lines, with line numbers.
 
-This script runs in the child process and imports only the standard library.
+This script runs in the child process. It imports none of the game's packages, whose names a student may use.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ import faulthandler
 import json
 import os
 import re
+import runpy
 import sys
 import threading
 import time
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     from typing import Any, NoReturn
 
 _STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
+_decode = runpy.run_path(os.path.join(os.path.dirname(__file__), "../../io/text_encoding.py"))["decode"]
 _MAIN_ONLY = 'move this code under `if __name__ == "__main__":`'
 
 
@@ -200,10 +202,6 @@ class Host:
 def _is_own(file: str) -> bool:
     """Whether a file is the user's, and not part of Python, an installed package or this script."""
     return file != __file__ and not file.startswith(("<", _STANDARD_LIBRARY)) and "site-packages" not in file
-
-
-def _decode(raw: bytes) -> str:
-    return raw.decode("utf-16" if raw[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig", "replace")
 
 
 def _decode_imports() -> None:

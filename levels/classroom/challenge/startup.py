@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 from pathlib import Path
 
-from levels.io.files import Unreadable, as_utf8, read_bytes
+from levels.io.files import Unreadable, read_bytes
+from levels.io.text_encoding import decode
 
 _USAGE = "give a .py file, or a command such as `-- node general.js`"
 _INTERPRETERS = {
@@ -19,6 +20,8 @@ _INTERPRETERS = {
     ".sh": "bash",
     ".go": "go run",
 }
+_PROGRAMS = (b"\x7fELF", b"\xcf\xfa\xed\xfe")
+"""The start of a program for Linux, and for macOS."""
 _COMPILED = (".c", ".cc", ".cpp", ".cs", ".hs", ".kt", ".rs", ".ts")
 
 
@@ -28,7 +31,7 @@ def why_not_started(command: Sequence[str], reason: str) -> str:
     if len(command) > 1 and os.path.isfile(whole := " ".join(command)):
         return f'put a file name with spaces in quotes: "{whole}"'
     if name and os.path.isdir(name):
-        inside = [file for file in sorted(path.glob("*.py")) if b"def decide" in _text(str(file))]
+        inside = [file for file in sorted(path.glob("*.py")) if "def decide" in _text(str(file))]
         return "is a folder; " + (f"give the file in it: {_quoted(str(inside[0]))}" if inside else _USAGE)
     if os.path.isfile(name):
         return _wrong_file(name) or reason
@@ -51,10 +54,10 @@ def why_no_answer(command: Sequence[str]) -> str:
         return f"that was {other}; to start your own file, write ./{name}"
     for file in command:
         text = _text(file)
-        reads_json = b"json" in text and (b"stdin" in text or b"input(" in text)
-        if Path(name).name.startswith(("py", "uv")) and b"def decide" in text and not reads_json:
+        reads_json = "json" in text and ("stdin" in text or "input(" in text)
+        if Path(name).name.startswith(("py", "uv")) and "def decide" in text and not reads_json:
             return f"{file} does not read JSON lines, so give just {_quoted(file)}, without `{name}`"
-        if b"\r\n" in text and (file.endswith(".sh") or text.partition(b"\n")[0].endswith(b"sh\r")):
+        if "\r\n" in text and (file.endswith(".sh") or text.partition("\n")[0].endswith("sh\r")):
             return f"{file} has Windows line endings; save it with LF"
     return _wrong_shebang(name)
 
@@ -66,15 +69,15 @@ def _wrong_file(name: str) -> str:
         return ""
     if suffix == ".ipynb":
         return "is a notebook; copy say and decide into a .py file"
-    if ".py." in path.name.lower() or (b"def decide(me, order, heard):" in text and text[:2] != b"#!"):
+    if ".py." in path.name.lower() or ("def decide(me, order, heard):" in text and text[:2] != "#!"):
         return f"the name of a Python file must end in .py; rename it to {path.name.split('.')[0]}.py"
     if suffix in _COMPILED:
         return "is source code; compile it, and give the program, such as `-- ./general`"
     if suffix == ".class":
         return f"needs Java: `-- java -cp {_quoted(str(path.parent))} {path.stem}`"
-    if suffix in _INTERPRETERS and text[:2] != b"#!":
+    if suffix in _INTERPRETERS and text[:2] != "#!":
         return f"needs the command that runs it: `-- {_INTERPRETERS[suffix]} {_quoted(name)}`"
-    if text.startswith((b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe")):  # A script, or a Linux or macOS program.
+    if text.startswith("#!") or _start(name).startswith(_PROGRAMS):
         if sys.platform == "win32":
             return f"Windows cannot start this file; {_USAGE}"
         if not os.access(name, os.X_OK):
@@ -84,7 +87,7 @@ def _wrong_file(name: str) -> str:
 
 
 def _wrong_shebang(name: str) -> str:
-    line = _text(name).partition(b"\n")[0].decode(errors="replace")
+    line = _text(name).partition("\n")[0]
     if not line.startswith("#!"):
         return ""
     if read_bytes(name, 1) != b"#!":
@@ -98,11 +101,15 @@ def _wrong_shebang(name: str) -> str:
     return ""
 
 
-def _text(file: str) -> bytes:
+def _start(file: str) -> bytes:
     try:
-        return as_utf8(read_bytes(file, 100_000))
+        return read_bytes(file, 100_000)
     except Unreadable:
         return b""
+
+
+def _text(file: str) -> str:
+    return decode(_start(file))
 
 
 def _quoted(name: str) -> str:

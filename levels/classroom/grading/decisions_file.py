@@ -9,11 +9,11 @@ from typing import Final
 
 from levels.classroom.grading.cells import cell
 from levels.classroom.identity import plain_words
-from levels.classroom.sheet import MAX_BYTES, SEPARATORS, Row, csv_rows, decode, detect_encoding
-from levels.io.errors import LevelError, LevelErrors
-from levels.io.file_errors import file_error, write_file
+from levels.classroom.sheet import BAD_QUOTES, MAX_BYTES, Row, Sheet, csv_sheets
+from levels.io.errors import LevelErrors
+from levels.io.file_errors import file_error, line_errors, write_file
 from levels.io.files import Unreadable, read_bytes
-from levels.io.sanitize import clean
+from levels.io.text_encoding import decode, encoding_of, newline_of
 
 _COLUMNS: Final = ("student", "decision", "value", "comment", "name", "problem", "case")
 _TEMPLATE: Final = f"""\ufeff{",".join(_COLUMNS)}
@@ -21,6 +21,7 @@ _TEMPLATE: Final = f"""\ufeff{",".join(_COLUMNS)}
 # Add rows for other decisions: extension (value: days or a date) / late (days) / mark (points).
 """.encode()
 _HOMEWORK: Final = re.compile(r"# homework: ([a-z0-9-]+)")
+_CASE: Final = re.compile(r"(?i)case-[0-9a-f]{10}")
 _REST_OF_VALUE: Final = re.compile(r"(?i)\d\d?[:.]\d\d(:\d\d)?( ?[ap]m)?|\d\d? ?[ap]m|h|hours?|weeks?|%")
 
 
@@ -35,45 +36,47 @@ class DecisionsFile:
                 raise Unreadable("rows cannot be added to a workbook: save it as CSV and pass that file")
             if len(saved) > MAX_BYTES:
                 raise Unreadable(f"is larger than {MAX_BYTES // 2**20} MiB")
-            self.is_new = not decode(saved)[0].strip()
+            self.is_new = not decode(saved).strip()
             self._raw = _TEMPLATE if self.is_new else saved
-            self._text = decode(self._raw)[0]
-            self._separator, header, self._rows = self._table()
-            self._comments = [row for row in csv_rows(self._text, self._separator, 1) if _is_comment(row)]
+            sheet, header, self._rows = self._table()
         except Unreadable as error:
             raise file_error(path, str(error)) from None
+        self._separator, self._comments = sheet.separator, list(filter(_is_comment, sheet.rows))
         self._columns = [plain_words(name) for name in header.cells]
         if "total_status" in header.cells:
             raise file_error(path, "this is a table of marks: give --decisions a file of its own")
         for name in _COLUMNS:
             if self._columns.count(name) > 1:
                 raise self.error({header.line: f"two columns are called “{name}”: rename one"})
-        self._check_quotes()
+        if problems := sheet.problems(header, [row for row in self._rows if self._is_shifted(row)]):
+            raise self.error(problems)
+
+    def _is_shifted(self, row: Row) -> bool:
+        """Whether a row has more cells than the header, and the decision may be among the wrong ones.
+
+        A comma in a comment is harmless after the decision. `append` may add two columns that the header lacks.
+        """
+        if _is_comment(row) or not any(row.cells[len(self._columns) :]):
+            return False
+        if "comment" not in self._columns:
+            return not any(map(_CASE.fullmatch, row.cells))
+        return not {"student", "decision", "value"}.isdisjoint(self._columns[self._columns.index("comment") :])
 
     def error(self, messages: Mapping[int, str]) -> LevelErrors:
-        """The exception for these messages, which are given by line."""
-        return LevelErrors([LevelError(clean(self.path), line, 1, messages[line]) for line in sorted(messages)])
+        return line_errors(self.path, messages)
 
-    def _table(self) -> tuple[str, Row, list[Row]]:
-        for separator in SEPARATORS:
-            rows = list(csv_rows(self._text, separator, 1))
+    def _table(self) -> tuple[Sheet, Row, list[Row]]:
+        sheets = list(csv_sheets(self._raw))
+        for sheet in sheets:
+            rows = sheet.rows
             for index, row in enumerate(rows):
                 if {"student", "decision"} <= set(map(plain_words, row.cells)):
                     # Sorting can move the header down. A title above it has only one cell.
                     above = [each for each in rows[:index] if sum(map(bool, each.cells)) > 1]
-                    return separator, row, [each for each in above + rows[index:] if each.cells != row.cells]
+                    return sheet, row, [each for each in (*above, *rows[index:]) if each.cells != row.cells]
+        if line := min(sheet.bad_line for sheet in sheets):
+            raise self.error({line: BAD_QUOTES})
         raise self.error({1: f"the header is missing or misspelled: it should be {','.join(_COLUMNS)}"})
-
-    def _check_quotes(self) -> None:
-        """An unclosed quotation mark would hide the rows below it."""
-        reader, line = csv.reader(StringIO(self._text), delimiter=self._separator, strict=True), 1
-        try:
-            for _ in reader:
-                line = reader.line_num + 1
-        except csv.Error:
-            raise self.error(
-                {line: "quotation marks must enclose a whole cell: close or remove them"}
-            ) from None
 
     def homeworks(self) -> list[tuple[int, str]]:
         """The line and ID of each comment that says which homework the file is for."""
@@ -94,7 +97,7 @@ class DecisionsFile:
                     message = f"is the value “{value} {after}”? Write it in one cell, or remove “{after}”"
                     raise self.error({row.line: message})
             # A comma typed in a comment shifts the cells after it.
-            codes = (text.lower() for text in row.cells if re.fullmatch(r"(?i)case-[0-9a-f]{10}", text))
+            codes = (text.lower() for text in row.cells if _CASE.fullmatch(text))
             record["case"] = next(codes, record["case"] if record["case"].startswith("case") else "")
             yield row.line, record
 
@@ -105,24 +108,26 @@ class DecisionsFile:
         """
         if not records and not homework and not self.is_new:
             return
-        encoding = detect_encoding(self._raw)
-        newline = next((end for end in ("\r\n", "\n", "\r") if end.encode(encoding) in self._raw), "\n")
+        text, encoding = decode(self._raw), encoding_of(self._raw)
+        newline = newline_of(text)
         # A file written from scratch may lack these columns. `records` finds a case in any cell.
         columns = self._columns + [name for name in ("problem", "case") if name not in self._columns]
         added = StringIO()
-        added.write("" if self._text.endswith("\n") else newline)
+        added.write("" if text.endswith(("\n", "\r")) else newline)
         writer = csv.writer(added, delimiter=self._separator, lineterminator=newline)
         writer.writerows([cell(record.get(name)) for name in columns] for record in records)
         added.write(f"# homework: {homework}{newline}" if homework else "")
         try:
             for record in records:
                 record["student"].encode(encoding)
-            content = self._raw + added.getvalue().encode(encoding, "replace")
         except UnicodeEncodeError:
             raise file_error(
                 self.path, "its encoding cannot hold every student's ID: save it as CSV UTF-8"
             ) from None
-        write_file(self.path, content)
+        if encoding == "cp1252":  # It may be another code page, some of whose bytes were not decoded.
+            write_file(self.path, self._raw + added.getvalue().encode(encoding, "replace"))
+        else:
+            write_file(self.path, (text + added.getvalue()).encode(encoding, "replace"))
 
 
 def _is_comment(row: Row) -> bool:

@@ -20,8 +20,9 @@ from typing import IO, Final
 from levels.classroom.grading._platforms.downloads import BLACKBOARD_RECEIPT, GRADESCOPE_METADATA, parse_path
 from levels.classroom.identity import Identity
 from levels.io.file_errors import file_error
-from levels.io.files import Unreadable, as_utf8, read_bytes, reason
+from levels.io.files import Unreadable, read_bytes, reason
 from levels.io.sanitize import clean
+from levels.io.text_encoding import decode
 from levels.player_data.backup import is_backup
 from levels.player_data.transcript import MAX_BYTES, MAX_HEADER
 
@@ -50,7 +51,7 @@ NOT_EXPORTED: Final = (
     "this is the text of a protocol or of orders, not the export of your saved games: play it in the game, run "
     "`strategikon export FILE` with your .assignment or .pack file, and submit the .jsonl file that it writes"
 )
-_HEADING: Final = re.compile(rb"(?m)^[ \t]*(\w+[ \t]*,[ \t]*)?(on[ \t]+\w+[ \t]*\(|(disk|memory)[ \t]*:)")
+_HEADING: Final = re.compile(r"(?m)^[ \t]*(\w+[ \t]*,[ \t]*)?(on[ \t]+\w+[ \t]*\(|(disk|memory)[ \t]*:)")
 """The first line of a handler or of declarations, in a protocol or a file of orders."""
 
 _Submitters = dict[str, tuple[tuple[Identity, ...], str]]
@@ -275,18 +276,18 @@ def _from_content(raw: bytes, name: str, changed: tuple[int, ...]) -> Submission
         return Submission(name, problem=f"{problem}: {_WANTED}", foreign=True)
     if not raw.strip():
         return Submission(name, problem="this file is empty")
-    if _is_mangled(as_utf8(raw[:MAX_HEADER]).partition(b"\n")[0]):
+    start = decode(raw[:MAX_HEADER])
+    if _is_mangled(start.partition("\n")[0]):
         # Spreadsheets strip the quotation marks, and word processors make them curly.
         return Submission(name, problem=f"a spreadsheet or word processor has changed this file: {_WANTED}")
-    start = as_utf8(raw[:MAX_HEADER])
-    if b'{"format"' not in start and _HEADING.search(start):
+    if '{"format"' not in start and _HEADING.search(start):
         return Submission(name, problem=NOT_EXPORTED)
     return Submission(name, raw, changed)
 
 
-def _is_mangled(first: bytes) -> bool:
+def _is_mangled(first: str) -> bool:
     """Whether the first line looks like a transcript header but is no longer valid JSON."""
-    if not all(word in first for word in (b"format", b"engine", b"digest")):
+    if not all(word in first for word in ("format", "engine", "digest")):
         return False
     try:
         json.loads(first)

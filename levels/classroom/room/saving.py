@@ -11,7 +11,7 @@ from typing import Any, Final
 from levels.classroom.room.army import Army
 from levels.classroom.room.room import CODE_LENGTH, Player, Result, Room, new_code
 from levels.classroom.room.view import Question
-from levels.io.files import Unreadable, as_utf8, read_bytes, reason, replace_text
+from levels.io.files import Unreadable, read_bytes, reason, replace_text
 
 _FORMAT: Final = 1
 _MAX_BYTES: Final = 2**20
@@ -53,7 +53,7 @@ def restore(path: Path) -> Room | None:
     try:
         if not path.exists():
             return None
-        saved = json.loads(as_utf8(read_bytes(path, _MAX_BYTES)))
+        saved = json.loads(read_bytes(path, _MAX_BYTES))
         if saved["format"] > _FORMAT:
             problem = "the room was saved by a newer version of Strategikon"
         elif saved["checksum"] == _checksum(saved["room"]):

@@ -58,7 +58,7 @@ class AttackTable(Table):
     simplifies: Prose | None = Field(None, description="How it differs from the real system.")
     broken: Prose | None = Field(None, description="Shown after any attack that succeeds.")
     hints: Annotated[tuple[Sentence, ...], Field(max_length=6)] = Field(
-        (), description="Free hints, before the enemy's."
+        (), description="Free hints, before the enemy's. Homework shows only those that ask a question."
     )
     weather: Title | None = Field(None, description="The player's powers. Default: the second weather.")
     traitors: Names = Field((), description="Whom the player plays, if it has traitors.")

@@ -28,9 +28,6 @@ def errors(raw: bytes) -> tuple[LevelError, ...]:
     ("raw", "expected"),
     [
         (b"a = 1\n" * 20_000, "a.toml: is larger than 64 KiB"),
-        (b"a = 1\nb = '\xff'", "a.toml:2:6: this is not UTF-8 text: save the file as UTF-8"),
-        ("é = 1\nü = '".encode() + b"\xc3", "a.toml:2:6: this is not UTF-8 text: save the file as UTF-8"),
-        (b"a = '\xed\xa0\x80'", "a.toml:1:6: this is not UTF-8 text: save the file as UTF-8"),
         (b"a = 1\n\n \0", "a.toml:3:2: this is not a text file: it contains a NUL byte"),
         (b"a = 1\na = 2\n", "a.toml:2:1: “a” is given twice, first on line 1"),
         (b"[x]\n[y]\n[x]\n", "a.toml:3:2: “x” is given twice, first on line 1"),

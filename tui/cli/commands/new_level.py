@@ -157,7 +157,7 @@ def _copy_level(name: str, id: str, title: str) -> str:
 
 def _without_protocols(text: str, file: str) -> tuple[str, int]:
     """A blank page without its `[[protocol]]` tables, and their number. Wrong ones are almost solutions."""
-    source = source_of(text.encode(), file)
+    source = source_of(text, file)
     if not (total := len(source.data.get("protocol", ()))):
         return text, 0
     stripped = _without(source, [("protocol", at) for at in range(total)])
@@ -170,7 +170,7 @@ def _without_protocols(text: str, file: str) -> tuple[str, int]:
 
 def _without_attack_solution(text: str, file: str) -> tuple[str, bool]:
     """A page without the solution of its attack, and whether it had one."""
-    source = source_of(text.encode(), file)
+    source = source_of(text, file)
     attack = dict(source.data.get("attack", {}))
     if not attack.pop("solution", ""):
         return text, False
@@ -180,7 +180,7 @@ def _without_attack_solution(text: str, file: str) -> tuple[str, bool]:
 
 def _naming_original(text: str, original: str) -> str:
     """Add `solutions_from` below the first line. The copy of a copy already has it."""
-    if "solutions_from" in source_of(text.encode(), original).data:
+    if "solutions_from" in source_of(text, original).data:
         return text
     first, _, rest = text.partition("\n")
     return f"{first}\nsolutions_from = {json.dumps(original, ensure_ascii=False)}\n{rest}"

@@ -7,8 +7,9 @@ from typing import Any, Final, TextIO
 
 from engine.signatures.evidence import verify_evidence
 from levels.io.errors import whole_file_error
-from levels.io.files import as_utf8, reason
+from levels.io.files import reason
 from levels.io.sanitize import clean
+from levels.io.text_encoding import decode
 from tui.cli.commands.output import print_json
 
 MAX_BYTES: Final = 10_000_000
@@ -23,7 +24,7 @@ def read_evidence(path: str | os.PathLike[str]) -> list[Any]:
     if os.path.getsize(path) > MAX_BYTES:
         raise NoEvidence("this file is too large to be evidence")
     with open(path, "rb") as stream:
-        text = as_utf8(stream.read()).decode("utf-8", errors="replace")
+        text = decode(stream.read())
     found = list(_parse_evidence(text))
     if not found:
         raise NoEvidence("there is no evidence in this file")
