@@ -103,6 +103,12 @@ def _share_replies(_shared_folder: Path) -> None:
         shared_replies.share_replies()
 
 
+@pytest.fixture(autouse=True, scope="session")
+def _own_data_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """Any command that writes a file records its checksum in the data folder."""
+    os.environ["STRATEGIKON_HOME"] = str(tmp_path_factory.mktemp("data"))
+
+
 @pytest.fixture(autouse=True)
 def _one_simulator(request: pytest.FixtureRequest) -> Iterator[None]:
     """Give a search one Deno process, except in the simulator's own tests. Other tests fill the other cores."""

@@ -4,7 +4,7 @@ import hashlib
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any, Final
 
 from levels._formats import PackFormat
@@ -48,15 +48,15 @@ def assignment_of(pack: Pack, key: bytes, student: str, name: str = "") -> bytes
         about["name"] = name if PackFormat(pack.format).keeps_joiners else without_joiners(name)
     about |= {"pack": pack.id, "pack_digest": pack.digest, "version": VERSION}
     about["digest"] = digest_of(pack.id, levels)
-    files = level_files(levels, pack.move_hints) | head_files(pack.head)
+    files = level_files(levels, pack.gives_solution) | head_files(pack.head)
     return archive_of({**files, ASSIGNMENT_FILE: toml_text(about)})
 
 
-def level_files(levels: Iterable[Level], move_hints: bool) -> dict[str, bytes]:
+def level_files(levels: Iterable[Level], gives_solution: Callable[[str], bool]) -> dict[str, bytes]:
     """The files for these levels in a student's pack. What the hints need of a solution is scrambled."""
     files: dict[str, bytes] = {}
     for level in levels:
-        readable, complete = readable_text(level), toml_text(_students_data(level, move_hints))
+        readable, complete = readable_text(level), toml_text(_students_data(level, gives_solution(level.id)))
         files |= with_scrambled(f"{level.id}.toml", readable, complete)
     return files
 

@@ -19,15 +19,23 @@ from levels.classroom.grading.homework import Homework
 from levels.classroom.pack import Pack
 from levels.format.exam_file import QUESTIONS
 from levels.format.level import Level
-from levels.io.files import reason, replace_bytes
+from levels.io.errors import LevelErrors
 from levels.io.sanitize import clean
 from levels.key_text import KeyText
 from levels.page._judging.enemies import is_stand_in
 from levels.phrases import count
 from levels.player_data.home import Home
+from levels.player_data.outputs import Outputs
 from levels.player_data.progress import GameSummary
 from levels.player_data.students import same_student
-from levels.player_data.transcript import Transcript, TranscriptError, read_transcript, read_transcripts
+from levels.player_data.transcript import (
+    MAX_BYTES,
+    STUDENT,
+    Transcript,
+    TranscriptError,
+    read_transcript,
+    read_transcripts,
+)
 from levels.session.move_rules import Refused
 from levels.session.opening import mismatch_reason, replay
 from levels.session.saved_runs import saved_runs
@@ -130,14 +138,17 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
         raise NothingPlayed(f"“{pack.title}” has changed since it was played{by_student}")
     if not started:
         raise NothingPlayed(f"“{pack.title}” has not been played yet{by_student}")
+    started = _within_size_limit(started, [each for _, sources in marks.values() for each in sources])
     file = Path(output or submission_name(pack.id, home.student))
     named = clean(str(file))
     if file.exists() and not _is_earlier_export(file, pack, home.student):
         raise NotWritten(f"{named}: already exists; nothing was written")
+    kept: list[str] = []
     try:
-        replace_bytes(file, b"".join(attempt.text(home.student) for attempt in started))
-    except OSError as error:
-        raise NotWritten(f"{named}: cannot be written: {reason(error)}") from None
+        with Outputs(kept.append) as outputs:
+            outputs.write(file, b"".join(attempt.text(home.student) for attempt in started))
+    except LevelErrors as errors:
+        raise NotWritten(str(errors)) from None
     none = {id: "has changed since you played it" if id in earlier else "not started" for id in attempts}
     also = {each.transcript.header.level: "; your work on the earlier version is included" for each in outdated}
     results = tuple(
@@ -152,7 +163,18 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
         )
     total = f"Total: {out_of(sum(mark.points for mark, _ in marks.values()), pack.max_points)} points"
     counted = attempts | {id: _counted(*each) for id, each in marks.items()}
-    return ExportResult(file, results, message, counted, total)
+    return ExportResult(file, (*results, *kept), message, counted, total)
+
+
+def _within_size_limit(attempts: Sequence[Attempt], counted: Sequence[Attempt]) -> list[Attempt]:
+    """Leave out the longest attempts that earn nothing, until `grade` can read the file."""
+    kept = list(attempts)
+    spare = sorted((each for each in kept if each not in counted), key=lambda each: each.transcript.length)
+    while sum(each.transcript.length + 4 * STUDENT for each in kept) > MAX_BYTES:
+        if not spare:
+            raise NotWritten(f"your best attempts take more than {MAX_BYTES // 2**20} MiB: ask your lecturer")
+        kept.remove(spare.pop())
+    return kept
 
 
 def _mark(pack: Pack, every: Sequence[Attempt]) -> tuple[LevelMark, Sequence[Attempt]]:

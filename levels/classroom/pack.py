@@ -9,7 +9,7 @@ import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, time
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Final, Literal
 from zoneinfo import ZoneInfo
@@ -21,7 +21,14 @@ from engine.machine import LEVEL_RULES
 from levels._formats import NEWEST_PACK, UPGRADED_RELEASES, PackFormat
 from levels.classroom._attack_marks import has_attack, has_fix, part_marks, weight_problems
 from levels.classroom.archive import is_archive, text_files
-from levels.classroom.clock import END_OF_DAY, ISO_TIME, deadline_text, local_deadline, zone_named
+from levels.classroom.clock import (
+    END_OF_DAY,
+    AmbiguousDateError,
+    deadline_text,
+    local_deadline,
+    read_time,
+    zone_named,
+)
 from levels.classroom.file_names import misnamed_levels
 from levels.classroom.night_marks import NightMark, SetNights, night_marks, night_problems
 from levels.format import campaign
@@ -56,13 +63,13 @@ Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 def _deadline(value: Any, info: ValidationInfo) -> datetime:
     """Parse a deadline. TOML dates arrive here as ISO 8601 strings."""
     try:
-        moment = datetime.fromisoformat(value)
-    except (TypeError, ValueError):
-        raise ValueError("must be a date and a time, as in 2026-12-24T23:59:00+01:00") from None
-    whole_day = len(value) <= len("2026-12-24")
+        moment = read_time(value if isinstance(value, str) else "")
+    except AmbiguousDateError as both:
+        raise ValueError(f"could be {both}: write it as in 2026-12-24T23:59:00") from None
+    except ValueError:
+        raise ValueError("must be a date and a time, as in 2026-12-24T23:59:00") from None
+    whole_day = moment.time() == time() and ":" not in value
     if zone := info.data.get("time_zone"):
-        if not ISO_TIME.fullmatch(value):
-            raise ValueError("must be a date and a time, as in 2026-12-24T23:59:00")
         return local_deadline(datetime.combine(moment, END_OF_DAY) if whole_day else moment, zone)
     # A wrong `time_zone` is absent from the data, and has its own error.
     if moment.tzinfo is None and "time_zone" in info.data:
@@ -125,7 +132,11 @@ class PackTables(Table):
         default_factory=dict, description="From format 9: a factor on a level's points, by level. Default: 1."
     )
     alike: tuple[Label, ...] = Field((), max_length=MAX_LEVELS, description="IDs of levels with no variants.")
-    move_hints: bool = Field(True, description="Whether hints may give a move away.")
+    move_hints: bool | None = Field(
+        None,
+        description="Whether hints may give a move away. Only `true` puts your own solutions into "
+        "students' files. Default: hints give the moves that need no solution of yours.",
+    )
     needs_proof: bool = Field(
         False, description="From format 4: whether only proved weathers earn points on a blank page."
     )
@@ -176,6 +187,8 @@ class Pack(campaign.Pack):
     Attributes:
         file: the name of the folder or file, as the caller gave it.
         id, title, due, alike, format, upgraded, move_hints, needs_proof, nights: as in `pack.toml`.
+        shares_solutions: whether students' files have the lecturer's own solutions, for the hints.
+        is_packed: whether `pack` wrote it, and so may have left the solutions out.
         assignment: the content of `assignment.toml`; None for a pack that is not personalized.
         digest: the SHA-256 of what affects play in its levels, in hexadecimal. It ignores their order, texts,
             points and dates.
@@ -199,7 +212,9 @@ class Pack(campaign.Pack):
         self.id, self.title, self.due = tables.id, tables.title, tables.due
         self.alike = frozenset(tables.alike)
         self._points, self._weights = tables.points, tables.weights
-        self.format, self.upgraded, self.move_hints = tables.format, tables.upgraded, tables.move_hints
+        self.format, self.upgraded = tables.format, tables.upgraded
+        self.move_hints, self.shares_solutions = tables.move_hints is not False, tables.move_hints is True
+        self.is_packed = "alike" in tables.model_fields_set and is_archive(file)
         self.nights, self.needs_proof = tables.nights, tables.needs_proof
         self._loaded = {
             level.id: self._for_play(level.with_stage_rules(tables.rules.get(level.id, level.stage_rules)))
@@ -249,13 +264,22 @@ class Pack(campaign.Pack):
     def _format(self) -> PackFormat:
         return PackFormat(self.format)
 
-    def in_format(self, format: Literal[1, 2, 3, 4, 5, 6, 7, 8, 9], *, move_hints: bool = True) -> "Pack":
-        """The same levels in this format. `move_hints` can only switch those hints off."""
+    def in_format(
+        self, format: Literal[1, 2, 3, 4, 5, 6, 7, 8, 9], *, move_hints: bool | None = None
+    ) -> "Pack":
+        """The same levels in this format. `move_hints` is like that key, but cannot override its `false`."""
         other = copy(self)
         other.upgraded = PackFormat(format).is_separate and (self.upgraded or self.format < format)
-        other.format, other.move_hints = format, self.move_hints and move_hints
+        other.format, other.move_hints = format, self.move_hints and move_hints is not False
+        other.shares_solutions = other.move_hints and (self.shares_solutions or move_hints is True)
         other._loaded = {id: other._for_play(level) for id, level in self._loaded.items()}
         return other
+
+    def gives_solution(self, id: str) -> bool:
+        """Whether students' files may have a level's solutions. Those of a built-in level are public anyway."""
+        from levels.cards.orders_code import is_built_in
+
+        return self.shares_solutions or (self.move_hints and is_built_in(self.level(id)))
 
     def with_points_of(self, other: "Pack") -> "Pack":
         pack = copy(self)
@@ -294,7 +318,7 @@ class Pack(campaign.Pack):
             "title": self.title,
             "order": list(self.ids),
             **due,
-            **({} if self.move_hints else {"move_hints": False}),
+            **({"move_hints": self.move_hints} if self.shares_solutions or not self.move_hints else {}),
             **({"needs_proof": True} if self.needs_proof and self._format.accepts_tests else {}),
             **({"upgraded": True} if self.upgraded else {}),
             "points": points,
@@ -357,6 +381,11 @@ def read_assignment(path: str | os.PathLike[str]) -> Assignment:
     """Read an assignment's metadata without its levels. Raises `LevelErrors` for any other file."""
     raw = text_files(path, ASSIGNMENT_FILE)[ASSIGNMENT_FILE]
     return tables_of(Assignment, source_of(raw, f"{os.fspath(path)}/{ASSIGNMENT_FILE}"))
+
+
+def pack_id(path: str | os.PathLike[str]) -> object:
+    """A pack's `id`, without loading its levels. Raises `LevelErrors` for any other file."""
+    return source_of(text_files(path, PACK_FILE)[PACK_FILE], PACK_FILE, dates=True).data.get("id")
 
 
 def is_pack(path: str | os.PathLike[str]) -> bool:

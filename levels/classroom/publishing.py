@@ -8,6 +8,7 @@ from typing import Final
 
 from engine.checker._releases import CURRENT
 from levels._formats import NEWEST_PACK, PackFormat
+from levels.cards.orders_code import is_built_in
 from levels.classroom._attack_marks import has_attack, has_fix
 from levels.classroom.archive import archive_of
 from levels.classroom.assignment import _students_data, head_files, level_files, readable_text
@@ -38,17 +39,17 @@ _TIME: Final = (1980, 1, 1, 0, 0, 0)
 def pack_file(pack: Pack) -> bytes:
     """The pack as one file, which students play and the lecturer checks, assigns and grades with.
 
-    The author's files are scrambled. Blank pages lose their solutions for good, and so do standing orders
-    without move hints.
+    Only a pack that `shares_solutions` has the author's files, scrambled. A blank page has no solutions.
     """
     names = [name for name in pack.texts if name != PACK_FILE]
     order = [name.removesuffix(".toml") for name in names]
     files = head_files({**pack.head, "order": order, "alike": sorted(pack.alike)})
     for name, level in zip(names, pack.levels, strict=True):
-        readable = readable_text(level)
-        is_stripped = level.is_page or (level.has_nights and not pack.move_hints)
-        complete = toml_text(_students_data(level, False)) if is_stripped else pack.texts[name]
-        files |= with_scrambled(name, readable, complete)
+        if level.is_page or not pack.gives_solution(level.id):
+            complete = toml_text(_students_data(level, False))
+        else:
+            complete = pack.texts[name] if pack.shares_solutions else toml_text(level.data)
+        files |= with_scrambled(name, readable_text(level), complete)
     return archive_of(files)
 
 
@@ -57,7 +58,7 @@ def public_pack(pack: Pack, *, for_play: bool = True) -> bytes:
 
     Only a copy `for_play` has the scrambled orders that move hints need.
     """
-    levels = level_files(pack.levels, for_play and pack.move_hints)
+    levels = level_files(pack.levels, lambda id: for_play and pack.gives_solution(id))
     return archive_of(levels | head_files({**pack.head, "alike": sorted(pack.alike)}))
 
 
@@ -89,14 +90,14 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
             f"the attack on {join_words(ids)} is the same for all students. Its solution is left out, "
             "but `strategikon challenge` shows a run that breaks any starter"
         )
-    nights = (level for level in pack.levels if level.has_nights)
-    if pack.move_hints and (ids := [level.id for level in nights if has_solutions(level)]):
+    own = (level for level in pack.levels if level.has_nights and not is_built_in(level))
+    if pack.move_hints and (ids := [level.id for level in own if has_solutions(level)]):
         yield (
-            f"the solutions to {join_words(ids)} are included for the hints: scrambled, not encrypted. "
-            f"To leave them out, write move_hints = false in {PACK_FILE}"
+            f"your solutions to {join_words(ids)} are included for the hints: scrambled, not encrypted"
+            if pack.shares_solutions
+            else f"your solutions to {join_words(ids)} are left out, so no hint gives their next card. "
+            f"To include them, write move_hints = true in {PACK_FILE}"
         )
-        if earlier_releases:
-            yield "earlier releases cannot read scrambled solutions, so their hints give no move in a night"
     if earlier_releases and not format.records_all_rules and (ids := list(pack.head.get("rules", ()))):
         yield f"earlier releases may play {join_words(ids)} with different timer rules: upgrade them"
 

@@ -13,10 +13,9 @@ from engine.checker.setup import Orders
 from levels.cards import par
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import explain
-from levels.cards.puzzle import NoPuzzleError
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
-from levels.format.friend_code import FriendCodeError, OrdersCode, parse_friend_code
+from levels.format.friend_code import FriendCodeError, OrdersCode
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
@@ -80,11 +79,9 @@ def test_a_long_attack_is_refused_without_replaying_all_of_it(monkeypatch):
     next_trick = Mock(wraps=par.trick_towards)
     monkeypatch.setattr(par, "trick_towards", next_trick)
     monkeypatch.setattr(puzzle, "MAX_PAR", 3)
-    with pytest.raises(NoPuzzleError, match="more than the 3 tricks"):
+    with pytest.raises(FriendCodeError, match="more than the 3 tricks"):
         puzzle_text(code_of_text(LEVEL, text))
     assert next_trick.call_count == 4
-
-
 
 
 @pytest.mark.parametrize(

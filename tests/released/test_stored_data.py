@@ -22,6 +22,7 @@ from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.opening import replay
 from levels.war_room.opening import replay_war_room
+from tests.levels.classroom.samples import ACCEPT_SOLUTIONS
 from tests.quick_wins import quick_wins
 from tests.released.record import COURSE, PAGE_COURSE, outcome
 from tests.soak import soak, soak_except
@@ -68,10 +69,21 @@ def week_4(request):
         yield request.param
 
 
+def accepted_solutions():
+    """Ada wins with the pages' own solutions, which is now a case. The options that accept that."""
+    with open("decisions.csv", "a", encoding="utf-8") as file:
+        file.write("all,accepted,,,,,case-solution\n" if file.tell() else ACCEPT_SOLUTIONS)
+    return "--decisions", "decisions.csv"
+
+
 def marks(path):
     with open(path, encoding="utf-8-sig", newline="") as file:
         fields = ("student", "level", "points", "verdict", "decision", "total", "total_status", "penalty")
-        return [[row[field] for field in fields] for row in csv.DictReader(file)]
+        rows = (
+            row | {"decision": ""} if "it won with" in row["reason"] and not row["same_file_as"] else row
+            for row in csv.DictReader(file)
+        )
+        return [[row[field] for field in fields] for row in rows]
 
 
 def wins_only_with_certified_code(transcript, level):
@@ -107,7 +119,7 @@ def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     feedback = Path("feedback/cleo.txt")
     [total] = [line for line in feedback.read_text(encoding="utf-8").splitlines() if line.startswith("Total:")]
     feedback.unlink()
-    options = ["--decisions", "decisions.csv", "--late-penalty", "10%", "--feedback", "feedback"]
+    options = [*accepted_solutions(), "--late-penalty", "10%", "--feedback", "feedback"]
     command = ["grade", "submissions", "--levels", levels, *COURSE[2:], *options, "--format", "csv"]
     assert run([*command, "-o", "new.csv"]) == 0
     assert marks("new.csv") == marks("marks.csv")
@@ -123,7 +135,16 @@ def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, w
         return sorted(line for line in lines if line.startswith("Total:"))
 
     before = totals()
-    command = ["grade", "submissions", "--levels", week_4, *PAGE_COURSE[2:], "--feedback", "feedback"]
+    command = [
+        "grade",
+        "submissions",
+        "--levels",
+        week_4,
+        *PAGE_COURSE[2:],
+        *accepted_solutions(),
+        "--feedback",
+        "feedback",
+    ]
     assert run([*command, "--format", "csv", "-o", "new.csv"]) == 0
     assert (marks("new.csv"), totals()) == (marks("marks.csv"), before)
     assert Path("new.csv").read_text(encoding="utf-8").count("tested, not proved") == 2
@@ -152,7 +173,16 @@ def test_attacks_by_hand_and_the_main_path_get_the_same_marks(homework, week_4, 
     release, _, name = homework.partition("/")
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
     monkeypatch.chdir(shutil.copytree(FOLDERS[release] / f"{name}-course", tmp_path / "course"))
-    command = ["grade", "submissions", "--levels", week_4, *PAGE_COURSE[2:], "--format", "csv"]
+    command = [
+        "grade",
+        "submissions",
+        "--levels",
+        week_4,
+        *PAGE_COURSE[2:],
+        *accepted_solutions(),
+        "--format",
+        "csv",
+    ]
     assert run([*command, "-o", "new.csv"]) == 0
     assert marks("new.csv") == marks("marks.csv")
 
@@ -181,7 +211,7 @@ def test_a_saved_room_keeps_its_players_and_armies(data, tmp_path):
 def test_the_browsers_progress_file_loads(data, tmp_path):
     backup = (data / "browser-progress.json").read_bytes()
     games = sum(name.startswith("transcripts/") for name in json.loads(backup)["files"])
-    assert load_backup(tmp_path, "progress.json", backup) == games
+    assert load_backup(tmp_path, "progress.json", backup).games == games
     assert Home(tmp_path).count_plays() == {"cleo": games}
 
 

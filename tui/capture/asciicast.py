@@ -13,7 +13,7 @@ from pathlib import Path
 from rich.console import Console
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.io.files import replace_text
+from levels.player_data.outputs import Outputs
 from levels.session.moves import AskVerdictAt
 from levels.session.recorded_play import RecordedPlay
 from tui.capture.screenshots import SIZE, Studio, studio
@@ -79,7 +79,7 @@ def _may_overwrite(file: Path) -> bool:
     return not header or (header.startswith(b"{") and b'"version"' in header)
 
 
-def record_plays(plays: Sequence[GameLoader], file: Path) -> int:
+def record_plays(plays: Sequence[GameLoader], file: Path, outputs: Outputs) -> int:
     """Record the games that `plays` load, and return the length in seconds.
 
     Raises `OSError` if the file cannot be written, or exists and is not a recording.
@@ -95,5 +95,5 @@ def record_plays(plays: Sequence[GameLoader], file: Path) -> int:
         "env": {"TERM": "xterm-256color"},
     }
     lines = [json.dumps(each, ensure_ascii=False) for each in (header, *events)]
-    replace_text(file, "\n".join(lines) + "\n")
+    outputs.write(file, "".join(f"{line}\n" for line in lines).encode())
     return round(events[-1][0])

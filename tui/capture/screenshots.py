@@ -28,6 +28,7 @@ from levels.page.rulings import rule, tidied
 from levels.player_data.drafts import Draft
 from levels.player_data.home import Home
 from levels.player_data.known_symbols import KnownSymbols
+from levels.player_data.outputs import Outputs
 from levels.player_data.progress import Judge, Progress
 from levels.player_data.recorder import Recorder
 from levels.player_data.sent_letters import SentLetters, Truth
@@ -199,13 +200,13 @@ async def studio(size: tuple[int, int] = SIZE, **kwargs: Any) -> AsyncIterator[S
         yield Studio(app, pilot)
 
 
-async def _draw_play(moments: Iterator[Session], folder: Path) -> int:
+async def _draw_play(moments: Iterator[Session], folder: Path, outputs: Outputs) -> int:
     count = 0
 
     def save(svg: str) -> None:
         nonlocal count
         count += 1
-        (folder / f"{count:03}.svg").write_text(svg, encoding="utf-8", newline="\n")
+        outputs.write(folder / f"{count:03}.svg", svg.encode())
 
     async with studio() as app:
 
@@ -236,7 +237,7 @@ async def _draw_play(moments: Iterator[Session], folder: Path) -> int:
     return count
 
 
-def draw_play(moments: Iterator[Session], folder: Path) -> int:
+def draw_play(moments: Iterator[Session], folder: Path, outputs: Outputs) -> int:
     """Write 001.svg, 002.svg, ... for each position of a game and its debrief, and return the count.
 
     `folder` is created if missing, and frames from an earlier replay are removed. Raises `OSError` if it cannot
@@ -247,9 +248,10 @@ def draw_play(moments: Iterator[Session], folder: Path) -> int:
     for file in old_frames:
         if not _FRAME_TITLE.search(file.read_bytes()):
             raise FileExistsError(errno.EEXIST, "is not a frame of a replay; choose another folder", str(file))
-    count = asyncio.run(_draw_play(moments, folder))
+    count = asyncio.run(_draw_play(moments, folder, outputs))
     for file in old_frames:
         if int(file.stem) > count:
+            outputs.protect(file)
             file.unlink()
     return count
 

@@ -71,7 +71,11 @@ def whoami(id: str | None, mine: bool | None, as_json: bool) -> int:
 @json_flag(help="Print a JSON object.")
 @seconds_option(default=300.0, help="CPU time limit per stage. [300]")
 @states_option
-@click.option("--move-hints/--no-move-hints", default=True, help="Whether hints may give a move away. [yes]")
+@click.option(
+    "--move-hints/--no-move-hints",
+    default=None,
+    help="Include your own solutions for the hints, or let no hint give a move. [as in pack.toml]",
+)
 @with_status("Packing...")
 def pack(folder: str, **options: Any) -> int:
     """Bundle a folder of levels into one file for students.
@@ -101,7 +105,8 @@ def assign(pack: str, **options: Any) -> int:
     """Give each student an equally hard variant of a pack.
 
     PACK is a pack file or a folder of levels. Students open their file with `strategikon play FILE`.
-    DIR/handout gets their instructions, a table for a mail merge and a zip for Moodle.
+    DIR also gets a table for a mail merge and a zip for Moodle. Share only DIR/handout with the whole class:
+    it has their instructions.
     """
     from tui.cli.commands.assign import assign as assign_pack
     from tui.web.page.site_folder import refuse_inside_site

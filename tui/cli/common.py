@@ -48,4 +48,12 @@ def run_app(app: "StrategikonApp") -> int:
     from tui.input.terminal import terminal_size
 
     app.run(size=terminal_size())
+    save_on_leaving(app.home)
     return app.return_code or 0
+
+
+def save_on_leaving(home: "Home") -> bool:
+    """Retry what could not be saved, and say so if it is lost. Returns whether all is saved."""
+    if problem := home.save_again():
+        print(f"{NAME}: your latest work is lost. {problem}", file=sys.stderr)
+    return not problem

@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from tui.cli._progress import status
-from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
+from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app, save_on_leaving
 
 if TYPE_CHECKING:
     from levels.classroom.pack import Pack as Homework
@@ -373,7 +373,7 @@ def _play_plain(
     gc.enable()
     _require_stdin()
     game = PlainGame(sys.stdin, sys.stdout, Refused, home=home)
-    before = home.warning
+    has_quit = False
     try:
         with paged(game):
             if setting is not None:
@@ -387,8 +387,12 @@ def _play_plain(
                 lesson = [id for id in ids if pack.has(id)]
                 campaign(game, opening, home, pack, student, lesson if name == "lesson" else None)
     except Ended:
+        has_quit = True
+    finally:
+        is_saved = save_on_leaving(home)
+    if has_quit:
         game.warn()
-        # A warning from before the game started does not mean that saving failed.
-        if game.begun and home.warning in ("", before):
+        # After a limit, or in a read-only game, there is nothing to retry.
+        if game.begun and is_saved and not home.has_unsaved_game:
             print("Game saved.")
     return 0

@@ -100,7 +100,7 @@ def present(level: str, plain: bool, **options: Any) -> int:
     """Show a level in a lecture hall, in large type.
 
     The audience votes by show of hands or by phone, and the game plays out every option. LEVEL is a
-    built-in level's ID or a level file. An unfinished presentation resumes where you left off.
+    built-in level's ID or a level file. If it was begun earlier, it asks whether to resume.
 
     LEVEL can also be a codex entry, such as eight-fallacies, a running cluster, such as raft-cluster, or a
     scenario file with a clock. Given the report of `grade --html`, it shows the class's most common mistakes
@@ -350,6 +350,7 @@ def solve(files: tuple[str, ...], **options: Any) -> int:
     """Ask the oracle whether a goal can be reached.
 
     Prints par and a winning line of play, or why the goal is impossible, or “unknown” if a limit is reached.
+    It takes level IDs, level and scenario files, and a lecturer's folder, but no pack or assignment.
     """
     from tui.cli.commands.solve import solve_files
 
@@ -414,6 +415,7 @@ def replay(
     if watch and (as_json or folder is not None or cast is not None):
         raise click.UsageError("--watch cannot be combined with --json, --svg or --cast")
     from levels.io.sanitize import clean
+    from tui.cli.commands.output import output_files
     from tui.cli.commands.replay import game_loaders, moments, replay_files
 
     # With `--levels *.toml`, every file after the first arrives as a positional argument.
@@ -427,14 +429,16 @@ def replay(
         from tui.capture.screenshots import draw_play
 
         show_progress("Drawing the boards...")
-        count = draw_play(moments(files, level_paths), Path(folder))
+        with output_files(sys.stderr) as outputs:
+            count = draw_play(moments(files, level_paths), Path(folder), outputs)
         if not as_json:
             print(f"{count} image{'' if count == 1 else 's'} in {clean(folder)}")
     if cast is not None and code < 2:
         from tui.capture.asciicast import record_plays
 
         show_progress("Recording...")
-        seconds = record_plays(game_loaders(files, levels=level_paths, err=sys.stderr), Path(cast))
+        with output_files(sys.stderr) as outputs:
+            seconds = record_plays(game_loaders(files, levels=level_paths, err=sys.stderr), Path(cast), outputs)
         if not as_json:
             print(f"{clean(cast)}: {seconds}-second asciinema recording")
     return code

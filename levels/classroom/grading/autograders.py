@@ -5,7 +5,7 @@ It never contains the lecturer's key, because Classroom 50 publishes the files.
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from importlib.metadata import PackageNotFoundError, requires
 from pathlib import Path
 from typing import Final, Literal
@@ -14,19 +14,20 @@ from levels.classroom.grading._platforms import platform_script
 from levels.classroom.grading.assigned_variants import table_of
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.platform_runs import PACK, TABLE
-from levels.classroom.grading.publishing import github_accounts
+from levels.classroom.grading.publishing import github_accounts, refuse_private_files
 from levels.classroom.publishing import game_files, public_pack, zipped
 from levels.classroom.roster import Roster
 from levels.format.level import Level
 from levels.format.page.page import page_of
-from levels.io.file_errors import file_error, write_file
+from levels.io.file_errors import file_error
+from levels.player_data.outputs import Outputs
 
 Platform = Literal["gradescope", "classroom50"]
 
 GAME: Final = "game.zip"
 NEEDED: Final = "requirements.txt"
 
-_GRADING_LIBRARIES: Final = ("pydantic", "tomli", "cryptography", "tzdata")
+_GRADING_LIBRARIES: Final = ("pydantic", "tomli", "cryptography", "tzdata", "chardet", "python-dateutil")
 """The libraries that grading needs. The others are only for the user interface."""
 
 _SETUP: Final = """\
@@ -47,8 +48,8 @@ mkdir -p "$root/results"
 log=$("$root/python/bin/python" "$root/source/grade.py" "$root" 2>&1)
 code=$?
 printf '%s\n' "$log"
-if [ "$code" -ne 0 ]; then
-    # Python did not start, or was killed. Keep only characters that are safe in a JSON string.
+if [ "$code" -ne 0 ] && [ ! -s "$root/results/results.json" ]; then
+    # Python did not start, or was killed at once. Keep only characters that are safe in a JSON string.
     reason=$(printf '%s' "$log" | tail -c 2000 | LC_ALL=C tr -c ' -~' ' ' | tr -d '"\\')
     printf '{{"score": 0, "output_format": "text", "output": "%s Python exited with code %s. %s"}}\n' \
         "{platform_script.FAILED}" "$code" "$reason" > "$root/results/results.json"
@@ -57,13 +58,18 @@ fi
 
 
 def write_autograder(
-    platform: Platform, folder: str, homework: Homework, roster: Roster | None, key: bytes | None
+    platform: Platform,
+    folder: str,
+    homework: Homework,
+    roster: Roster | None,
+    key: bytes | None,
+    say: Callable[[str], object] = print,
 ) -> tuple[Path, ...]:
     """Write an autograder and return the paths of its files.
 
     Gradescope takes one zip file, and Classroom 50 the files of the assignment's folder. Without a `roster`,
     anybody's attempts are accepted. `key` is needed if each student has their own variant. Raises `LevelErrors`
-    for invalid input, or if a file cannot be written.
+    for invalid input, or if a file cannot be written. `say` is told of edited files that were kept.
     """
     if homework.pack is None or homework.pack.assignment is not None:
         raise file_error(homework.path or "", "an autograder needs the pack: --levels PACK")
@@ -90,8 +96,10 @@ def write_autograder(
         if roster is None and (Path(folder) / TABLE).exists():
             message = "this file would be published and used for grading: delete it, or update it with --roster"
             raise file_error(f"{folder}/{TABLE}", message)
-    for name, content in files.items():
-        write_file(f"{folder}/{name}", content)
+        refuse_private_files(Path(folder), files)
+    with Outputs(say) as outputs:
+        for name, content in files.items():
+            outputs.write(f"{folder}/{name}", content, copies=Path() if platform == "classroom50" else None)
     return tuple(Path(folder) / name for name in sorted(files))
 
 

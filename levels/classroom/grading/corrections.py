@@ -1,9 +1,14 @@
 """Grades homework that was corrected after it was handed out: `grade --earlier`."""
 
+import os
+from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from pathlib import Path
 
 from engine.cached import cached_property
+from levels.classroom.archive import is_archive
 from levels.classroom.grading.assigned_variants import ByKey
 from levels.classroom.grading.attempt_result import stars_text
 from levels.classroom.grading.graded import Attempt, Graded
@@ -11,14 +16,38 @@ from levels.classroom.grading.grader import REWORDED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Mark
 from levels.classroom.grading.searches import Needs
+from levels.classroom.pack import pack_id
 from levels.format.level import Level
+from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 from levels.phrases import count, join_names
+from levels.player_data.outputs import REPLACED
 from levels.player_data.transcript import Transcript
 
 
-def earlier_homework(path: str, homework: Homework) -> Homework:
+def with_earlier_versions(homework: Homework, paths: Sequence[str]) -> Homework:
+    """The homework with these earlier versions, and with those that `pack` and `page` have kept."""
+    named = tuple(_earlier_homework(path, homework) for path in paths)
+    return replace(homework, earlier=(*named, *_kept_versions(homework)))
+
+
+def _kept_versions(homework: Homework) -> Iterator[Homework]:
+    """The packs with its ID beside it and in the current folder: in `replaced`, or made from its folder."""
+    if homework.path is None or homework.pack is None or homework.student:
+        return
+    folders = dict.fromkeys(
+        os.path.normpath(each) for each in (os.path.join(homework.path, os.pardir), os.curdir)
+    )
+    patterns = [f"{REPLACED}/*.pack", *([] if is_archive(homework.path) else [f"{homework.id}.pack"])]
+    for file in (file for folder in folders for each in patterns for file in sorted(Path(folder).glob(each))):
+        with suppress(LevelErrors):
+            # Most are other weeks' packs, whose levels need not be loaded.
+            if pack_id(file) == homework.id and not (found := homework_of(file)).student:
+                yield replace(found, was_found=True)
+
+
+def _earlier_homework(path: str, homework: Homework) -> Homework:
     """Load an earlier version of the homework. Raises `LevelErrors` if it cannot be one."""
     if homework.path is None:
         raise file_error(path, "--earlier also needs the current version: --levels PACK")
@@ -49,7 +78,8 @@ class CorrectedGrader(Grader):
         found = [current]
         for version, grader in enumerate(self._earlier, 1):
             old = grader.homework.level(level.id)
-            if old is not None and not (old.digest == level.digest and _is_valid(current)):
+            # A pack that was only found may be a draft, whose easier par must not raise a valid mark.
+            if old and not (_is_valid(current) and (old.digest == level.digest or grader.homework.was_found)):
                 grader.verdicts, grader.untimed, grader.compares = self.verdicts, self.untimed, self.compares
                 grader.guard = self.guard
                 attempt = grader._judge_attempt(play, old, owners, needs)
@@ -83,9 +113,14 @@ def earlier_work_note(files: Sequence[Graded]) -> str:
     return f"The report's mistakes leave out {count(old, 'attempt')} at an earlier version" if old else ""
 
 
-def correction_notes(homework: Homework, rows: Sequence[Mark]) -> Iterator[str]:
-    """Suggest `--earlier` if work does not match, and name the levels that an earlier version lacks."""
-    for each in homework.earlier:
+def correction_notes(homework: Homework, rows: Sequence[Mark], files: Sequence[Graded]) -> Iterator[str]:
+    """Name the earlier versions that were used and the levels that they lack, and suggest `--earlier`."""
+    used = Counter(attempt.version for file in files for attempt in file.attempts if attempt.counts)
+    for version, each in enumerate(homework.earlier, 1):
+        if each.was_found and not used[version]:
+            continue
+        if each.was_found:
+            yield f"Graded on the earlier pack {clean(each.path or '')}: {count(used[version], 'attempt')}"
         if new := [id for id in homework.expected if id not in each.expected]:
             yield (
                 f"{clean(each.path or '')} lacks {join_names(new)}: "

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, time, timedelta
 from hashlib import sha256
@@ -10,37 +9,24 @@ from itertools import combinations
 from typing import Final
 
 from levels.classroom._numbers import points_text
-from levels.classroom.clock import END_OF_DAY, ISO_TIME, end_of_minute
+from levels.classroom.clock import END_OF_DAY, AmbiguousDateError, end_of_minute, read_time
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.homework import Homework
 from levels.classroom.roster import Roster
 from levels.phrases import join_names
 
+EVERYBODY: Final = ""
+"""The key of the decisions that apply to the whole class."""
+KINDS: Final = {
+    "case-solution": "everybody who won with a solution that comes with the page",
+    "case-exam": "everybody who sat another exam than the class",
+}
+"""The code that stands for all cases of a kind, and whom it concerns."""
+
 _RULINGS: Final = ("accepted", "confirmed", "undecided", "")
 _WITH_VALUE: Final = ("mark", "extension", "late")
 _SYNONYMS: Final = {"accept": "accepted", "confirm": "confirmed", "override": "mark", "overridden": "mark"}
 _DAYS: Final = re.compile(r"\+?(\d{1,3})(?:[.,]0{1,2})?(?: ?d| days?)?", re.IGNORECASE)
-_DATES: Final = (
-    "%Y-%m-%d",
-    "%Y/%m/%d",
-    *(
-        start + year
-        for start in (
-            "%d.%m.",
-            "%d/%m/",
-            "%m/%d/",
-            "%d-%m-",
-            "%m-%d-",
-            "%d-%b-",
-            "%d %b ",
-            "%d %B ",
-            "%b %d ",
-            "%B %d ",
-        )
-        for year in ("%Y", "%y")
-    ),
-)
-_TIMES: Final = ("", " %H:%M", " %H:%M:%S", " %I:%M %p", " %I:%M:%S %p")
 
 
 @dataclass(slots=True)
@@ -55,6 +41,7 @@ class Decisions:
         lines: the line of each case, and of "mark", "extension" and "late".
         work: the fingerprints of the attempts that "mark" and "late" were made for.
         comments: the whole text of the rows with those two decisions.
+        for_all: the decision on each of `KINDS` that the file lists.
         _released: the cases of copying that the decisions about the other students have settled.
     """
 
@@ -65,6 +52,7 @@ class Decisions:
     lines: dict[str, int] = field(default_factory=dict)
     work: dict[str, frozenset[str]] = field(default_factory=dict)
     comments: dict[str, str] = field(default_factory=dict)
+    for_all: Mapping[str, str] = field(default_factory=dict)
     _released: set[str] = field(default_factory=set, repr=False)
 
     def key(self, student: str, word: str) -> str:
@@ -97,10 +85,12 @@ class Decisions:
             if name in team.comments:
                 self.comments[name] = team.comments[name]
 
-    def ruling(self, case: str) -> str:
-        """The decision on a case. A mark settles the cases that were in the file when it was set."""
+    def ruling(self, case: str, kind: str = "") -> str:
+        """The decision on a case, or on its `kind`. A mark settles the cases that the file had then."""
         if case in self._released:
             return "accepted"
+        if not self.cases.get(case) and self.for_all.get(kind):
+            return self.for_all[kind]
         return self.cases.get(case, "undecided") or ("undecided" if self.mark is None else "mark")
 
 
@@ -123,7 +113,14 @@ def read_decisions(file: DecisionsFile, roster: Roster, homework: Homework) -> d
             try:
                 if not any(record[name] for name in ("decision", "value", "case")):
                     raise ValueError("this row has no decision: fill in “decision”, or start the row with #")
-                if members := _team(record["student"], roster):
+                if record["case"] in KINDS:
+                    if record["decision"].lower() in _WITH_VALUE or record["student"].lower() not in (
+                        "",
+                        "all",
+                    ):
+                        raise ValueError("this row is for “all”, and takes only accepted or confirmed")
+                    own = decisions.setdefault(EVERYBODY, Decisions())
+                elif members := _team(record["student"], roster):
                     own = teams.setdefault(members, Decisions())
                 else:
                     own = decisions.setdefault(_student(record["student"], roster), Decisions())
@@ -216,18 +213,17 @@ def _late(text: str, _: Homework) -> int:
 def _extension(text: str, homework: Homework) -> timedelta:
     if days := _DAYS.fullmatch(text):
         return timedelta(days=int(days[1]))
-    readings, due = _possible_times(text), homework.due
-    if not readings:
-        raise ValueError(
-            f"“{text}” is not an extension: write a number of days or a date (YYYY-MM-DD) as “value”"
-        )
+    try:
+        until, due = read_time(text), homework.due
+    except AmbiguousDateError as both:
+        fix = "write a number of days, which spreadsheets do not rewrite"
+        raise ValueError(f"“{text}” could be {both}: {fix}") from None
+    except ValueError:
+        fix = "write a number of days or a date (YYYY-MM-DD) as “value”"
+        raise ValueError(f"“{text}” is not an extension: {fix}") from None
     if due is None:
         raise ValueError("the pack has no `due` date to extend: write a number of days")
-    if len(readings) > 1:
-        both = " or ".join(f"{each.day} {each:%B}" for each in sorted(readings))
-        raise ValueError(f"“{text}” could be {both}: write a number of days, which spreadsheets do not rewrite")
-    [until] = readings
-    if ":" not in text:
+    if until.time() == time() and ":" not in text:
         until = datetime.combine(until, END_OF_DAY)
     elif until.time() == time():
         raise ValueError(
@@ -242,15 +238,3 @@ def _extension(text: str, homework: Homework) -> timedelta:
             f"“{text}” is not in the year after the deadline, {due:%Y-%m-%d %H:%M}: correct the date"
         )
     return extension
-
-
-def _possible_times(text: str) -> set[datetime]:
-    """Every possible interpretation of a date and time, in the formats that spreadsheets write."""
-    with suppress(ValueError):
-        if ISO_TIME.fullmatch(text):
-            return {datetime.fromisoformat(text)}
-    found = set()
-    for pattern in (date + clock for date in _DATES for clock in _TIMES):
-        with suppress(ValueError):
-            found.add(datetime.strptime(text.replace(",", ""), pattern))
-    return found

@@ -19,9 +19,9 @@ from levels.classroom.identity import same_id
 from levels.classroom.moodle_zip import feedback_zip, participant_number
 from levels.classroom.roster import Student
 from levels.format.level import Level
-from levels.io.file_errors import write_file
 from levels.io.sanitize import clean
 from levels.phrases import count, join_names
+from levels.player_data.outputs import Outputs
 
 _DECISIONS: Final = {
     "accepted": "accepted by the lecturer",
@@ -31,6 +31,7 @@ _DECISIONS: Final = {
 
 
 def write_feedback(
+    outputs: Outputs,
     folder: str,
     homework: Homework,
     results: Sequence[Result],
@@ -63,7 +64,7 @@ def write_feedback(
     archive, claims = Path(folder, "moodle-feedback.zip"), Counter(worksheet.values())
     rows = {id: row for id, row in worksheet.items() if claims[row] == 1 and participant_number(row)}
     if rows:
-        write_file(archive, feedback_zip((row, "feedback.txt", texts[id]) for id, row in rows.items()))
+        outputs.write(archive, feedback_zip((row, "feedback.txt", texts[id]) for id, row in rows.items()))
         notes.append(
             f"{clean(str(archive))}: upload the marks first, or Moodle will skip them. "
             "Then choose “Upload multiple feedback files in a zip”"
@@ -71,7 +72,11 @@ def write_feedback(
         if left_out := [id for id in texts if id not in rows]:
             notes.append(f"Not in that zip, because no row of the worksheet is theirs: {join_names(left_out)}")
     elif archive.exists():
-        notes.append(f"{clean(str(archive))} was not updated: pass Moodle's worksheet with --gradebook")
+        outputs.protect(archive, keep=True)
+        archive.unlink()
+        notes.append(
+            f"{clean(str(archive))} was out of date. For a new one, pass Moodle's worksheet with --gradebook"
+        )
     return notes
 
 

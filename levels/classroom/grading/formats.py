@@ -61,10 +61,9 @@ def _tidy_row(mark: Mark) -> Sequence[Cell]:
 def _record(row: Mark, result: Result) -> dict[str, Any]:
     """A row as a JSON object. Unverified values go under “as_reported”."""
     record = asdict(row)
-    if not row.nights:
-        del record["nights"]
-    if not row.tested:
-        del record["tested"]
+    for name in ("nights", "tested", "suspicion"):
+        if not record[name]:
+            del record[name]
     reported = {name: record.pop(name) for name in ("began", "seconds", "help")}
     return {**record, "as_reported": reported, **dict(zip(FIELDS, result.cells(row), strict=True))}
 

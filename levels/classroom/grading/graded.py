@@ -1,7 +1,7 @@
 """What grading finds out about a submission and each of its attempts."""
 
 from dataclasses import dataclass, field
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from levels.classroom.grading._ownership.owners import Source
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis
@@ -13,6 +13,13 @@ from levels.session.stars import NightWin
 Verdict = Literal[
     "ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable", "pending"
 ]
+
+
+class Suspicion(NamedTuple):
+    """Why the lecturer must decide whether a valid attempt counts. One decision can settle all of a `kind`."""
+
+    kind: Literal["solution", "exam"]
+    text: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +84,7 @@ class Attempt:
     last_try: LastTry | None = None
     tested: bool = False
     _has_tested_winner: bool = field(default=False, compare=False, repr=False)
+    suspicion: Suspicion | None = None
 
 
 @dataclass(frozen=True, slots=True)

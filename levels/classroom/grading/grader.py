@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Final
 from engine._versions import RulesVersion
 from engine.checker._simulator.host import EnemyUnavailableError
 from levels.classroom._attack_marks import has_attack
+from levels.classroom.grading._matching.known_protocols import KnownProtocols
 from levels.classroom.grading._ownership.owners import Owners, owners_of, player_id
 from levels.classroom.grading._pack_formats import earlier_format, format_mismatch
 from levels.classroom.grading._platforms.downloads import parse_path
@@ -23,7 +24,7 @@ from levels.classroom.grading.attempt_analysis import AttemptAnalysis, analyze_a
 from levels.classroom.grading.attempt_result import with_lines_waived, with_result
 from levels.classroom.grading.edit_history import EditHistory
 from levels.classroom.grading.failed_tries import Tries
-from levels.classroom.grading.graded import Attempt, Graded, Verdict
+from levels.classroom.grading.graded import Attempt, Graded, Suspicion, Verdict
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.searches import CardSearches, Needs, PageSearches, Searches
@@ -69,6 +70,8 @@ LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end 
 ONLY_TESTED: Final = "it won with a protocol that is only tested, but this pack needs a proof"
 _SLOWER_WIN: Final = "a win holds only against the slower enemy of version 0.5.0"
 
+_OTHER_PACK: Final = "this attempt is from the pack {}: pass that pack with --levels"
+
 NOT_GRADED: Final = "not graded yet, because {}"
 
 SEED: Final = 0
@@ -88,6 +91,8 @@ class Grader:
     """Whether to search the protocols that may improve a score, but cannot earn a star."""
     best_only = False
     """Whether a win at a blank page leaves the file's attempts without one unsearched, and so "pending"."""
+    only = ""
+    """The one level whose attempts are graded; "" for all."""
     guard = Guard()
     """Replaced in a worker process, to limit each attempt and each search."""
     verdicts: "VerdictStore | None" = None
@@ -106,9 +111,11 @@ class Grader:
         self.compares = courses
         self._level_cache = SharedLevelCache()
         self._recent = RecentResults()
+        self._solutions = KnownProtocols(homework)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        options = {name: getattr(self, name) for name in ("feedback", "exact_scores", "best_only", "compares")}
+        names = "feedback", "exact_scores", "best_only", "compares", "only"
+        options = {name: getattr(self, name) for name in names}
         return type(self), (self.homework, self.roster, self.given, self.courses), options
 
     def grade(self, hand_in: Submission) -> Graded:
@@ -124,8 +131,8 @@ class Grader:
             owners = Owners((self.homework.student,), "assignment")
         else:
             owners = owners_of(hand_in.name, self.roster, players, hand_in.submitters)
-        levels = [(play, self.homework.level(play.header.level)) for play in games]
-        attempts = self._judge_all([(play, level) for play, level in levels if level is not None], owners.ids)
+        levels = [(play, level) for play in games if (level := self.homework.level(play.header.level))]
+        attempts = self._judge_all([each for each in levels if self.only in ("", each[1].id)], owners.ids)
         download = parse_path(hand_in.name)
         unknown = [text for text in players if text and not player_id(self.roster, text)]
         return Graded(
@@ -136,7 +143,7 @@ class Grader:
             problem=problems[0] if problems else "",
             late=download is not None and download.late,
             time=download.time if download and download.time else hand_in.time,
-            others=len(games) - len(attempts),
+            others=len(games) - len(levels),
             foreign=hand_in.foreign,
             teammates=owners.ids[1:],
             account=owners.account,
@@ -217,12 +224,15 @@ class Grader:
         )
         if header.nights != level.set_nights and self.homework.pack:
             return replace(attempt, verdict="other-level", reason=_as_clause(OTHER_NIGHTS))
+        # A level file's games have its ID as their pack.
+        if header.pack and not self.homework.pack and (header.deal or header.pack != header.level):
+            return replace(attempt, verdict="other-level", reason=_OTHER_PACK.format(header.pack))
         exact = self._identify(level, header, student)
         found = exact or self._identify_reworded(level, header, student)
         if found is None:
             changed = "this level differs from your copy: one of the two was changed after it was assigned"
             if self._other_pack(play):
-                changed = f"this attempt is from the pack {header.pack}: pass that pack with --levels"
+                changed = _OTHER_PACK.format(header.pack)
             return replace(attempt, verdict="other-level", reason=changed)
         level, expected, played = found
         tries = Tries() if self.courses and (played.has_nights or played.is_page) else None
@@ -260,6 +270,11 @@ class Grader:
         if edits:
             with self.untimed(), errors.caught():
                 attempt = replace(attempt, signatures=edits.signatures())
+        if self.compares and played.is_page:
+            with self.untimed(), errors.caught():
+                texts = (each.text for each in replayed.match.run.now.winners)
+                if solution := self._solutions.pasted(played.id, texts):
+                    attempt = replace(attempt, suspicion=Suspicion("solution", f"it won with {solution}"))
         if searches and needs.last_try:
             with errors.caught():
                 attempt = replace(attempt, last_try=searches.last_try())

@@ -121,6 +121,8 @@ def _decided(results: Sequence[Result]) -> Iterator[str]:
     for each in results:
         own = each.decisions
         yield from (f"{each.student}'s {name}" for name in own.lines if own.cases.get(name, name))
+    for each in results[:1]:
+        yield from (f"the class's {kind}" for kind, word in each.decisions.for_all.items() if word)
 
 
 def _has_traces(output: Path) -> bool:

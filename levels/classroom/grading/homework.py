@@ -29,6 +29,7 @@ class Homework:
         path: where it was read from; None for the campaign.
         student: the ID of the student it was assigned to; "" if each submission identifies its own.
         earlier: the versions that were handed out before it was corrected; see `Attempt.version`.
+        was_found: whether this is an earlier version that the lecturer did not name.
     """
 
     title: str
@@ -38,10 +39,11 @@ class Homework:
     path: str | None = None
     student: str = ""
     earlier: "tuple[Homework, ...]" = ()
+    was_found: bool = False
 
     def __reduce__(self) -> tuple[Any, ...]:
         # Workers reload the levels, because their cached state cannot be pickled.
-        return homework_of, (self.path, self.student), {"earlier": self.earlier}
+        return homework_of, (self.path, self.student), {"earlier": self.earlier, "was_found": self.was_found}
 
     def level(self, id: str) -> Level | None:
         """The lecturer's copy of a level; None if it is not part of the homework."""

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from levels.classroom._numbers import out_of
 from levels.classroom.clock import days_rounded_up, elapsed
-from levels.classroom.grading._platforms.downloads import parse_path
+from levels.classroom.grading._platforms.downloads import UNREADABLE_TIME, parse_path
 from levels.classroom.grading.homework import Homework
 from levels.classroom.grading.marks import Mark
 from levels.classroom.roster import LATE_STATUS
@@ -14,6 +14,7 @@ from levels.io.file_errors import file_error
 
 CLOCK: Final = "the student's clock"
 FLAG: Final = "the platform's late flag, which gives no time"
+UNREADABLE: Final = "the platform's time, which cannot be read"
 UNKNOWN: Final = "unknown"
 LECTURER: Final = "the lecturer"
 MOODLE: Final = "Moodle's worksheet"
@@ -56,9 +57,16 @@ def lateness(row: Mark, status: str, submitted: str, due: datetime | None) -> La
 def _by_platform(row: Mark, status: str, submitted: str, due: datetime | None, clock: Lateness) -> Lateness:
     download = parse_path(row.file)
     if NO_SUBMISSION.match(status):
+        if download and download.platform == "moodle":  # The worksheet is older than the download.
+            return Lateness(source=UNREADABLE)
         status = ""
     if delay := _moodle_delay(status):
         return Lateness(delay, MOODLE)
+    # In English, any other time in Moodle's status is the date of an extension.
+    if re.search(r" - .*\d", status) and (LATE_STATUS.search(status) or not status.startswith("Submitted")):
+        return Lateness(source=UNREADABLE)
+    if due and (submitted == UNREADABLE_TIME or (download and download.has_unreadable_time)):
+        return Lateness(source=UNREADABLE)
     if submitted and due:
         return Lateness(elapsed(due, datetime.fromisoformat(submitted)), GRADESCOPE)
     if download and due and (moment := download.moment(due.tzinfo)):

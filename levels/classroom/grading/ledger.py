@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from levels.classroom.grading.uploads import Upload, parse_number
 from levels.classroom.identity import Identifier, Match, link, values
+from levels.classroom.pack import round_points
 from levels.classroom.roster import STATUS_HEADERS, Roster, Student
 from levels.phrases import join_names
 
@@ -87,7 +88,7 @@ class Entry:
     """What happened to one mark.
 
     Attributes:
-        student, points: the student's ID in the roster, and the mark.
+        student, points: the student's ID in the roster, and the mark on the gradebook's scale.
         row: the ID of the gradebook row that received it; "" if it was not placed.
         replaced: the different mark that was in that cell; "" if none.
         reason: why it was not placed.
@@ -103,7 +104,8 @@ class Entry:
 class Ledger:
     """Places marks in a gradebook column. The file and the summary are both made from its `entries`.
 
-    `totals` and `accounts` give each student's mark and platform accounts, by ID.
+    `totals` and `accounts` give each student's mark and platform accounts, by ID. The marks are out of
+    `maximum`, and are scaled to the column's.
     """
 
     def __init__(
@@ -112,8 +114,14 @@ class Ledger:
         enrollment: Enrollment,
         totals: Mapping[str, float],
         accounts: Mapping[str, Collection[Identifier]],
+        maximum: float = 0,
     ) -> None:
-        self.upload, self.enrollment = upload, enrollment
+        self.upload, self.enrollment, self.maximum = upload, enrollment, maximum
+        # A column that is worth nothing is for extra credit.
+        if maximum and upload.maximum and upload.maximum != maximum:
+            totals = {
+                id: round_points(round(each * upload.maximum / maximum, 2)) for id, each in totals.items()
+            }
         rows = {id: enrollment.row_of(id, accounts.get(id, ())) for id in totals}
         self._claims = Counter(rows.values())
         self.entries = tuple(self._entry(id, points, rows[id]) for id, points in totals.items())

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from levels.classroom._attack_marks import parts_text
 from levels.classroom.grading._level_mark import level_mark, start_time
 from levels.classroom.grading._ownership.owners import Source
-from levels.classroom.grading._platforms.downloads import parse_path
+from levels.classroom.grading._platforms.downloads import UNREADABLE_TIME, parse_path
 from levels.classroom.grading.earlier_help import after_earlier_help
 from levels.classroom.grading.graded import Attempt, Graded, Verdict
 from levels.classroom.grading.homework import Homework
@@ -41,6 +41,7 @@ class Mark:
         decision: for a suspicion in `grade`'s output, "undecided", "accepted", "confirmed" or "mark".
         nights: in a level that is marked by night, or by attack and fix, a line on the points of each.
         tested: whether it was won with a protocol that is tested, not proved.
+        suspicion: the kind of the attempt's `Suspicion`; "" if it has none.
     """
 
     student: str
@@ -63,6 +64,7 @@ class Mark:
     decision: str = ""
     nights: tuple[str, ...] = ()
     tested: bool = False
+    suspicion: str = ""
 
 
 class _Entry(NamedTuple):
@@ -172,9 +174,9 @@ class Marks:
         return main._replace(attempt=mark.attempt, partner=others[0] if others else None)
 
     def _is_suspect(self, entry: _Entry) -> bool:
-        """Whether its file may be another student's, or somebody outside its team has the same attempt."""
+        """Whether it has a suspicion, its file may be another student's, or another team has it too."""
         owners = 1 + len(entry.graded.teammates)
-        return bool(entry.graded.doubt) or any(
+        return bool(entry.graded.doubt or entry.attempt.suspicion) or any(
             len(self._players[each]) > owners for each in entry.attempt.traits
         )
 
@@ -277,7 +279,9 @@ class Marks:
         same = sorted(self._sharers(attempt) - {person.id} - person.teammates)
         nights = self.homework.nights_of(attempt)
         parts = f"; {text}" if (text := parts_text(nights)) else halved_remark(nights)
-        reason = attempt.reason + parts + (f"; same file as {join_names(same)}" if same else "")
+        kind, suspicion = attempt.suspicion or ("", "")
+        copy = f"same file as {join_names(same)}" if same else ""
+        reason = "; ".join(filter(None, (attempt.reason + parts, suspicion, copy)))
         return Mark(
             person.id,
             name,
@@ -298,6 +302,7 @@ class Marks:
             graded.source,
             nights=tuple(each.text for each in nights),
             tested=attempt.tested,
+            suspicion=kind,
         )
 
     def _late(self, person: _Person, attempt: Attempt, graded: Graded) -> str:
@@ -335,7 +340,7 @@ def _fingerprints(entries: Iterable[_Entry]) -> frozenset[str]:
 
 def _submission_time(graded: Graded, due: datetime | None) -> float:
     """The platform's time in seconds, or else when the newest attempt began. Copying changes a file's time."""
-    if graded.submitted:
+    if graded.submitted not in ("", UNREADABLE_TIME):
         return datetime.fromisoformat(graded.submitted).timestamp()
     if (download := parse_path(graded.file)) and (moment := download.moment(due.tzinfo if due else UTC)):
         return moment.timestamp()

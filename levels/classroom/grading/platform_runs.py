@@ -1,14 +1,16 @@
 """Grades one submission on Gradescope or Classroom 50, using the files that `autograders` wrote."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from math import inf
 from pathlib import Path
 from typing import Final
 
 from levels.classroom.grading.assigned_variants import read_table
 from levels.classroom.grading.feedback import latest_tries
 from levels.classroom.grading.graded import Graded
-from levels.classroom.grading.grader import UNCHECKED, Grader
+from levels.classroom.grading.grader import NOT_GRADED, UNCHECKED, Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.marks import Mark, Marks
 from levels.classroom.grading.submissions import NOT_EXPORTED, Submission, find_submissions
@@ -39,14 +41,48 @@ _BOILERPLATE: Final = ("readme", "license", "result.json", "release-body.md")
 _MAX_PROBLEMS: Final = 10
 
 
-def grade_submission(here: Path, submission: Path, accounts: Sequence[str]) -> tuple[list[_Score], list[str]]:
-    """Return a score for each level, and notes on the whole submission."""
+def grade_submission(
+    here: Path,
+    submission: Path,
+    accounts: Sequence[str],
+    until: float = inf,
+    on_progress: Callable[[list[_Score], list[str]], object] = lambda scores, notes: None,
+) -> tuple[list[_Score], list[str]]:
+    """Return a score for each level, and notes on the whole submission.
+
+    `on_progress` gets the same before each level is graded. What is left when `time.monotonic` reaches `until`
+    stays pending.
+    """
     homework = homework_of(here / PACK)
     graders, notes = _graders(homework, here / TABLE, accounts)
-    for grader in graders:
-        grader.feedback, grader.exact_scores, grader.best_only = True, False, True
-    files = [file for grader in graders for file in _replay(grader, submission, notes)]
-    if any(file.attempts for file in files):
+    assert homework.pack is not None
+    # The slowest go last, so that running out of time affects the fewest levels.
+    left = [each.id for each in sorted(homework.pack.levels, key=lambda each: (each.is_page, each.has_nights))]
+    files: dict[tuple[int, int], Graded] = {}
+    with suppress(TimeoutError):
+        while left:
+            on_progress(*_report(homework, list(files.values()), notes, left))
+            found: dict[tuple[int, int], Graded] = {}
+            for author, grader in enumerate(graders):
+                grader.feedback, grader.exact_scores, grader.best_only, grader.only = True, False, True, left[0]
+                found |= {(author, at): file for at, file in _replay(grader, submission, notes, until)}
+            for key, file in found.items():
+                earlier = files.get(key, replace(file, attempts=()))
+                files[key] = replace(
+                    file if file.pending else earlier, attempts=earlier.attempts + file.attempts
+                )
+            del left[0]
+    return _report(homework, list(files.values()), notes, left)
+
+
+def _report(
+    homework: Homework, files: list[Graded], notes: list[str], left: Sequence[str]
+) -> tuple[list[_Score], list[str]]:
+    """The scores and notes for what has been graded. The levels that are `left` have not."""
+    notes = list(notes)
+    if left:
+        files = [file for file in files if file.attempts or file.pending]
+    elif any(file.attempts for file in files):
         lacks_level = not set(homework.expected) <= {each.level for file in files for each in file.attempts}
         files = [file for file in files if _is_export(file) or (lacks_level and file.problem == NOT_EXPORTED)]
     else:
@@ -63,9 +99,9 @@ def grade_submission(here: Path, submission: Path, accounts: Sequence[str]) -> t
             # A group counts as a single student.
             marks.add(number, replace(file, student="you"))
     rows = list(marks.rows())
-    if pending := [row for row in rows if row.verdict == "pending"]:
+    if (pending := [row for row in rows if row.verdict == "pending"]) or left:
         notes[:0] = [_PENDING, *(f"{row.file}: {row.reason}" for row in pending if row.file and not row.level)]
-    return list(_scores(homework, files, rows)), list(dict.fromkeys(notes))
+    return list(_scores(homework, files, rows, left)), list(dict.fromkeys(notes))
 
 
 def _is_export(file: Graded) -> bool:
@@ -89,7 +125,7 @@ def _graders(homework: Homework, table: Path, accounts: Sequence[str]) -> tuple[
     return graders, []
 
 
-def _replay(grader: Grader, submission: Path, notes: list[str]) -> Iterator[Graded]:
+def _replay(grader: Grader, submission: Path, notes: list[str], until: float) -> Iterator[tuple[int, Graded]]:
     """Replay every file in the submission. If the folder cannot be listed, add the reason to `notes`."""
     names: list[str] = []
 
@@ -102,8 +138,8 @@ def _replay(grader: Grader, submission: Path, notes: list[str]) -> Iterator[Grad
         except LevelErrors as errors:
             notes.extend(f"{Path(error.file).name}: {error.message}" for error in errors.errors)
 
-    for number, graded in grade_all(grader, anonymous_files(), processes=1):
-        yield replace(graded, file=names[number])
+    for number, graded in grade_all(grader, anonymous_files(), processes=1, until=until):
+        yield number, replace(graded, file=names[number])
 
 
 def _problems(files: Sequence[Graded]) -> Iterator[str]:
@@ -114,13 +150,24 @@ def _problems(files: Sequence[Graded]) -> Iterator[str]:
             yield f"{file.file}: the attempts in this file are not part of this homework"
 
 
-def _scores(homework: Homework, files: Sequence[Graded], marks: Sequence[Mark]) -> Iterator[_Score]:
+def _scores(
+    homework: Homework, files: Sequence[Graded], marks: Sequence[Mark], left: Sequence[str]
+) -> Iterator[_Score]:
     rows = {row.level: row for row in marks if row.plays or row.verdict == "pending"}
     tries = latest_tries(attempt for file in files for attempt in file.attempts)
     unreadable = [file for file in files if file.problem]
     for level in homework.expected:
         title, maximum = homework.title_of(level), homework.max_points_of(level)
-        if row := rows.get(level):
+        if level in left:
+            yield (
+                level,
+                title,
+                False,
+                0,
+                maximum,
+                f"pending: {NOT_GRADED.format('the autograder ran out of time or memory')}",
+            )
+        elif row := rows.get(level):
             # No autograder has the key, so that remark would mislead; the notes give the real cause.
             reason = f"{row.verdict}: {row.reason}".replace(f"; {UNCHECKED}", "")
             if level in tries and row.points < maximum:

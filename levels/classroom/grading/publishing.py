@@ -1,17 +1,19 @@
 """What goes into the folder that Classroom 50 publishes: GitHub usernames, and warnings for the lecturer."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
 from levels.classroom.identity import plain_words
 from levels.classroom.roster import Roster, Student
 from levels.io.errors import LevelError, LevelErrors
+from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 
 _COLUMNS: Final = (r"github( (user ?name|user|login|account|handle|name))?", r"user ?name", r"login")
 """Headers of the column with GitHub usernames, in order of preference."""
+_HARMLESS: Final = ("readme", ".git", ".ds_store", "thumbs.db", "desktop.ini", "__pycache__")
 _USERNAME: Final = re.compile(r"(?:@|(?:https?://)?github\.com/)?([a-z0-9][a-z0-9_-]{0,38})/?")
 
 
@@ -36,11 +38,16 @@ def github_accounts(roster: Roster) -> dict[str, Student]:
     return accounts
 
 
-def publishing_warnings(written: Sequence[Path], roster: Roster | None) -> Iterator[str]:
-    """What the lecturer should know before committing the folder with the `written` files."""
-    others = sorted(file.name for file in written[0].parent.iterdir() if file not in written)
-    if others:
-        yield f"Classroom 50 publishes the whole folder. Move anything private out of it: {_first_few(others)}"
+def refuse_private_files(folder: Path, own: Collection[str]) -> None:
+    """Raise `LevelErrors` if the folder has anything but the autograder's `own` files and a README."""
+    names = sorted(file.name for file in folder.glob("*") if file.name not in own)
+    if others := [name for name in names if not name.lower().startswith(_HARMLESS)]:
+        message = f"Classroom 50 would publish all of this folder: move {_first_few(others)} out of it"
+        raise file_error(str(folder), message)
+
+
+def publishing_warnings(roster: Roster | None) -> Iterator[str]:
+    """What the autograder cannot check with this roster."""
     if roster is None:
         return
     usernames = {student.id: name for name, student in github_accounts(roster).items()}

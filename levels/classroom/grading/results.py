@@ -11,10 +11,10 @@ from typing import Final, NamedTuple
 from levels.classroom._numbers import out_of, points_text
 from levels.classroom.grading._ownership.copies import Suspect, is_released
 from levels.classroom.grading.cells import Cell
-from levels.classroom.grading.decisions import Decisions
+from levels.classroom.grading.decisions import EVERYBODY, Decisions
 from levels.classroom.grading.graded import Attempt
 from levels.classroom.grading.homework import Homework
-from levels.classroom.grading.lateness import CLOCK, FLAG, LECTURER, UNKNOWN, Lateness, lateness
+from levels.classroom.grading.lateness import CLOCK, FLAG, LECTURER, UNKNOWN, UNREADABLE, Lateness, lateness
 from levels.classroom.grading.marks import Mark, Marks, _Entry, _fingerprints, _Person
 from levels.classroom.pack import round_points
 from levels.phrases import count
@@ -36,6 +36,12 @@ class Case(NamedTuple):
     def replayed(self) -> bool:
         """Whether the points at stake are known."""
         return self.attempt is None or self.attempt.verdict not in _NOT_REPLAYED
+
+    @property
+    def kind(self) -> str:
+        """The code for all cases like this one; "" if it has to be decided on its own."""
+        is_alone = self.row.verdict in ("ok", "unfinished") and not self.row.same_as
+        return f"case-{self.row.suspicion}" if self.row.suspicion and is_alone else ""
 
     def is_about_file(self, file: str) -> bool:
         return self.attempt is None and self.row.verdict == "other-student" and self.row.file in ("", file)
@@ -79,9 +85,13 @@ class Result:
             return "withheld"
         if self.decisions.mark is not None:
             return "overridden"
-        if self.is_pending:
+        if self.is_pending or (self.per_day and self.has_unreadable_time):
             return "withheld"
         return "graded" if any(row.plays for row in self.rows) else "none"
+
+    @property
+    def has_unreadable_time(self) -> bool:
+        return any(each.source == UNREADABLE for each in (self.late, *self.times))
 
     @property
     def is_pending(self) -> bool:
@@ -151,10 +161,12 @@ class Result:
 
 
 def _maximum(homework: Homework, rows: Sequence[Mark]) -> float:
-    """What the homework is worth; without a pack, what the submitted levels are worth."""
-    return round_points(
-        homework.max_points or sum(homework.max_points_of(row.level) for row in rows if row.level)
-    )
+    """What the homework is worth; without a pack, what the submitted levels are worth, except rehearsals."""
+    levels = [level for row in rows if (level := homework.level(row.level))]
+    exams = [level for level in levels if level.exam]
+    others = {row.level for row in rows if row.suspicion and row.decision != "accepted"} if exams[1:] else set()
+    worth = sum(homework.max_points_of(each.id) for each in levels if not (each.exam and each.id in others))
+    return round_points(homework.max_points or worth)
 
 
 def results_of(
@@ -162,7 +174,12 @@ def results_of(
 ) -> Iterator[Result]:
     """A result for each student, and for each file without one. `statuses` come from Moodle's worksheet."""
     people = list(marks._people.values())
-    first = [_result(marks, each, decisions.get(each.id, Decisions()), statuses, per_day) for each in people]
+    for_all = decisions.get(EVERYBODY, Decisions()).cases
+    own = (decisions.get(each.id) if each.id else None for each in people)
+    first = [
+        _result(marks, person, replace(decided or Decisions(), for_all=for_all), statuses, per_day)
+        for person, decided in zip(people, own, strict=True)
+    ]
     copies = _copies(first)
     for person, result in zip(people, first, strict=True):
         codes = {case.code for case in result.cases if case.row.same_as}
@@ -171,7 +188,7 @@ def results_of(
         else:
             yield result
     for rows in marks._unowned_rows():
-        yield Result(rows, _maximum(marks.homework, rows))
+        yield Result(rows, _maximum(marks.homework, rows), Decisions(for_all=for_all))
 
 
 def _copies(results: Sequence[Result]) -> dict[str, dict[str, Suspect]]:
@@ -232,7 +249,7 @@ class _Submissions:
         return {
             number: decided
             for number, time in covered.items()
-            if time.delay >= limit or time.source in (CLOCK, FLAG, UNKNOWN)
+            if time.delay >= limit or time.source in (CLOCK, FLAG, UNKNOWN, UNREADABLE)
         }
 
     def best(self) -> Result:
@@ -281,7 +298,7 @@ class _Submissions:
             pool = [each for each in entries if days[each.number] <= limit]
             while pool:
                 yield (result := self._result(pool))
-                confirmed = [case for case in result.cases if own.ruling(case.code) == "confirmed"]
+                confirmed = [case for case in result.cases if own.ruling(case.code, case.kind) == "confirmed"]
                 kept = [each for each in pool if not any(_disqualifies(case, each) for case in confirmed)]
                 pool = kept if len(kept) < len(pool) else []
 
@@ -298,7 +315,7 @@ class _Submissions:
             *self._file_cases,
             *(self._joined(case) for case in _cases(evidence) if case.attempt is not None),
         ]
-        rulings = {case.row: own.ruling(case.code) for case in cases}
+        rulings = {case.row: own.ruling(case.code, case.kind) for case in cases}
         rows = [
             replace(_apply_decisions(row, cases, own, homework), decision=rulings.get(row, ""))
             for row, _ in evidence
@@ -330,7 +347,7 @@ def _cases(evidence: Sequence[tuple[Mark, Attempt | None]]) -> Iterator[Case]:
     lost_level = any(row.level and row.verdict == "unreadable" for row, _ in evidence)
     for row, attempt in evidence if everything else ():
         if attempt is not None:
-            suspect = row.verdict not in ("ok", "unfinished", "pending") or bool(row.same_as)
+            suspect = row.verdict not in ("ok", "unfinished", "pending") or bool(row.same_as or row.suspicion)
             facts = [attempt.fingerprint, *row.same_as]
         else:
             # A stray file matters only if it may hold a level that is otherwise missing.
@@ -347,10 +364,17 @@ def _case_code(*evidence: str) -> str:
 def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, homework: Homework) -> Mark:
     """A row with the points of accepted attempts, and without those of confirmed suspicions."""
     for case in cases:
-        if decisions.ruling(case.code) == "confirmed" and (case.row == row or case.is_about_file(row.file)):
+        if decisions.ruling(case.code, case.kind) == "confirmed" and (
+            case.row == row or case.is_about_file(row.file)
+        ):
             return replace(row, points=0)
-    for code, about, attempt in cases:
-        if decisions.ruling(code) == "accepted" and attempt is not None and attempt.level == row.level:
+    for case in cases:
+        code, about, attempt = case
+        if (
+            decisions.ruling(code, case.kind) == "accepted"
+            and attempt is not None
+            and attempt.level == row.level
+        ):
             points = homework.points_of(attempt)
             if points > row.points:
                 row = replace(

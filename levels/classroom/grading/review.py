@@ -1,8 +1,9 @@
 """Compares a run's suspicions with the decisions file, and adds the new ones to it."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from levels.classroom.grading.decisions import work_code
+from levels.classroom.grading.decisions import KINDS, work_code
 from levels.classroom.grading.decisions_file import DecisionsFile
 from levels.classroom.grading.lateness import LECTURER
 from levels.classroom.grading.results import Case, Result
@@ -52,6 +53,12 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
             "Grade all submissions together, or delete the row if it is resolved"
             for code in result.dropped_cases
         ]
+    kinds = Counter(kind for each in results for kind in {case.kind for case in each.cases})
+    rows_for_all = [
+        {"student": "all", "problem": f"{whom}, unless their own row is decided", "case": kind}
+        for kind, whom in KINDS.items()
+        if kinds[kind] > 1 and kind not in results[0].decisions.for_all
+    ]
     unlabelled = homework if not file.homeworks() else ""
     listed = {code: each.decisions.lines[code] for each in results for code in each.decisions.cases}
     if unlabelled and listed and not any(case.code in listed for each in results for case in each.cases):
@@ -60,7 +67,7 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
         )
     if errors:
         raise file.error(errors)
-    file.append(added, unlabelled)
+    file.append([*added, *rows_for_all], unlabelled)
     if file.is_new:
         notes.append(f"{clean(file.path)}: created, so no earlier decisions were applied")
     return [*notes, f"{clean(file.path)}: added {count(len(added), 'case')}"] if added else notes

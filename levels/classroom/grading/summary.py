@@ -13,7 +13,7 @@ from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.marks import Mark, Marks
 from levels.classroom.grading.publishing import _first_few
 from levels.classroom.grading.results import Result
-from levels.classroom.grading.uploads import WorksheetUpload
+from levels.classroom.grading.uploads import EmailUpload, WorksheetUpload
 from levels.classroom.identity import values
 from levels.classroom.roster import Roster
 from levels.classroom.roster_columns import PARTICIPANT
@@ -25,7 +25,7 @@ def needs_review(row: Mark) -> bool:
     """Whether the lecturer should look at a row. An unreadable file counts once, not once per level."""
     if (row.level and not row.plays) or row.decision not in ("", "undecided"):
         return False
-    return row.verdict not in ("ok", "unfinished", "missing") or bool(row.same_as)
+    return row.verdict not in ("ok", "unfinished", "missing") or bool(row.same_as or row.suspicion)
 
 
 def head_count(rows: Sequence[Mark]) -> str:
@@ -54,13 +54,18 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
     for source, text in (
         (CLOCK, "On time according to their own clock only"),
         (FLAG, "Late by an unknown time, assumed to be within their extension"),
-        (UNKNOWN, "No late penalty, because the pack has no `due` or the attempt has no time"),
+        (UNKNOWN, "No late penalty, because the attempt has no time"),
     ):
         if students := [each.student for each in unpenalized if each.late.source == source]:
             yield f"{text}: {_first_few(students)}"
     if pending := [each.student or each.label for each in results if each.is_pending]:
         yield f"{count(len(pending), 'mark')} not graded yet: {join_names(pending)}. The “pending” rows say why"
-    if withheld := [each.student for each in results if each.status == "withheld" and not each.is_pending]:
+    if undated := [each for each in results if each.has_unreadable_time and each.status != "overridden"]:
+        text = f"The platform's time cannot be read for {join_names([e.student or e.label for e in undated])}"
+        where = clean(decisions) if decisions else "a --decisions FILE"
+        fix = f". Their marks are withheld until you give each a `late` row in {where}, with 0 if on time"
+        yield text + fix if undated[0].per_day else text
+    if withheld := [each.student for each in results if any(row.decision == "undecided" for row in each.rows)]:
         fix = f"Decide their cases in {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
         yield f"{count(len(withheld), 'mark')} withheld: {join_names(withheld)}. {fix}"
 
@@ -83,12 +88,17 @@ def group_warning(rows: Sequence[Mark], roster: Roster) -> str:
     )
 
 
-def ledger_summary(homework: Homework, results: Sequence[Result], ledger: Ledger) -> Iterator[str]:
+def ledger_summary(results: Sequence[Result], ledger: Ledger) -> Iterator[str]:
     upload, students = ledger.upload, ledger.enrollment.roster.by_id
-    if upload.maximum is not None and homework.expected and upload.maximum != homework.max_points:
+    if ledger.maximum and upload.maximum and upload.maximum != ledger.maximum:
         yield (
-            f"{homework.title} is worth {points_text(homework.max_points)} points, "
-            f"but the assignment in {upload.platform} is worth {points_text(upload.maximum)}"
+            f"The marks are scaled from {points_text(ledger.maximum)} points to {points_text(upload.maximum)}, "
+            f"which the assignment in {upload.platform} is worth"
+        )
+    elif ledger.maximum and isinstance(upload, EmailUpload):
+        yield (
+            f"These marks are out of {points_text(ledger.maximum)}: give Moodle's grade item that maximum, "
+            "or pass the assignment's grading worksheet with --gradebook to have them scaled"
         )
     if upload.advice:
         yield upload.advice
@@ -152,17 +162,6 @@ def outdated_worksheet_warning(enrollment: Enrollment, marks: Marks) -> str:
             "An old one has no late days, and Moodle may skip its marks"
         )
     return ""
-
-
-def missing_pack_warning(homework: Homework, files: Sequence[Graded]) -> str:
-    """Work on a pack of built-in levels is valid without the pack, but gets other points than it set."""
-    packs = sorted({clean(file.other_pack) for file in files if file.attempts and file.other_pack})
-    if homework.path is not None or not packs:
-        return ""
-    return (
-        f"Warning: work from the pack {_first_few(packs)} was graded without that pack's points and deadline. "
-        "To apply them, pass the pack with --levels"
-    )
 
 
 class Diagnosis:

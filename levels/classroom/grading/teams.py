@@ -37,16 +37,20 @@ def shared_with_groups(files: Sequence[Graded], roster: Roster) -> list[Graded]:
     return [shared(file) for file in files]
 
 
-def team_notes(files: Sequence[Graded], roster: Roster) -> Iterator[str]:
-    """Say who shares a mark only because of a name in a path, and who has none but may belong to a team."""
+def team_notes(files: Sequence[Graded], roster: Roster | None) -> Iterator[str]:
+    """Name everybody who shares a file's mark, and those who have none but may belong to a team."""
+    for file in sorted(
+        (each for each in files if each.attempts and each.teammates), key=lambda each: each.file
+    ):
+        yield f"{file.file} counts for the whole group: {_labels((file.student, *file.teammates), roster)}"
+    if roster is None:
+        return
     credited = _credited(files)
     missing = [id for id in roster.by_id if id not in credited]
     left_out: dict[tuple[str, ...], list[str]] = {}
     apart: dict[tuple[str, ...], None] = {}
     for file in sorted((each for each in files if each.attempts and each.student), key=lambda each: each.file):
-        if file.teammates and not (roster.teams or file.submitted or parse_path(file.file)):
-            yield f"{file.file} counts for the whole group: {_labels((file.student, *file.teammates), roster)}"
-        elif not file.teammates:
+        if not file.teammates:
             named = (group_named(part, roster) for part in path_parts(file.file))
             apart |= {ids: None for ids in named if file.student in ids and len(credited.intersection(ids)) > 1}
         if missing and (related := _related(file, roster, missing)):
@@ -83,5 +87,5 @@ def _credited(files: Iterable[Graded]) -> set[str]:
     return {id for file in files if file.attempts for id in (file.student, *file.teammates)}
 
 
-def _labels(ids: Sequence[str], roster: Roster) -> str:
-    return join_names([roster.by_id[id].label if id in roster.by_id else id for id in ids])
+def _labels(ids: Sequence[str], roster: Roster | None) -> str:
+    return join_names([roster.by_id[id].label if roster and id in roster.by_id else id for id in ids])

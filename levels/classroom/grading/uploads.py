@@ -88,6 +88,8 @@ class CanvasUpload:
         return student.row[self._column]
 
     def refusal(self, student: Student, points: float) -> str:
+        if self.maximum is None:
+            return "the row “Points Possible” has no maximum for this column; use an unedited export"
         return {
             "EX": "excused (EX) in Canvas; clear that cell to give a mark",
             "N/A": "Canvas shows N/A: the student is not assigned this work, or it is still anonymous",

@@ -248,12 +248,17 @@ class _Worker:
 
 
 def grade_all(
-    grader: Grader, hand_ins: Iterator[Submission], processes: int = 0, seconds: float = SECONDS
+    grader: Grader,
+    hand_ins: Iterator[Submission],
+    processes: int = 0,
+    seconds: float = SECONDS,
+    until: float = inf,
 ) -> Iterator[tuple[int, Graded]]:
     """Grade submissions, and yield each with its number as soon as it is done.
 
     `hand_ins` is read lazily. `processes=0` means one per core, as far as memory allows. `seconds` is the CPU
-    time for each attempt, and for each search. See also `SEARCH_FACTOR`.
+    time for each attempt, and for each search. See also `SEARCH_FACTOR`. Raises `TimeoutError` when
+    `time.monotonic` reaches `until`.
     """
     cores = processes or processes_that_fit(JUDGE_BYTES)
     max_workers = processes * _WORKERS_PER_CORE or processes_that_fit(JUDGE_BYTES, _WORKERS_PER_CORE)
@@ -278,7 +283,9 @@ def grade_all(
             busy = [(worker, worker.job) for worker in workers if worker.job is not None]
             if not busy:
                 return
-            left = max(0.0, min(_START_SECONDS, min(worker.deadline for worker, _ in busy) - monotonic()))
+            if monotonic() >= until:
+                raise TimeoutError
+            left = max(0.0, min(_START_SECONDS, min(until, *(each.deadline for each, _ in busy)) - monotonic()))
             wait([worker.pipe for worker, _ in busy], left)
             for worker, job in busy:
                 is_ready = bool(wait([worker.pipe], 0))

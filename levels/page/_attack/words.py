@@ -297,8 +297,13 @@ def briefing(page: Page) -> Iterator[tuple[str, str]]:
 
 
 def may_show(level: Level, hint: str) -> bool:
-    """Whether the player gets to read one of an attack's free hints, or its guide."""
+    """Whether the player gets to read an attack's prompt or its guide."""
     return level.move_hints or is_nudge(hint)
+
+
+def is_free(level: Level, hint: str) -> bool:
+    """Whether the player gets to read one of an attack's hints. In homework, only the enemy names moves."""
+    return (level.move_hints and not level.dealer) or is_nudge(hint)
 
 
 def prompt(level: Level) -> str:

@@ -42,3 +42,7 @@ says = [
 def level_text(id: str, title: str) -> str:
     """The same level under another name."""
     return SEVEN.replace('"seven"', f'"{id}"').replace('"Seven"', f'"{title}"')
+
+
+ACCEPT_SOLUTIONS = "student,decision,case\nall,accepted,case-solution\n"
+"""A decisions file for students who win with a page's own solution."""

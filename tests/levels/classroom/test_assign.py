@@ -3,6 +3,7 @@
 import json
 import stat
 import sys
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -122,20 +123,24 @@ def test_assign_writes_each_student_their_own_variants(desk, capsys):
             assert all(stage.reference is None for stage in level.stages)
 
 
-def test_solve_prints_the_solutions_of_an_assignment(desk, capsys):
+def test_solve_takes_the_lecturers_folder_and_no_file_for_students(desk, capsys):
     assert run(["pack", "levels", "-o", "week3.pack"]) == 0
     assert _assign() == 0
+    zipfile.ZipFile("out/ada.assignment").extractall("unzipped")
     capsys.readouterr()
-    assert run(["solve", "out/ada.assignment", "--json"]) == 0
+    assert run(["solve", "levels", "--json"]) == 0
     answers = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
-    assert [(answer["file"], answer["stage"], answer["par"]) for answer in answers] == [
-        ("out/ada.assignment/my-level.toml", 1, 3),
-        ("out/ada.assignment/last-word.toml", 1, 1),
-        ("out/ada.assignment/last-word.toml", 2, 1),
-        ("out/ada.assignment/last-word.toml", 3, 1),
-        ("out/ada.assignment/the-order.toml", 1, None),
+    assert [(Path(answer["file"]).stem, answer["stage"], answer["par"]) for answer in answers] == [
+        ("my-level", 1, 3),
+        ("last-word", 1, 1),
+        ("last-word", 2, 1),
+        ("last-word", 3, 1),
+        ("the-order", 1, None),
     ]
-    assert run(["solve", "students.csv"]) == 2
+    for file in ("week3.pack", "week3.pack/my-level.toml", "out/ada.assignment", "unzipped"):
+        assert run(["solve", file]) == 2
+        out, err = capsys.readouterr()
+        assert (out, "this is homework for students" in err) == ("", True)
 
 
 @pytest.mark.soak

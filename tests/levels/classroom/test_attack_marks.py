@@ -30,6 +30,7 @@ from levels.session.best_scores import best_scores
 from levels.session.move_rules import Refused
 from levels.session.moves import Write
 from levels.session.opening import open_match, replay
+from tests.levels.classroom.samples import ACCEPT_SOLUTIONS
 from tests.levels.classroom.test_night_marks import Course
 from tests.small_pages import ATTACK_PAGE, LONGER_ATTACK, RIGHT, SHORTEST_ATTACK, STARTER, STARTS_ONCE, WASTEFUL
 from tests.soak import soak
@@ -149,9 +150,11 @@ def test_a_hint_counts_after_starting_again_and_the_outputs_show_both_parts(cour
     assert not session.asking_costs
     write(session, SHORT, FIX)
     course.set("[nights.broken]\nweights = [1, 4]", 5, "broken")
-    row = course.grade("--feedback", course.folder / "notes", "--html", course.folder / "report.html")
+    (decisions := course.folder / "decisions.csv").write_text(ACCEPT_SOLUTIONS, "utf-8")
+    outputs = "--feedback", course.folder / "notes", "--html", course.folder / "report.html"
+    row = course.grade(*outputs, "--decisions", decisions)
     assert row["points"] == 9
-    assert row["reason"].endswith("; attack 1 of 2, fix 8 of 8")
+    assert "; attack 1 of 2, fix 8 of 8;" in row["reason"]
     for name in ("notes/ada.txt", "report.html"):
         text = (course.folder / name).read_text("utf-8")
         assert "Attack: 1 of 2" in text

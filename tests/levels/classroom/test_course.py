@@ -15,6 +15,7 @@ from levels.player_data.home import Home
 from levels.session.opening import open_match
 from tests.docs.pages import text
 from tests.levels.classroom.grading.plays import solve, win
+from tests.levels.classroom.samples import ACCEPT_SOLUTIONS
 from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
 from tui.cli.entry import run
@@ -72,6 +73,8 @@ def test_a_week_is_packed_assigned_won_and_graded_and_guessing_earns_at_most_hal
         solve(open_match(level, student="ada", home=home))
     records(capsys, "export", "out/ada.assignment")
 
+    Path("decisions.csv").write_text(ACCEPT_SOLUTIONS, encoding="utf-8")
+    options += "--decisions", "decisions.csv"
     graded = records(capsys, "grade", f"{week}-ada.jsonl", "--levels", f"{week}.pack", *options)
     rows = {each["level"]: each for each in graded if "verdict" in each}
     assert list(rows) == packed["levels"]

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("quick_course")
 
 PACK = 'format = 1\nid = "week-3"\ntitle = "Week <3>"\ndue = 2027-01-15T23:59:00+01:00\n'
 ADA, ZOE, BOB = "ada,Ada Lovelace,ada@example.org", "zoë,Zoë Müller,z@example.org", "007,Bob Kahn,"
-ZIP = Path("out/handout/moodle-assignments.zip")
+ZIP = Path("out/moodle-assignments.zip")
 
 
 def write(name, *lines):
@@ -30,7 +30,7 @@ def contents():
 
 
 def mail_merge():
-    with open("out/handout/mail-merge.csv", encoding="utf-8-sig", newline="") as stream:
+    with open("out/mail-merge.csv", encoding="utf-8-sig", newline="") as stream:
         return {row["id"]: row for row in csv.DictReader(stream)}
 
 
@@ -183,5 +183,5 @@ def test_exactly_the_students_whose_levels_change_are_named(assign, file, text, 
 
 def test_the_mail_merge_is_not_overwritten_when_it_is_the_roster(assign):
     assign(ADA)
-    assert "copy it elsewhere" in assign(ADA, options="--roster out/handout/mail-merge.csv", code=2)
+    assert "copy it elsewhere" in assign(ADA, options="--roster out/mail-merge.csv", code=2)
     assert mail_merge()["ada"]["status"] == "new"

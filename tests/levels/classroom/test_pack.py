@@ -117,9 +117,10 @@ def test_texts_and_dates_do_not_affect_the_digest(folder):
         ),
         (
             "2026-12-24T23:59:00+01:00",
-            '"24.12.2026"',
+            '"Christmas"',
             "PACK/pack.toml:5:7: “due” must be a date and a time, as in",
         ),
+        ("2026-12-24T23:59:00+01:00", '"2/3/2027"', "PACK/pack.toml:5:7: “due” could be 3 February or 2 March"),
         ("seven-tents", "seven-tent", "did you mean “seven-tents”?"),
         ('"my-level"', '"my-level", "my-level"', "PACK/pack.toml:4:37: my-level is listed twice"),
         ("per_star", "per_stars", "unknown key “per_stars”; did you mean “per_star”?"),

@@ -122,7 +122,7 @@ def test_canvas_export(tmp_path):
 
 def test_canvas_with_other_columns_first_and_a_total(tmp_path):
     rows = [line.partition(",Section")[0] for line in CANVAS.replace(", ", "+").splitlines()]
-    moved = [",".join([*row.split(",")[1:5], "Section 1", row.split(",")[0]]) for row in rows]
+    moved = [",".join([*(*row.split(","), "")[1:5], "Section 1", row.split(",")[0]]) for row in rows]
     moved[0] = "ID,SIS User ID,SIS Login ID,Section,x,Student"
     text = "\n".join([*moved, ",,,,,Total"]).replace('"Lovelace+Ada"', '"Lovelace, Ada"')
     roster = _read(tmp_path, text)

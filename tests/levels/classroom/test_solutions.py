@@ -29,8 +29,8 @@ def hand_out(tmp_path, monkeypatch):
     Path("week/supper.toml").write_text(f"# my remark\n{SUPPER}", "utf-8")
     Path("class.csv").write_text("id\nada\n", "utf-8")
 
-    def write(more=""):
-        head = f'format = 2 # my remark\nid = "week"\ntitle = "Week"\norder = ["supper", "last-word"]\n{more}'
+    def write(more="", order='"supper", "last-word"'):
+        head = f'format = 2 # my remark\nid = "week"\ntitle = "Week"\norder = [{order}]\n{more}'
         Path("week/pack.toml").write_text(head, "utf-8")
         assert run(["pack", "week"]) == 0
         assert run(["assign", "week.pack", "--roster", "class.csv", "--key-file", "key", "-o", "out"]) == 0
@@ -46,11 +46,10 @@ def has_solution(file):
 
 @pytest.mark.soak
 def test_solutions_cannot_be_read_but_hints_and_check_still_use_them(hand_out, capsys):
-    hand_out()
+    hand_out("move_hints = true")
     said = capsys.readouterr()
     for text in (said.out, said.err):
         assert "scrambled, not encrypted" in text
-        assert "earlier releases cannot read" in text
     for file in FILES:
         with ZipFile(file) as archive:
             assert not any(ANSWERS.search(archive.read(name)) for name in archive.namelist()), file
@@ -59,6 +58,23 @@ def test_solutions_cannot_be_read_but_hints_and_check_still_use_them(hand_out, c
     assert "add “Send COME”" in [game.hint() for _ in range(3)][-1]
     assert open_pack("week.pack").texts["supper.toml"] == open_pack("week").texts["supper.toml"]
     assert run(["check", "week.pack"]) == 0
+
+
+@pytest.mark.usefixtures("quick_course")
+def test_by_default_no_file_has_a_solution_of_the_lecturers(hand_out, capsys):
+    assert run(["new", "mine", "--like", "three-tents"]) == 0
+    Path("week/mine.toml").write_text("# my remark\n" + Path("mine.toml").read_text("utf-8"), "utf-8")
+    hand_out(order='"supper", "mine", "march-at-dawn"')
+    assert "your solutions to supper are left out" in capsys.readouterr().out
+    for file in FILES:
+        texts = open_pack(file).texts  # Unscrambled.
+        assert not ANSWERS.search(f"{texts['supper.toml']}{texts['mine.toml']}".encode()), file
+    assert "solution" in open_pack("out/ada.assignment").level("march-at-dawn").data["night"][0]
+    game = LevelSession(open_pack("out/ada.assignment").level("supper"))
+    assert "Send COME" not in "".join(game.hint() for _ in range(3))
+    assert run(["check", "week.pack"]) == 0
+    assert run(["assign", "week", "--roster", "class.csv", "--key-file", "key", "-o", "from-folder"]) == 0
+    assert Path("from-folder/ada.assignment").read_bytes() == Path("out/ada.assignment").read_bytes()
 
 
 @pytest.mark.soak
@@ -79,7 +95,7 @@ def test_the_lecturer_is_told_if_earlier_releases_cannot_open_a_level():
 
 @pytest.mark.soak
 def test_an_unzipped_pack_plays_as_it_is_and_an_edit_to_it_counts(hand_out):
-    hand_out()
+    hand_out("move_hints = true")
     with ZipFile("week.pack") as archive:
         archive.extractall("unzipped")
     assert has_solution("unzipped")

@@ -87,12 +87,24 @@ def test_shipped_level_can_be_given_by_id(capsys):
     )
 
 
-def test_points_mismatch_with_canvas_is_reported(capsys):
-    text = Path("gradebook.csv").read_text("utf-8").replace(",,,,,6", ",,,,,100")
-    Path("gradebook.csv").write_text(text, encoding="utf-8")
+@pytest.mark.parametrize(
+    ("maximum", "marks"), [("100.00", ["83.33", "0"]), ("3", ["2.5", "0"]), ("0", ["5", "0"])]
+)
+def test_marks_are_scaled_to_the_columns_maximum(capsys, maximum, marks):
+    Path("gradebook.csv").write_text(GRADEBOOK.replace(",,,,,6", f",,,,,{maximum}"), encoding="utf-8")
     options = ["--levels", "week-1", "--roster", "gradebook.csv", "--format", "canvas"]
-    _, _, err = said(capsys, "submissions.zip", *options)
-    assert err.splitlines()[1] == "Week 1 is worth 6 points, but the assignment in Canvas is worth 100"
+    code, out, err = said(capsys, "submissions.zip", *options)
+    assert (code, [row[-1] for row in csv.reader(StringIO(out))][2:]) == (0, marks)
+    assert ("The marks are scaled from 6 points to" in err) == (maximum != "0")
+
+
+def test_no_mark_is_written_without_a_scale(capsys):
+    options = ["submissions.zip", "--roster", "gradebook.csv", "--format", "canvas", "--column", "Week 1"]
+    code, out, err = said(capsys, *options)
+    assert (code, out, "their marks have no common scale" in err) == (2, "", True)
+    Path("gradebook.csv").write_text(GRADEBOOK.replace("    Points Possible,,,,,6\n", ""), encoding="utf-8")
+    code, _, err = said(capsys, *options, "--levels", "week-1")
+    assert (code, "0 marks written" in err, "has no maximum for this column" in err) == (1, True, True)
 
 
 def test_cases_that_need_review_exit_with_1(capsys):

@@ -99,7 +99,6 @@ def test_the_summary_accounts_for_every_mark(grade):
         ("canvas", "1.00", "EX", "EX", "excused"),
         ("canvas", "1.00", "N/A", "N/A", "Canvas shows N/A"),
         ("canvas", ",zoe,", ",namesake,", "1.00", "no row in the gradebook"),
-        ("moodle", "3.00", "2.00", "", "Moodle accepts only 0 to 2"),
         ("moodle", "3.00", '"Fail\nPass"', "", "the worksheet has no maximum grade"),
         ("moodle", "Yes", "Nein", "", "the grade is locked"),
         ("moodle", "Participant 1", "Participant 2", "", "submitted as participant 11"),

@@ -10,10 +10,13 @@ from levels.classroom.instructions import Access, course_instructions
 from levels.classroom.moodle_zip import HANDOUT_ZIP, feedback_zip, participant_number
 from levels.classroom.pack import Pack
 from levels.classroom.roster import Roster, read_roster
-from levels.io.file_errors import file_error, write_file
+from levels.io.file_errors import file_error
 from levels.io.files import reason
 from levels.phrases import count
+from levels.player_data.outputs import Outputs
 
+SHARED = "handout"
+"""The subfolder for what the whole class may see. Nothing in it names a student."""
 MAIL_MERGE = "mail-merge.csv"
 _GET_WORKSHEET = (
     "enable “Offline grading worksheet” in the Moodle assignment, download the worksheet, "
@@ -32,20 +35,31 @@ def moodle_enrollment(roster: Roster, gradebook: str | None) -> Enrollment | Non
 
 
 def write_handout(
-    folder: Path, pack: Pack, files: Sequence[StudentFile], access: Access, moodle: Enrollment | None
+    outputs: Outputs,
+    folder: Path,
+    pack: Pack,
+    files: Sequence[StudentFile],
+    access: Access,
+    moodle: Enrollment | None,
 ) -> list[str]:
     """Write the files into `folder`, and return the lines of a report."""
-    instructions = folder / "students.md"
-    write_file(instructions, course_instructions(pack, access).encode())
+    instructions = folder / SHARED / "students.md"
+    outputs.write(instructions, course_instructions(pack, access).encode(), copies=folder)
     advice = "" if access.page or access.install else ". Add --page or --install to say where to get the game"
     return [
         f"{instructions}: instructions for students{advice}",
-        *_write_mail_merge(folder / MAIL_MERGE, files),
-        *_write_moodle_zip(folder / HANDOUT_ZIP, pack, files, access, moodle),
+        *_write_mail_merge(outputs, folder / MAIL_MERGE, files),
+        *_write_moodle_zip(outputs, folder / HANDOUT_ZIP, pack, files, access, moodle),
+        # Up to 0.10.0, these two were in the shared folder.
+        *(
+            line
+            for name in (MAIL_MERGE, HANDOUT_ZIP)
+            for line in _remove(outputs, folder / SHARED / name, folder)
+        ),
     ]
 
 
-def _write_mail_merge(path: Path, files: Sequence[StudentFile]) -> list[str]:
+def _write_mail_merge(outputs: Outputs, path: Path, files: Sequence[StudentFile]) -> list[str]:
     rows = [("id", "name", "email", "file", "attachment", "status")]
     missing = []
     for file in files:
@@ -55,7 +69,7 @@ def _write_mail_merge(path: Path, files: Sequence[StudentFile]) -> list[str]:
         if not email:
             missing.append(student.label)
     # Word and Excel need the byte order mark to recognize UTF-8.
-    write_file(path, table(rows).encode("utf-8-sig", "replace"))
+    outputs.write(path, table(rows).encode("utf-8-sig", "replace"))
     if len(missing) == len(files):
         return [f"{path}: no e-mail addresses. For a mail merge, add an “email” column to the roster"]
     return [
@@ -65,12 +79,17 @@ def _write_mail_merge(path: Path, files: Sequence[StudentFile]) -> list[str]:
 
 
 def _write_moodle_zip(
-    path: Path, pack: Pack, files: Sequence[StudentFile], access: Access, moodle: Enrollment | None
+    outputs: Outputs,
+    path: Path,
+    pack: Pack,
+    files: Sequence[StudentFile],
+    access: Access,
+    moodle: Enrollment | None,
 ) -> list[str]:
     if moodle is None:
         return [
             f"no zip for Moodle, because the roster has no participant numbers. To get one, {_GET_WORKSHEET}",
-            *_remove_outdated(path),
+            *_remove(outputs, path, path.parent),
         ]
     entries, skipped = [], []
     for file in files:
@@ -85,13 +104,14 @@ def _write_moodle_zip(
         return [
             "no zip for Moodle, because the worksheet matches nobody in the roster. "
             "Check that it is this course's; if it is anonymous, use the mail merge",
-            *_remove_outdated(path),
+            *_remove(outputs, path, path.parent),
         ]
-    write_file(path, feedback_zip(entries))
+    outputs.write(path, feedback_zip(entries))
     return [f"{path}: feedback files for {count(len(files) - len(skipped), 'student')}", *skipped]
 
 
-def _remove_outdated(path: Path) -> list[str]:
+def _remove(outputs: Outputs, path: Path, copies: Path) -> list[str]:
+    outputs.protect(path, copies=copies)
     try:
         path.unlink()
     except FileNotFoundError:

@@ -21,15 +21,15 @@ from levels.classroom.publishing import handout_notes
 from levels.classroom.roster import read_roster
 from levels.classroom.variants import why_no_variants
 from levels.io.errors import LevelErrors, whole_file_error
-from levels.io.file_errors import file_error, write_file
+from levels.io.file_errors import file_error
 from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
 from tui.cli._progress import counted
 from tui.cli.commands._copied_script import variants_won_by_copying
-from tui.cli.commands._handout import MAIL_MERGE, moodle_enrollment, write_handout
+from tui.cli.commands._handout import MAIL_MERGE, SHARED, moodle_enrollment, write_handout
 from tui.cli.commands._overwrites import same_file
-from tui.cli.commands.output import print_json
+from tui.cli.commands.output import output_files, print_json
 
 
 def assign(
@@ -54,7 +54,7 @@ def assign(
     moodle = moodle_enrollment(students, gradebook)
     access = Access(page.strip(), install.strip())
     folder = Path(output)
-    if same_file(roster, str(folder / "handout" / MAIL_MERGE)):
+    if any(same_file(roster, str(each / MAIL_MERGE)) for each in (folder, folder / SHARED)):
         raise file_error(roster, "is replaced on every run: copy it elsewhere to use it as the roster")
     key = _read_or_create_key(key_file, folder, err)
     notes = _format_notes(pack, folder, replace)
@@ -65,10 +65,11 @@ def assign(
     files = plan.files
     if not replace:
         _refuse_changes(files)
-    # Write the handout first: if Excel has locked its table, the next run can still tell who is new.
-    handout = write_handout(folder / "handout", pack, files, access, moodle)
-    for each in counted(files, "assignments"):
-        write_file(each.path, each.content)
+    with output_files(err) as outputs:
+        # Write the handout first: if Excel has locked its table, the next run can still tell who is new.
+        handout = write_handout(outputs, folder, pack, files, access, moodle)
+        for each in counted(files, "assignments"):
+            outputs.write(each.path, each.content)
     for note in students.notes:
         print(f"{clean(roster)}: {note}", file=err)
     if updated := [id for id in pack.ids if pack.level(id) is not current.level(id)]:
@@ -163,7 +164,7 @@ def _refuse_changes(files: list[StudentFile]) -> None:
         more = f" (and {len(changed) - 1} more)" if len(changed) > 1 else ""
         message = (
             "already exists with different levels: use another folder, or --replace if no student has it yet. "
-            "To correct a level, use --replace, and later grade with --earlier OLD.pack"
+            "To correct a level, use --replace"
         )
         errors = [
             whole_file_error(str(file.path), f"{file.student.label} would get different levels: {file.cause}")

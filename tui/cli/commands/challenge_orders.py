@@ -19,7 +19,7 @@ from levels.format.load import level_in
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 from tui.cli.commands.output import print_json, progress_line
-from tui.cli.commands.packed_files import is_pack_file, levels_of_pack, read_level_source
+from tui.cli.commands.packed_files import is_pack_file, read_level_source
 from tui.view.orders_file.report import Report
 
 _WIDTH = 79
@@ -30,7 +30,9 @@ def orders_level(name: str) -> Level:
     """A built-in level, a file, or PACK/NAME.toml. Raises `LevelErrors`."""
     file = file_of(name)
     if os.path.isfile(file) and is_pack_file(file):
-        raise file_error(file, f"this is a pack: name one of its levels, as in {levels_of_pack(file)[0]}")
+        homework = open_pack(file)
+        example = f"{homework.file}/{homework.ids[0]}.toml"
+        raise file_error(file, f"this is a pack: name one of its levels, as in {example}")
     level = level_in(read_level_source(file))
     if not (level.has_nights or level.is_page):
         raise file_error("", f"“{name}” is not a level of standing orders, so it has no orders to check")

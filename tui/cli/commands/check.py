@@ -28,12 +28,13 @@ from levels.io.files import reason
 from levels.io.problems import Problem, join_words
 from levels.io.sanitize import clean
 from levels.io.toml_source import Source
+from levels.player_data.outputs import REPLACED
 from levels.session.level_cache import LevelCache
 from levels.stage.solution import amount
 from tui.cli._progress import counted
 from tui.cli.commands._earlier_checks import certificate_in_pack
 from tui.cli.commands.fix_level import fix_file, without_references
-from tui.cli.commands.output import print_json
+from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import check_pack, files_of_pack, is_pack_file, read_level_source
 from tui.view.certification import certify
 from tui.view.guessability import Guessability, guessability
@@ -154,7 +155,8 @@ def _check_file(
         certificate = replace(certificate, findings=kept)
     try:
         if fix and certificate.findings:
-            certificate = fix_file(stripped, level, certificate, limits)
+            with output_files(err) as outputs:
+                certificate = fix_file(stripped, level, certificate, limits, outputs)
     except OSError as error:
         message = f"cannot be written: {reason(error)}; the file is unchanged"
         _print_error(style, replace(whole_file_error(file, message), level=level.id), out, err)
@@ -246,7 +248,8 @@ def _expand_paths(paths: Sequence[str]) -> list[str]:
         folder = Path(path)
         if folder.is_dir():
             # An empty folder is later read as a file, which gives an error message.
-            files += _toml_files(folder.rglob("*")) or [path]
+            inside = (file for file in folder.rglob("*") if REPLACED not in file.relative_to(folder).parts)
+            files += _toml_files(inside) or [path]
         elif folder.name == PACK_FILE and folder.is_file():
             named = set(map(Path, paths))
             files += [path, *_toml_files(file for file in folder.parent.glob("*") if file not in named)]

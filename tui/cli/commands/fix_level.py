@@ -11,8 +11,10 @@ from levels.certification.solved_reference import reference_of
 from levels.format.level import Level
 from levels.format.load import level_in, loads
 from levels.io.errors import LevelErrors
-from levels.io.files import as_utf8, replace_bytes
+from levels.io.files import replace_bytes
+from levels.io.text_encoding import decode, encoding_of, newline_of
 from levels.io.toml_source import Source, source_of
+from levels.player_data.outputs import Outputs
 from levels.stage.playable import PlayableStage
 from tui.view.certification import certify
 
@@ -22,7 +24,7 @@ _DOTTED = re.compile(r"""(?:[\w"'-]+[ \t]*\.[ \t]*)*\Z""")
 
 
 def fix_file(
-    source: Source, level: Level, certificate: Certificate, limits: Limits | None = None
+    source: Source, level: Level, certificate: Certificate, limits: Limits, outputs: Outputs
 ) -> Certificate:
     """Write pars, claim numbers and references into the file, leaving the rest unchanged.
 
@@ -45,10 +47,9 @@ def fix_file(
     if fixed.findings:
         return certificate
     raw = Path(source.file).read_bytes()
-    boms = {b"\xef\xbb\xbf": "utf-8", b"\xff\xfe": "utf-16-le", b"\xfe\xff": "utf-16-be"}
-    bom = next((bom for bom in boms if raw.startswith(bom)), b"")
-    ending = "\r\n" if b"\r\n" in as_utf8(raw) else "\n"
-    replace_bytes(Path(source.file), bom + text.replace("\n", ending).encode(boms.get(bom, "utf-8")))
+    content = text.replace("\n", newline_of(decode(raw))).encode(encoding_of(raw))
+    outputs.protect(Path(source.file), content, keep=True)
+    replace_bytes(Path(source.file), content)
     return fixed
 
 
@@ -88,7 +89,7 @@ def _without(source: Source, paths: Sequence[tuple[str | int, ...]]) -> Source |
             last -= 1
         del lines[first - 1 : last - 1]
     try:
-        stripped = source_of("\n".join(lines).encode(), source.file)
+        stripped = source_of("\n".join(lines), source.file)
         level_in(stripped)
     except LevelErrors:
         return None
@@ -97,7 +98,7 @@ def _without(source: Source, paths: Sequence[tuple[str | int, ...]]) -> Source |
 
 def _with_references(text: str, file: str, level: Level, certificate: Certificate) -> str:
     lines = text.split("\n")
-    places = source_of(text.encode(), file).positions.keys
+    places = source_of(text, file).positions.keys
     staged = ("stage",) in places
     for number in reversed(range(len(level.stages))):
         if level.stages[number].reference is not None:

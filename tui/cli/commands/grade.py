@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import partial
 from html import escape
 from typing import Literal, TextIO
 
@@ -15,18 +16,19 @@ from levels.classroom.grading.autograders import Platform, write_autograder
 from levels.classroom.grading.corrections import (
     CorrectedGrader,
     correction_notes,
-    earlier_homework,
     earlier_work_note,
+    with_earlier_versions,
 )
 from levels.classroom.grading.decisions import has_confirmed_case, read_decisions
 from levels.classroom.grading.decisions_file import DecisionsFile
+from levels.classroom.grading.exam_numbers import with_other_exams_flagged
 from levels.classroom.grading.feedback import last_tries, write_feedback
 from levels.classroom.grading.formats import formatted
 from levels.classroom.grading.grader import UNCHECKED, Grader
 from levels.classroom.grading.history import History
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.insights import Insights, board_of
-from levels.classroom.grading.lateness import penalty_warning, points_per_day
+from levels.classroom.grading.lateness import UNKNOWN, penalty_warning, points_per_day
 from levels.classroom.grading.lecture_data import meta_tag
 from levels.classroom.grading.ledger import Enrollment, Ledger
 from levels.classroom.grading.marks import Marks
@@ -46,7 +48,6 @@ from levels.classroom.grading.summary import (
     lateness_warnings,
     ledger_summary,
     lock_warnings,
-    missing_pack_warning,
     needs_review,
     outdated_worksheet_warning,
 )
@@ -54,14 +55,16 @@ from levels.classroom.grading.teams import shared_with_groups, team_notes
 from levels.classroom.grading.time_warnings import depends_on_zone, time_warnings
 from levels.classroom.grading.uploads import CanvasUpload, Upload, moodle_upload
 from levels.classroom.grading.workers import SECONDS, grade_all
+from levels.classroom.identity import values
 from levels.classroom.roster import Roster, Student, read_roster
 from levels.classroom.sheet import Row
-from levels.io.file_errors import file_error, write_file
+from levels.io.file_errors import file_error, line_errors
 from levels.io.sanitize import clean
 from levels.session.session import Session
 from tui.cli._progress import show_progress, status
 from tui.cli.commands._grading_progress import with_progress
 from tui.cli.commands._overwrites import protect_files, require_outside
+from tui.cli.commands.output import output_files
 
 Format = Literal["text", "csv", "canvas", "moodle"]
 Draw = Callable[[Sequence[Session]], Sequence[str]]
@@ -103,7 +106,7 @@ def grade(
     require_outside(decisions, "--decisions", paths)
     _refuse_packs(paths, levels)
     homework = homework_of(levels)
-    homework = replace(homework, earlier=tuple(earlier_homework(path, homework) for path in earlier))
+    homework = with_earlier_versions(homework, earlier)
     per_day = 0 if late_penalty is None else points_per_day(late_penalty, homework)
     students = None if roster is None else read_roster(roster)
     book = students if gradebook is None else read_roster(gradebook)
@@ -121,7 +124,9 @@ def grade(
         read_decisions(DecisionsFile(decisions), students, homework)
 
     given = None if key is None else ByKey(homework, key)
-    grader = (CorrectedGrader if earlier else Grader)(homework, students, given, courses=html is not None)
+    grader = (CorrectedGrader if homework.earlier else Grader)(
+        homework, students, given, courses=html is not None
+    )
     grader.feedback = grader.exact_scores = feedback is not None
     grader.compares = not homework.student  # With an assignment, a student is checking their own marks.
     # A confirmed case gives way to the student's next best attempt.
@@ -135,6 +140,7 @@ def grade(
     by_number = dict(sorted(by_number.items()))
     files = list(by_number.values())
     files = with_namesakes_apart(files) if students is None else shared_with_groups(files, students)
+    files = files if homework.expected else with_other_exams_flagged(files)
     for number, graded in zip(by_number, files, strict=True):
         if enrollment is not None and enrollment.is_late(graded.account):
             graded = replace(graded, late=True)
@@ -146,24 +152,27 @@ def grade(
     file = None if decisions is None else DecisionsFile(decisions)
     history = History(homework.id, file, (output, html, feedback))
     results = _decide(marks, enrollment, file, history, per_day)
+    if per_day and not homework.due and any(e.status == "graded" and e.late.source == UNKNOWN for e in results):
+        raise file_error("", "no marks were written: --late-penalty needs a deadline. Add `due` to pack.toml")
     recorded = list(history.check(results, penalty=late_penalty is not None))
     if file is not None and not cause:
         recorded += record_cases(file, results, "" if history.knows_file else homework.id)
     rows = [row for result in results for row in result.rows]
     groups = "" if students is None else group_warning(rows, students)
     review = bool(cause or groups) or any(map(needs_review, rows))
-    review |= any(each.dropped_cases or depends_on_zone(each) for each in results)
+    review |= any(each.dropped_cases or depends_on_zone(each) or each.status == "withheld" for each in results)
+    review |= last and any(each.has_unreadable_time for each in results)
 
     if key is None and any(UNCHECKED in row.reason for row in rows):
         notes.append("these attempts are on variants: pass --key-file to check that each is the student's own")
-    notes += () if cause else (*correction_notes(homework, rows), missing_pack_warning(homework, files))
+    notes += () if cause else correction_notes(homework, rows, files)
     if output is not None or style != "text":
         notes += class_summary(homework, rows)
     if book is not None and enrollment is not None:
         notes += lateness_warnings(book, enrollment, marks)
         notes.append(outdated_worksheet_warning(enrollment, marks) if per_day or upload else "")
     notes.append("" if late_penalty is None else penalty_warning(late_penalty, homework))
-    notes += () if students is None else team_notes(files, students)
+    notes += team_notes(files, students)
     notes += [groups, *recorded, *time_warnings(results), *exceptions_summary(results, decisions)]
     show_progress("Comparing the submissions...")
     comparison = compare(files, homework)
@@ -174,10 +183,10 @@ def grade(
         text = formatted(results, "json" if as_json else style, match_fields(comparison, results))
     else:
         totals = {result.student: result.total for result in results if result.total is not None}
-        ledger = Ledger(upload, enrollment, totals, marks.accounts())
+        ledger = Ledger(upload, enrollment, totals, marks.accounts(), _common_maximum(results))
         text = ledger.render()
         warnings = list(lock_warnings(ledger))
-        notes += [*warnings, *ledger_summary(homework, results, ledger)]
+        notes += [*warnings, *ledger_summary(results, ledger)]
         review |= bool(warnings) or any(entry.reason for entry in ledger.entries)
 
     spreads = spreads_of(homework, results, files)
@@ -187,7 +196,9 @@ def grade(
         show_progress("Writing the feedback...")
         tries = last_tries(homework, results, files, last_try_steps)
         worksheet = {} if enrollment is None else enrollment.moodle_rows(marks.accounts())
-        notes[:0] = write_feedback(feedback, homework, results, worksheet, places(spreads, files), tries)
+        with output_files(err) as outputs:
+            quartiles = places(spreads, files)
+            notes[:0] = write_feedback(outputs, feedback, homework, results, worksheet, quartiles, tries)
     if html is not None:
         from tui.view.hall.mistakes import example_text
 
@@ -199,14 +210,17 @@ def grade(
         for left_out in filter(None, (earlier_work_note(files), analysis_errors_note(files))):
             notes.append(left_out)
             overview.append(f"<p>{escape(left_out, quote=False)}.</p>")
-        write_file(html, _report(homework, results, insights, given, draw, overview, meta_tag(nights)).encode())
+        page = _report(homework, results, insights, given, draw, overview, meta_tag(nights))
+        with output_files(err) as outputs:
+            outputs.write(html, page.encode())
     if output is None:
         out.write(text)
         out.flush()
     else:
         # Excel needs a byte order mark to read accents. It breaks JSON, and Canvas's test for “LastName”.
         plain = as_json or text.isascii() or text.startswith("LastName,")
-        write_file(output, text.encode("utf-8" if plain else "utf-8-sig"))
+        with output_files(err) as outputs:
+            outputs.write(output, text.encode("utf-8" if plain else "utf-8-sig"))
     if not cause:
         history.save(results)
     for note in dict.fromkeys(filter(None, (*notes, cause))):
@@ -226,11 +240,11 @@ def autograder(
 ) -> int:
     students = None if roster is None else read_roster(roster)
     key = None if key_file is None else read_key(key_file)
-    files = write_autograder(platform, folder, homework_of(levels), students, key)
+    files = write_autograder(platform, folder, homework_of(levels), students, key, partial(print, file=out))
     for file in files:
         print(f"{clean(str(file))}: {file.stat().st_size / 1000:,.0f} KB", file=out)
     if platform == "classroom50":
-        for warning in publishing_warnings(files, students):
+        for warning in publishing_warnings(students):
             print(f"Warning: {warning}", file=out)
     return 0
 
@@ -247,7 +261,19 @@ def _in_teams(roster: Roster | None) -> Roster:
     if roster is None or not any(map(roster.directory.groups_of, roster.by_id)):
         message = "--teams needs to know the teams: pass a --roster with a “group” column"
         raise file_error(roster.file if roster else "", message)
+    if zeros := [each for each in roster.students if "0" in values(each.identifiers, "group")]:
+        message = "is “0” a group, or does it mean none? Write “Group 0”, or leave these cells empty"
+        raise line_errors(roster.file, {zeros[0].row.line: message})
     return replace(roster, teams=True)
+
+
+def _common_maximum(results: Sequence[Result]) -> float:
+    """What the marks are out of. Without a pack, that depends on the levels that each student submitted."""
+    first, *others = {each.maximum for each in results if each.total is not None and each.maximum} or {0}
+    if others:
+        message = "students have submitted different levels, so their marks have no common scale"
+        raise file_error("", f"no marks were written: {message}. Pass the homework with --levels")
+    return first
 
 
 def _decide(

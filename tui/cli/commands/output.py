@@ -3,9 +3,11 @@
 import json
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
+from functools import partial
 from typing import TextIO
 
 from levels.io.errors import LevelError
+from levels.player_data.outputs import Outputs
 from tui.cli._progress import show_progress, status
 
 
@@ -26,3 +28,8 @@ def print_errors(errors: Iterable[LevelError], as_json: bool, out: TextIO, err: 
             print_json(error.as_object(), out)
         else:
             print(error, file=err)
+
+
+def output_files(err: TextIO) -> Outputs:
+    """The writer for a command's files, which says on `err` what it has kept."""
+    return Outputs(partial(print, file=err))

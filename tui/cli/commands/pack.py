@@ -20,13 +20,13 @@ from levels.classroom.pack import PACK_FILE, Pack, open_pack
 from levels.classroom.publishing import handout_notes, pack_file
 from levels.format.placeholders import placeholder_keys
 from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error, write_file
+from levels.io.file_errors import file_error
 from levels.io.problems import join_words
 from levels.io.sanitize import clean
 from levels.phrases import count
 from tui.cli._progress import counted
 from tui.cli.commands.check import check_paths
-from tui.cli.commands.output import print_json
+from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import files_to_check
 from tui.view.guessability import guessability
 
@@ -40,7 +40,7 @@ def write_pack(
     as_json: bool = False,
     seconds: float | None = None,
     states: int | None = None,
-    move_hints: bool = True,
+    move_hints: bool | None = None,
     out: TextIO,
     err: TextIO | None = None,
 ) -> int:
@@ -87,7 +87,8 @@ def write_pack(
     notes = list(handout_notes(pack))
     if week:
         notes.append(f"this week ships with the game. To set a deadline, copy and edit the folder {week}")
-    write_file(file, pack_file(pack))
+    with output_files(err) as outputs:
+        outputs.write(file, pack_file(pack), keep=True)
     if as_json:
         record = {
             "file": str(file),
@@ -167,7 +168,7 @@ def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
         yield f"{name} has changed “needs_proof”, which also applies to attempts that are already made"
     for id in pack.ids:
         if id in old.ids and old.level(id).set_nights != pack.level(id).set_nights:
-            yield f"{name} now sets different nights of {id}: earlier attempts need `grade --earlier`"
+            yield f"{name} now sets different nights of {id}: earlier attempts count by the old pack"
 
 
 def _is_packed(file: Path) -> bool:

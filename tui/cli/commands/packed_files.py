@@ -6,8 +6,9 @@ from typing import TextIO
 
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.file_names import misnamed_levels
-from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, open_pack
+from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, is_pack, open_pack
 from levels.classroom.publishing import has_solutions
+from levels.format.level import Level
 from levels.format.load import is_scenario, level_in
 from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error
@@ -32,23 +33,31 @@ def files_of_pack(path: str) -> list[str]:
 def files_to_check(pack: Pack) -> list[str]:
     """The names of a pack's level files, except those whose solutions `pack` has left out."""
     names = (name for name in pack.texts if name != PACK_FILE)
-    stripped = is_archive(pack.file) and not pack.move_hints
-    return [
-        name
-        for name, level in zip(names, pack.levels, strict=True)
-        if (not (stripped and level.has_nights) or has_solutions(level))
-        and not (level.is_page and is_archive(pack.file) and "protocol" not in level.data)
-    ]
+    return [name for name, level in zip(names, pack.levels, strict=True) if not _is_stripped(pack, level)]
 
 
-def levels_of_pack(path: str) -> list[str]:
-    """List the levels in a pack archive as FILE/NAME.toml, for `read_level_source`.
+def _is_stripped(pack: Pack, level: Level) -> bool:
+    if level.is_page:
+        return is_archive(pack.file) and "protocol" not in level.data
+    if level.has_nights:
+        return pack.is_packed and not has_solutions(level)
+    return pack.is_packed and not any(stage.reference for stage in level.stages)
 
-    Any other file is returned as is. An invalid pack raises `LevelErrors`.
+
+def levels_to_solve(path: str) -> list[str]:
+    """The levels of a lecturer's folder, as files or built-in IDs. Any other file is returned as is.
+
+    Raises `LevelErrors` for a student's file, or an invalid pack.
     """
-    if not is_archive(path):
+    if is_archive(path) or is_archive(os.path.dirname(path)) or Path(path, ASSIGNMENT_FILE).is_file():
+        raise file_error(
+            path, "this is homework for students: `solve` takes the lecturer's folder or level files"
+        )
+    if not is_pack(path):
         return [path]
-    return [f"{path}/{name}" for name in open_pack(path).texts if name not in (PACK_FILE, ASSIGNMENT_FILE)]
+    pack = open_pack(path)
+    own = {file.name.lower(): str(file) for file in Path(pack.file).iterdir()}
+    return [own.get(name, name.removesuffix(".toml")) for name in pack.texts if name != PACK_FILE]
 
 
 def read_level_source(file: str) -> Source:

@@ -1,6 +1,7 @@
 """`strategikon page`: builds a static site that runs the game in a browser."""
 
 import gzip
+import os
 import sys
 from collections.abc import Iterable
 from pathlib import Path
@@ -11,10 +12,10 @@ from levels.classroom.publishing import handout_notes, public_pack
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
 from tui.cli._progress import show_progress
-from tui.cli.commands.output import print_json
+from tui.cli.commands.output import output_files, print_json
 from tui.web.page.build import site_files
 from tui.web.page.downloads import fetch_all, megabytes, read_pins
-from tui.web.page.site_folder import replaceable, write_site
+from tui.web.page.site_folder import built_files, replaceable, write_site
 
 
 def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out: TextIO, err: TextIO) -> int:
@@ -31,7 +32,12 @@ def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out:
     replaceable(folder)  # Fail before downloading anything.
     pins = read_pins()
     files = site_files(pins, fetch_all(pins, err), homework)
-    write_site(folder, files)
+    with output_files(err) as outputs:
+        for name in sorted(built_files(folder)):
+            outputs.protect(folder / name, files.get(name), copies=Path(os.path.normpath(folder / os.pardir)))
+        write_site(folder, files)
+        for name, content in files.items():
+            outputs.record(folder / name, content)
     show_progress("Measuring the compressed size...")
     size = sum(map(len, files.values()))
     compressed = sum(len(gzip.compress(content, 6)) for content in files.values())

@@ -25,7 +25,7 @@ from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution, amount
 from tui.cli._progress import show_progress
 from tui.cli.commands.output import print_errors, print_json
-from tui.cli.commands.packed_files import levels_of_pack, read_level_source
+from tui.cli.commands.packed_files import levels_to_solve, read_level_source
 
 
 def stage_of(file: ScenarioFile) -> PlayableStage:
@@ -180,11 +180,11 @@ def solve_files(
     out: TextIO,
     err: TextIO,
 ) -> int:
-    """Print the oracle's answer for each stage of these levels, scenarios or packs. Returns 1 for "unknown"."""
+    """Print the oracle's answer for each stage of levels, scenarios or folders. Returns 1 for "unknown"."""
     code = 0
     for name in names:
         try:
-            plays = ((file, *play) for file in levels_of_pack(name) for play in stages_of(file))
+            plays = ((file, *play) for file in levels_to_solve(name) for play in stages_of(file))
             for file, playing, number in plays:
                 show_progress(f"Solving stage {number} of {clean(file)}...")
                 solution, taken = solve_stage(playing, seconds, states)

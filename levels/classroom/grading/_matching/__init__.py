@@ -1,1 +1,1 @@
-"""Finds and reports work that matches a classmate's. No mark depends on it."""
+"""Finds and reports work that matches a classmate's, or a protocol that comes with the page."""

@@ -17,7 +17,8 @@ from levels.phrases import count, join_names
 _IN_TERMINAL: Final = 20
 
 _CAUTION: Final = (
-    "This is not evidence of cheating, and it changes no mark. Students may have worked together, used the "
+    "A match with a classmate is not evidence of cheating, and it changes no mark. "
+    "Students may have worked together, used the "
     "same source, or had the same idea. A real change hides a match. Work is not compared among students who "
     "were graded as one team, and statements of the starter are not counted."
 )
@@ -29,7 +30,7 @@ def match_summary(homework: Homework, found: Comparison, results: Iterable[Resul
     labels = _labels(results)
     matches = [each for each in found.matches if not each.is_short]
     if matches:
-        yield "Matching work (this is not evidence of cheating, and changes no mark):"
+        yield "Matching work (a match with a classmate is not evidence of cheating, and changes no mark):"
     for each in matches[:_IN_TERMINAL]:
         yield f"  {each.level}: {_first_few([labels.get(id, id) for id in each.students])}: {_shared(each)}"
     if len(matches) > _IN_TERMINAL:

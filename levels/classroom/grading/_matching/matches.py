@@ -1,19 +1,16 @@
 """Finds work that matches a classmate's, or a protocol that comes with a level. No mark depends on it."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cache, partial
 from typing import Final
 
-from engine.checker.parse.syntax import CodeError
-from levels.classroom.grading._matching.signatures import Signature, signatures_of, too_short
+from levels.classroom.grading._matching.known_protocols import KnownProtocols
+from levels.classroom.grading._matching.signatures import Signature, too_short
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.homework import Homework
 from levels.classroom.identity import same_id
 from levels.format import campaign
 from levels.format.page.page import page_of
-from levels.page.rulings import tidied
 
 COMMON: Final = 5
 """Work that this many students or teams share may be the obvious solution, so it must be twice as long."""
@@ -50,7 +47,7 @@ class Comparison:
 
 def compare(files: Sequence[Graded], homework: Homework | None = None) -> Comparison:
     """Compare the submissions with each other, and with the protocols of `homework` and the campaign."""
-    teams, sources = _teams(files), cache(partial(_sources, homework))
+    teams, known = _teams(files), homework and KnownProtocols(homework)
     holders: dict[tuple[str, Signature], set[str]] = {}
     for level, signature, owners in _work(files):
         holders.setdefault((level, signature), set()).update(owners)
@@ -59,7 +56,7 @@ def compare(files: Sequence[Graded], homework: Homework | None = None) -> Compar
     long_enough = set()
     for (level, signature), students in sorted(holders.items(), key=lambda each: (each[0][1].size, each[0])):
         parties = len({teams[id] for id in students})
-        source = sources(level).get(signature, "") if signature.kind != "history" else ""
+        source = known.source_of(level, signature) if known else ""
         is_short = too_short(signature, 2 if parties >= COMMON and signature.kind != "text" else 1)
         if is_short and signature.kind != "protocol":
             continue
@@ -105,23 +102,6 @@ def _work(files: Sequence[Graded]) -> Iterator[tuple[str, Signature, list[str]]]
         for each in attempt.signatures:
             if not (is_superseded and too_short(each)):
                 yield attempt.level, each, owners
-
-
-def _sources(homework: Homework | None, id: str) -> dict[Signature, str]:
-    """Describe each protocol that comes with a page. A lecturer's page may be based on any built-in one."""
-    level, shipped = homework and homework.level(id), campaign.shipped()
-    if not (homework and level and level.is_page):
-        return {}
-    built_in = [shipped.level(id)] if shipped.has(id) else shipped.levels
-    own = (each.level(id) for each in (homework, *homework.earlier))
-    found: dict[Signature, str] = {}
-    for whose, other in (*(("a built-in", each) for each in built_in), *(("your", each) for each in own)):
-        for number, table in enumerate(page_of(other).file.protocol if other and other.is_page else (), 1):
-            assert other is not None
-            what = f"{whose} {'wrong example' if table.fails else 'solution'} ({other.id}, protocol {number})"
-            with suppress(CodeError):  # It is written for other roles.
-                found = dict.fromkeys(signatures_of(page_of(level), tidied(table.text)), what) | found
-    return found
 
 
 def _lacks_solutions(homework: Homework, id: str) -> bool:

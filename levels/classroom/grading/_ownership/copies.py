@@ -23,7 +23,7 @@ def is_released(student: str, code: str, suspects: Mapping[str, Suspect]) -> boo
     """
     own = suspects[student]
     others = [suspects[id] for id in own.rows[0].same_as if id in suspects]
-    if own.decisions.cases.get(code) or not others:
+    if own.decisions.cases.get(code) or not others or any(row.suspicion for row in own.rows):
         return False
     are_copies = all(row.verdict == "other-student" for each in others for row in each.rows)
     is_original = are_copies and all(row.verdict in _SOUND for row in own.rows)

@@ -9,11 +9,14 @@ from dataclasses import dataclass
 from datetime import datetime, tzinfo
 from typing import Final, Literal
 
+from levels.classroom.clock import read_time
 from levels.classroom.identity import Identifier, IdType
 
 Platform = Literal["canvas", "canvas quiz", "moodle", "blackboard", "brightspace"]
 
 GRADESCOPE_METADATA: Final = "submission_metadata.yml"
+UNREADABLE_TIME: Final = "unreadable"
+"""Stands for a time in that file which is not understood."""
 BLACKBOARD_RECEIPT: Final = re.compile(r"_attempt_\d{4}(-\d\d){5}\.txt\Z")
 
 _DATE: Final = re.compile(r"(?<!\d)(20\d\d(_[0-3]?\d){2}|([0-3]?\d_){2}20\d\d)(?!\d)")
@@ -24,7 +27,7 @@ _PATTERNS: Final[tuple[tuple[Platform, str], ...]] = (
     ("canvas", rf"(?P<name>[^\s.-]+?)(?P<late>_LATE|_late)?_(?P<number>\d+){_ATTACHMENT}"),
     ("moodle", r"(?P<name>.+?)(?:_(?P<number>\d+))?_assignsubmission_"),
     ("blackboard", r".+?_(?P<name>.+?)_attempt_(?P<time>\d{4}(?:-\d\d){5})"),
-    ("brightspace", r"\d+-\d+ - (?P<name>.+?) ?- (?=[^-]*\d{4})(?P<time>\w+ \d+, \d+ \d+ [AP]M)?"),
+    ("brightspace", r"\d+-\d+ - (?P<name>.+?) ?- (?=[^-]*\d{4})(?=(?P<time>.+?)(?: - |\.[a-z]{3,}\Z|\Z))"),
 )
 
 
@@ -36,7 +39,7 @@ class DownloadName:
         name: a student or a group. For Blackboard, a text that ends in the login.
         number: the platform's number for them; "" if there is none.
         late: whether the platform marked the submission as late.
-        time: when it was submitted, from year to second; empty if the name does not say.
+        time: when it was submitted, from year to second; empty if the name does not say, or is not understood.
     """
 
     platform: Platform
@@ -50,6 +53,10 @@ class DownloadName:
         """The number with its type, assuming that it is a student's and not a group's."""
         id_type: IdType = "participant" if self.platform == "moodle" else "canvas"
         return Identifier(id_type, self.number) if self.number else None
+
+    @property
+    def has_unreadable_time(self) -> bool:
+        return self.platform in ("blackboard", "brightspace") and not self.time
 
     def moment(self, zone: tzinfo | None) -> datetime | None:
         """`time` in a time zone; the earlier instant if it is ambiguous."""
@@ -92,8 +99,10 @@ def _is_date(match: re.Match[str]) -> bool:
 
 
 def _timestamp(text: str) -> tuple[int, ...]:
-    padded = re.sub(r" (\d{3} [AP]M)", r" 0\1", text)
-    for pattern in ("%Y-%m-%d-%H-%M-%S", "%b %d, %Y %I%M %p"):
-        with suppress(ValueError):
-            return datetime.strptime(padded, pattern).timetuple()[:6]
+    """A file name has no colons, so Blackboard writes 20-00-00, and Brightspace 800 PM or 2000."""
+    text = re.sub(r"(?<=-\d\d)-(\d\d)-(\d\d)-(\d\d)\Z", r" \1:\2:\3", text)
+    text = re.sub(r"(?i)(?<=\d{4} )(\d\d?)[_ .]?(\d\d)(?=(\s?[AP]M)?\Z)", r"\1:\2", text)
+    with suppress(ValueError):
+        if ":" in text:
+            return read_time(text).timetuple()[:6]
     return ()

@@ -2,11 +2,13 @@
 
 from base64 import b64decode
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import UTC
 from typing import IO, Any, Final
 
 import yaml
 
+from levels.classroom.clock import read_time
+from levels.classroom.grading._platforms.downloads import UNREADABLE_TIME
 from levels.classroom.identity import Identifier, Identity, IdType
 from levels.io.file_errors import file_error
 from levels.io.sanitize import clean
@@ -36,12 +38,11 @@ def read_submitters(stream: IO[bytes], file: str) -> dict[str, tuple[tuple[Ident
 
 
 def _time(entry: dict[str, Any]) -> str:
-    """A submission's YAML timestamp in ISO format; "" if it has none."""
-    day, _, clock = str(entry.get(":created_at")).replace("T", " ").partition(" ")
+    """A submission's timestamp in ISO format; `UNREADABLE_TIME` if it is missing or invalid."""
     try:
-        moment = datetime.fromisoformat(f"{day}T{clock.replace(' ', '')}")
+        moment = read_time(str(entry.get(":created_at")))
     except ValueError:
-        return ""
+        return UNREADABLE_TIME
     return moment.replace(tzinfo=moment.tzinfo or UTC).isoformat()
 
 

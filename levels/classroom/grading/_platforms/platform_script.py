@@ -18,13 +18,17 @@ import textwrap
 import time
 import traceback
 import zipfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from functools import partial
+from math import inf
 from pathlib import Path
 from typing import Any, NamedTuple
 
 FAILED = "The autograder failed, so this is not your mark. Please show this message to your lecturer."
 PIP_SECONDS = 300
+SECONDS = 540
+"""The wall time for everything. By default, Gradescope stops a job after 600 seconds, and gives it 0 points."""
 
 
 class Score(NamedTuple):
@@ -38,27 +42,39 @@ class Score(NamedTuple):
     reason: str
 
 
-def gradescope(here: Path, root: Path) -> None:
+def gradescope(here: Path, root: Path, until: float = inf) -> None:
     """Grade `root/submission` for the users in `submission_metadata.json`, and write the result."""
     metadata = json.loads((root / "submission_metadata.json").read_text(encoding="utf-8"))
     emails = [user.get("email") or "" for user in metadata.get("users") or ()]
-    write_gradescope(root, *_grade(here, root / "submission", emails))
+    _grade(here, root / "submission", emails, until, partial(write_gradescope, root))
 
 
-def classroom50(here: Path, checkout: Path, environment: Mapping[str, str] = os.environ) -> None:
+def classroom50(
+    here: Path, checkout: Path, environment: Mapping[str, str] = os.environ, until: float = inf
+) -> None:
     """Grade a student's repository and write the result into it."""
     # For a group, the platform reports only the founder. It looks up the members after grading.
     individual = (environment.get("ASSIGNMENT_TYPE") or "individual") == "individual"
     accounts = [repository_owner(environment)] if individual else []
-    write_classroom50(checkout, *_grade(here, checkout, accounts), environment)
+    _grade(here, checkout, accounts, until, partial(write_classroom50, checkout, environment=environment))
+    print((checkout / "release-body.md").read_text("utf-8").encode("ascii", "backslashreplace").decode())
 
 
-def _grade(here: Path, submission: Path, accounts: Sequence[str]) -> tuple[list[Score], list[str]]:
+def _grade(
+    here: Path,
+    submission: Path,
+    accounts: Sequence[str],
+    until: float,
+    write: Callable[[Sequence[Score], Sequence[str]], None],
+) -> None:
+    """Writes the result after each level, so that there is one even if the platform stops the job."""
     # The game can be imported only after it has been unpacked.
     from levels.classroom.grading.platform_runs import grade_submission
 
-    scores, notes = grade_submission(here, submission, accounts)
-    return [Score(*fields) for fields in scores], notes
+    def save(scores: Sequence[tuple[str, str, bool, float, float, str]], notes: Sequence[str]) -> None:
+        write([Score(*fields) for fields in scores], notes)
+
+    save(*grade_submission(here, submission, accounts, until, save))
 
 
 def write_gradescope(root: Path, scores: Sequence[Score], notes: Sequence[str]) -> None:
@@ -113,7 +129,6 @@ def write_classroom50(
     # A code block, so that students' file names are never read as Markdown.
     details = textwrap.indent("\n".join([*lines, *notes]), "    ")
     _write(checkout / "release-body.md", f"### Score: {result['score']}/{result['max-score']}\n\n{details}")
-    print(details.encode("ascii", "backslashreplace").decode())
 
 
 def _with_rounding(score: Score) -> str:
@@ -158,14 +173,14 @@ def _install(requirements: Path, folder: str) -> None:
 
 def main() -> None:
     """Grade one submission. Errors exit with 0 too: otherwise Classroom 50 would discard our result."""
-    script = Path(__file__).resolve()
+    script, until = Path(__file__).resolve(), time.monotonic() + SECONDS
     on_gradescope = script.name == "grade.py"
     root = Path(sys.argv[1]).resolve() if on_gradescope else Path.cwd()
     try:
         with _unpacked_game(script.parent) as folder:
             if not on_gradescope:
                 _install(script.with_name("requirements.txt"), folder)
-            (gradescope if on_gradescope else classroom50)(script.parent, root)
+            (gradescope if on_gradescope else classroom50)(script.parent, root, until=until)
     except Exception as error:
         traceback.print_exc()
         # One failed test, since Classroom 50 treats a result without tests as a pass.

@@ -323,8 +323,13 @@ def test_a_table_in_format_1_still_opens(homework):
 
 def test_the_lecturer_is_warned_before_publishing(tmp_path, homework):
     roster, out = roster_from(tmp_path, "id,github\n901,ada-l\n902,\n"), StringIO()
+    with pytest.raises(LevelErrors, match=r"move roster\.csv, week-3 out of it"):
+        write_autograder("classroom50", str(tmp_path), homework, roster, None)
+    assert not (tmp_path / "students.json").exists()
+    tmp_path /= "public"
+    tmp_path.mkdir()
     autograder("classroom50", str(tmp_path), levels=homework.path, roster=roster.file, key_file=None, out=out)
-    for warning in ("out of it: roster.csv, week-3", "No GitHub username for 902,", "only by its variant"):
+    for warning in ("No GitHub username for 902,", "only by its variant"):
         assert warning in out.getvalue()
     with pytest.raises(LevelErrors, match="would be published and used for grading"):
         write_autograder("classroom50", str(tmp_path), homework, None, None)

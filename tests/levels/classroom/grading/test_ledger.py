@@ -94,7 +94,8 @@ def test_every_mark_is_accounted_for(tmp_path_factory, platform, people, by_logi
     own = [(ids[each.account], each.first, each.last) for each in people if each.in_roster]
     roster = saved(file, [(header, "first name", "last name"), *own])
     enrolled = [each for each in people if each.in_gradebook]
-    expected = [CANVAS if platform == "canvas" else MOODLE, *(each.row(platform) for each in enrolled)]
+    above = [CANVAS, ["Points Possible", "", "", "", "", "10"]] if platform == "canvas" else [MOODLE]
+    expected = [*above, *(each.row(platform) for each in enrolled)]
     book = saved(file, expected)
     enrollment = Enrollment(roster, book)
 
@@ -111,7 +112,7 @@ def test_every_mark_is_accounted_for(tmp_path_factory, platform, people, by_logi
     ledger = Ledger(upload, enrollment, totals, accounts)
 
     placed = []
-    for person, row in zip(enrolled, expected[1:], strict=True):
+    for person, row in zip(enrolled, expected[len(above) :], strict=True):
         if person.points is None or person.locked or not person.in_roster:
             continue
         id = ids[person.account]
