@@ -111,7 +111,7 @@ class StrategikonApp(Preferences, OrderedInput):
         self.student, self.seed = student, seed
         if student:
             home.student = student
-        self._last_warning = ""
+        self._shown_warnings: list[str] = []
         self.finished: set[str] = set()
         """The levels that were won or lost since the game started."""
         self.desk: FormState | None = None
@@ -383,17 +383,23 @@ class StrategikonApp(Preferences, OrderedInput):
         load_game(self, partial(resume_war_room, unfinished.path, self.home), self._show_resumed, failed)
 
     @property
+    def warnings(self) -> list[str]:
+        """The current warnings about the data folder and invalid key bindings."""
+        return [*self.home.warnings, *filter(None, [self._refused_keys])]
+
+    @property
     def warning(self) -> str:
-        """The current warning about the data folder or invalid key bindings, or ""."""
-        return str(self.home.warning) or self._refused_keys
+        return next(iter(self.warnings), "")
 
     def new_warning(self) -> str:
-        """Return `warning` if it has not been shown yet, otherwise ""."""
-        warning = self.warning
-        if warning == self._last_warning:
-            return ""
-        self._last_warning = warning
-        return warning
+        """The first warning that has not been shown yet, or "". Several do not fit a line, and get a dialog."""
+        shown, self._shown_warnings = self._shown_warnings, self.warnings
+        new = [each for each in self._shown_warnings if each not in shown]
+        if len(new) > 1:
+            from tui.screens.dialogs import Notice
+
+            self.call_later(self.push_screen, Notice("Problems with your files", new))
+        return next(iter(new), "")
 
     def action_help_quit(self) -> None:
         """Explain how to quit. Called for Ctrl+C when there is no selected text to copy."""

@@ -8,17 +8,19 @@ import re
 import time
 import traceback
 from collections.abc import Callable
-from contextlib import chdir, redirect_stdout
+from contextlib import chdir, redirect_stdout, suppress
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from engine.checker._simulator.workers import register_host
 from levels.io.errors import LevelErrors
 from levels.io.files import replace_bytes
+from levels.phrases import count
 from levels.player_data.backup import HOMEWORK, BackupError, is_backup, load_backup, save_backup
 from levels.player_data.home import Home
+from levels.player_data.students import same_student
 from tui.app import StrategikonApp
 from tui.cli.common import CommandError
 from tui.cli.launch import load_setting, open_friend_code, open_game
@@ -26,6 +28,9 @@ from tui.view.campaign.homework import homework_of
 from tui.web.page._enemy_host import BrowserHost
 from tui.web.page.buttons import Buttons, buttons_of, disabled_keys
 from tui.web.page.driver import PageDriver
+
+if TYPE_CHECKING:
+    from levels.classroom.pack import Pack
 
 
 class Page:
@@ -116,18 +121,51 @@ class Page:
     async def on_student(self, id: str) -> None:
         from tui.cli.commands.whoami import set_student
 
-        error = io.StringIO()
+        error, before = io.StringIO(), Home(self._home).student
         if set_student(id, out=io.StringIO(), err=error):
             raise CommandError(error.getvalue())
         await self.on_play(self._name)
+        self._offer_work_of(before)
+
+    async def on_bring(self, old: str) -> None:
+        """Move the work of another ID to the current one."""
+        from levels.classroom.changed_id import bring_work
+
+        await self._stop()
+        left = bring_work(self._home, old, student := Home(self._home).student, self._packs())
+        await self.on_play(self._name)
+        rest = f" Each ID gets its own cases, so {count(left, 'game')} with cases stayed with {old}."
+        self._send("notice", f"The work of {old} now belongs to {student}.{rest if left else ''}")
+
+    def _offer_work_of(self, old: str) -> None:
+        from levels.classroom.changed_id import work_of
+
+        student = Home(self._home).student
+        if old and student and not same_student(old, student) and work_of(self._home, old, self._packs()):
+            self._send("offer", old, student)
+
+    def _packs(self) -> "list[Pack]":
+        from levels.classroom.homework import open_homework
+
+        packs = []
+        for file in sorted(self._files.glob("*")):
+            with suppress(LevelErrors):  # A scenario or a friend's code.
+                packs.append(open_homework(file))
+        return packs
 
     async def on_save(self) -> None:
         self._send("download", "strategikon-progress.json", save_backup(self._home))
 
     async def on_load(self, name: str, content: bytes) -> None:
-        games = load_backup(self._home, name, content)
+        loaded = load_backup(self._home, name, content)
         await self.on_play(self._name)
-        self._send("notice", f"Progress loaded. Games added or updated: {games}.")
+        text = f"Progress loaded. Games added or updated: {loaded.games}."
+        if loaded.drafts:
+            text += f" Drafts added or updated: {loaded.drafts}."
+        if loaded.older_drafts:
+            text += f" Drafts kept as copies, under “protocols” in the editor: {loaded.older_drafts}."
+        self._send("notice", text)
+        self._offer_work_of(loaded.student)
 
     def _send(self, *message: object) -> None:
         self._post(json.dumps(message))

@@ -21,6 +21,12 @@ def attacks_setting(stars: Mapping[str, int]) -> str:
     return " ".join(f"{id}:{number}" for id, number in stars.items())
 
 
+def best_attacks(one: object, other: object) -> str:
+    """The setting with the better stars of two."""
+    ours, theirs = attack_stars(one), attack_stars(other)
+    return attacks_setting({id: max(ours.get(id, 0), theirs.get(id, 0)) for id in ours | theirs})
+
+
 def on_path(progress: Progress, successors: Mapping[str, str] = MappingProxyType({})) -> Progress:
     """The progress as the main path counts it. A page is won by its attack, and has nothing to resume.
 

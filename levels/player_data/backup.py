@@ -7,10 +7,13 @@ from base64 import b64decode, b64encode
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
+from typing import NamedTuple
 
-from levels.io.files import as_utf8, replace_bytes
+from levels.io.files import replace_bytes
 from levels.io.format_version import is_newer
-from levels.player_data.drafts import DRAFTS, keep_copy
+from levels.io.text_encoding import decode
+from levels.player_data._attacks import ATTACKS, best_attacks
+from levels.player_data.drafts import DRAFTS, merge_draft
 from levels.player_data.home import Home
 from levels.player_data.students import Students, same_student
 from levels.player_data.transcript import TranscriptError, transcript_of
@@ -42,20 +45,26 @@ def save_backup(folder: Path) -> str:
 
 def is_backup(content: bytes) -> bool:
     """Whether this looks like a progress file, even a damaged one."""
-    return f'"{_KIND}"'.encode() in as_utf8(content)
+    return f'"{_KIND}"' in decode(content)
 
 
-def load_backup(folder: Path, name: str, content: bytes) -> int:
-    """Merge a progress file into a folder, keeping its settings. A different draft is saved as a copy.
+class Loaded(NamedTuple):
+    """What a progress file added. `older_drafts` became copies, because this folder has newer ones."""
 
-    Returns the number of new or longer games.
-    """
+    games: int
+    drafts: int
+    older_drafts: int
+    student: str
+
+
+def load_backup(folder: Path, name: str, content: bytes) -> Loaded:
+    """Merge a progress file into a folder, keeping its settings. Of two drafts, the older becomes a copy."""
     files, students = _parse(name, content)
     local = Home(folder).students
     # If games without an ID belong to somebody else here, the loaded ones must name their owner.
     owner = students.unnamed if local.said and not same_student(local.unnamed, students.unnamed) else ""
     games = {file: file.read_bytes() for file in folder.glob("transcripts/*")}
-    changed = 0
+    changed = drafts = older = 0
     for path, (data, modified) in files.items():
         file = folder / path
         if path.startswith("transcripts/"):
@@ -70,15 +79,20 @@ def load_backup(folder: Path, name: str, content: bytes) -> int:
             if any(each.read_bytes() == data for each in file.parent.glob("*")):
                 continue
             file = _free_name(file)
+        elif path.startswith(DRAFTS):
+            if not file.exists() or file.read_bytes() != data:
+                # A copy, or the draft of another student without a prefix, never takes an existing one's place.
+                is_current = merge_draft(
+                    file, data, 0 if file.exists() and (owner or ".copy-" in path) else modified
+                )
+                if ".copy-" not in path:
+                    drafts, older = drafts + is_current, older + (not is_current)
+            continue
         elif file.exists():
-            if path.startswith(DRAFTS):
-                if file.read_bytes() != data:
-                    keep_copy(file, data)
-                continue
             data = _merged(path, file.read_bytes(), data)
         replace_bytes(file, data)
         os.utime(file, (modified, modified))
-    return changed
+    return Loaded(changed, drafts, older, students.student)
 
 
 def _included(path: str) -> bool:
@@ -89,7 +103,7 @@ def _parse(name: str, content: bytes) -> tuple[dict[str, tuple[bytes, float]], S
     if not is_backup(content):
         raise BackupError(f"{name} is not a progress file. Choose the {_KIND}.json that Save progress wrote.")
     try:
-        backup = json.loads(as_utf8(content))
+        backup = json.loads(content)
         if is_newer(backup):
             raise BackupError(f"{name} is from a newer version of the game. Load it on the page that saved it.")
         files = {
@@ -124,6 +138,8 @@ def _merged(path: str, local: bytes, loaded: bytes) -> bytes:
         return b"".join(line + b"\n" for line in sorted({*local.splitlines(), *loaded.splitlines()}))
     ours, theirs = json.loads(local), json.loads(loaded)
     for key, value in theirs.items():
-        if isinstance(ours.setdefault(key, value), list) and isinstance(value, list):
+        if key.rpartition("/")[2] == ATTACKS:
+            ours[key] = best_attacks(ours.get(key), value)
+        elif isinstance(ours.setdefault(key, value), list) and isinstance(value, list):
             ours[key] = [each for each in value if each not in ours[key]] + ours[key]
     return json.dumps(ours).encode()

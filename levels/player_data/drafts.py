@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from levels.io.files import Unreadable, read_bytes, read_open, reason, replace_bytes, set_aside
-from levels.io.text_encoding import TextEncoding, decoded
+from levels.io.text_encoding import decode, encoding_of, newline_of, with_plain_newlines
 
 DRAFTS: Final = "drafts"
 _MAX_BYTES: Final = 2**20
@@ -32,6 +32,18 @@ def keep_copy(draft: Path, content: bytes) -> Path:
                 if read_bytes(copy, len(content)) == content:
                     break
     return copy
+
+
+def merge_draft(draft: Path, content: bytes, modified: float) -> bool:
+    """Add a version from elsewhere. The older of the two becomes a copy. Returns whether this one is newer."""
+    if draft.exists():
+        is_newer = modified > draft.stat().st_mtime
+        keep_copy(draft, draft.read_bytes() if is_newer else content)
+        if not is_newer:
+            return False
+    replace_bytes(draft, content)
+    os.utime(draft, (modified, modified))
+    return True
 
 
 class _ReplacedFile:
@@ -56,11 +68,11 @@ class Draft:
 
     def __init__(self, path: Path, warn: Callable[[str], None]) -> None:
         self.path, self._warn = path, warn
-        self.problem = self.note = ""
+        self.problem = self.note = self._wanted = ""
         self.text: str | None = None
         self._content: bytes | None = None
         """The bytes of `text`."""
-        self._encoding = TextEncoding()
+        self._encoding, self._newline = "utf-8", "\n"
         self._written: bytes | None = None
         self._replaced: deque[_ReplacedFile] = deque(maxlen=_MAX_WATCHED)
 
@@ -78,15 +90,16 @@ class Draft:
             self._warn(f"{self.path} is too large for a protocol, so it was not opened.")
             return None
         before, self._content = self.text, found
-        self.text, self._encoding = decoded(found)
+        text, self._encoding = decode(found), encoding_of(found)
+        self.text, self._newline = with_plain_newlines(text), newline_of(text)
         return None if self.text == before else self.text
 
     def save(self, text: str) -> None:
-        self.problem = ""
+        self.problem, self._wanted = "", text
         if text == self.text:
             return
         try:
-            self._write(self._encoding.encode(text))
+            self._write(self._encoded(text))
             self.text = text
         except Unreadable as unreadable:
             self.problem = f"Your draft is not being saved: {self.path} {unreadable}."
@@ -94,6 +107,10 @@ class Draft:
             self.problem = f"Your draft is not being saved: {reason(error)}."
         if self.problem:
             self._warn(self.problem)
+
+    def save_again(self) -> None:
+        if self.problem:
+            self.save(self._wanted)
 
     def create(self, text: str) -> None:
         """Save the text only if there is no file."""
@@ -105,7 +122,7 @@ class Draft:
         """Save a text as a copy. Unless it is the file's text, the file's encoding may not suit it."""
         content = self._content if text == self.text else None
         try:
-            keep_copy(self.path, content or TextEncoding().encode(text))
+            keep_copy(self.path, content or text.encode(errors="replace"))
         except OSError as error:
             self._warn(f"Your previous text could not be saved: {reason(error)}.")
 
@@ -116,8 +133,15 @@ class Draft:
         for file in sorted(files, key=lambda each: (len(each.name), each.name), reverse=True):
             with suppress(Unreadable):
                 if len(content := read_bytes(file, _MAX_BYTES)) <= _MAX_BYTES:
-                    found[file.name] = decoded(content)[0]
+                    found[file.name] = with_plain_newlines(decode(content))
         return found
+
+    def _encoded(self, text: str) -> bytes:
+        text = text.replace("\n", self._newline)
+        try:
+            return text.encode(self._encoding)
+        except UnicodeEncodeError:  # The player has typed a character that Windows's code page lacks.
+            return text.encode(errors="replace")
 
     def _read(self) -> bytes | None:
         if not os.path.lexists(self.path):
@@ -151,7 +175,7 @@ class Draft:
             return None
         if found != self._content:
             why = "Another program changed the draft at the same time. Its version"
-        elif found != self._encoding.encode(self.text or ""):
+        elif found != self._encoded(self.text or ""):
             why = "The draft had mixed line endings or unusual characters. The original"
         else:
             return None

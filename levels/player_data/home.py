@@ -62,14 +62,20 @@ class Home:
         self.path = Path(path)
         self._missing = ""
         """Why no folder is available; "" if it exists or can be created."""
-        self._warnings: list[str] = []
+        self._failure = ""
+        """The first failure to save. Any others most likely have the same cause."""
+        self._damaged: dict[str, None] = {}
+        """A sentence on each file that cannot be read."""
         self._recorders: weakref.WeakSet[Recorder] = weakref.WeakSet()
+        self._unsaved: set[Recorder] = set()
+        """The games that could not be saved. They stay in memory after they are left."""
+        self._drafts: dict[Path, Draft] = {}
         self._last: weakref.ref[Recorder] | None = None
         self._lock = Lock()
         """Protects `_recorders`: games are opened in another thread while the screen reads `warning`."""
-        self._records = Records(self.path, self._warn)
+        self._records = Records(self.path, self._warn, self._report_damage)
         self._settings = Settings(self._records)
-        self._stored = SavedGames(self.transcripts, self._records, self._warn)
+        self._stored = SavedGames(self.transcripts, self._records, self._warn, self._report_damage)
         self._student = ""
         """The current student ID; "" until one is set."""
         self._prefix: str | None = None
@@ -113,10 +119,35 @@ class Home:
         return self.path / "transcripts"
 
     @property
+    def warnings(self) -> list[str]:
+        """What cannot be saved or read, with a sentence for each problem."""
+        games = (recorder.warning for recorder in self._open_recorders if recorder.warning)
+        return list(filter(None, (next(games, self._failure), *self._damaged)))
+
+    @property
     def warning(self) -> str:
-        """What cannot be saved or read, in one sentence; "" if there is no problem."""
-        warnings = (recorder.warning for recorder in self._open_recorders if recorder.warning)
-        return next(warnings, self._warnings[0] if self._warnings else "")
+        return " ".join(self.warnings)
+
+    @property
+    def has_unsaved_game(self) -> bool:
+        return any(recorder.warning for recorder in self._open_recorders)
+
+    def save_again(self) -> str:
+        """Retry whatever could not be saved. Returns why a game or a draft still is not; "" if all are."""
+        self._settings.save_again()
+        for draft in list(self._drafts.values()):
+            draft.save_again()
+        self._save_games_again()
+        problems = (
+            *(each.warning for each in self._unsaved),
+            *(each.problem for each in self._drafts.values()),
+        )
+        return " ".join(dict.fromkeys(filter(None, problems)))
+
+    def _save_games_again(self) -> None:
+        for recorder in list(self._unsaved):
+            self._unsaved.discard(recorder)
+            recorder.save()
 
     @property
     def _open_recorders(self) -> list[Recorder]:
@@ -124,12 +155,15 @@ class Home:
             return list(self._recorders)
 
     def _track(self, recorder: Recorder) -> None:
+        recorder.on_failure = self._unsaved.add
         with self._lock:
             self._recorders.add(recorder)
 
     def _warn(self, sentence: str) -> None:
-        if sentence not in self._warnings and not (self._missing and self._warnings):
-            self._warnings.append(clean(sentence, 300))
+        self._failure = self._failure or clean(sentence, 300)
+
+    def _report_damage(self, sentence: str) -> None:
+        self._damaged[clean(sentence, 400)] = None
 
     # Students.
 
@@ -230,6 +264,7 @@ class Home:
             TranscriptError: the transcript cannot be read.
         """
         file = Path(path)
+        self._save_games_again()
         self._release(file)
         try:
             transcript, recorder = Recorder.resume(file)
@@ -296,6 +331,7 @@ class Home:
 
     def _summaries(self) -> dict[str, GameSummary]:
         """The summaries of all students' games, by file name."""
+        self._save_games_again()
         plays = self._stored.summaries()
         if self._inferred is None:
             self._inferred = infer_students(play.header for play in plays.values())
@@ -316,9 +352,16 @@ class Home:
 
     def draft(self, level: str) -> Draft:
         """The text on a blank page. Each student and pack has its own."""
+        path = self.draft_file(level)
+        if earlier := self._drafts.get(path):
+            earlier.save_again()
+        self._drafts[path] = Draft(path, self._report_damage)
+        return self._drafts[path]
+
+    def draft_file(self, level: str) -> Path:
         owner = self.personal(self.pack)
         suffix = f"-{zlib.crc32(owner.encode(errors='replace')):08x}" if owner else ""
-        return Draft(self.path / DRAFTS / f"{level}{suffix}.txt", self._warn)
+        return self.path / DRAFTS / f"{level}{suffix}.txt"
 
     # Settings.
 

@@ -4,8 +4,9 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
-from levels.io.files import Unreadable, as_utf8, read_bytes, reason, replace_text
+from levels.io.files import Unreadable, read_bytes, reason, replace_text
 from levels.io.sanitize import clean
+from levels.io.text_encoding import decode
 
 _BYTES: Final = 64 * 2**10
 
@@ -52,5 +53,5 @@ class KnownSymbols:
     def _stored(self) -> set[str]:
         if not self._file.exists():
             return set()
-        text = as_utf8(read_bytes(self._file, _BYTES)[:_BYTES]).decode("utf-8", errors="replace")
+        text = decode(read_bytes(self._file, _BYTES)[:_BYTES])
         return {clean(line, 100).strip() for line in text.splitlines()} - {""}

@@ -1,7 +1,7 @@
 """Writes a game to its transcript after each move, so that nothing is lost if the game is killed.
 
 Each line is handed to the operating system before the move is drawn. If the file cannot be written, the game
-continues in memory, and each move retries the missing lines.
+continues in memory, and each move retries the missing lines. So does leaving the game.
 """
 
 import os
@@ -9,6 +9,7 @@ import time
 import weakref
 from collections.abc import Callable, Mapping
 from pathlib import Path
+from threading import Lock
 from typing import Any
 
 from levels.io.file_lock import try_lock
@@ -46,6 +47,9 @@ class Recorder:
         self._pending = header.line().encode()
         self._moves = 0
         self._closed = False
+        self.on_failure: Callable[[Recorder], object] = lambda recorder: None
+        self._lock = Lock()
+        """Moves are saved in a worker thread, while the screen may retry."""
         self._began = header.began_at
         self._at = 0
         """When the last move was made, in seconds since the game began."""
@@ -73,7 +77,7 @@ class Recorder:
         recorder._pending = b"\n" if transcript.unended else b""
         recorder._moves = len(transcript.moves)
         recorder._at = max((time for time in transcript.times if time is not None), default=0)
-        recorder._save()
+        recorder.save()
         return transcript, recorder
 
     @property
@@ -89,9 +93,15 @@ class Recorder:
         if self._moves >= MAX_MOVES:
             self.warning = f"Only the first {MAX_MOVES:,} moves of a game are saved."
             return
-        self._moves += 1
-        self._pending += line
-        self._save()
+        if self.size + len(line) > MAX_BYTES:
+            # A larger file could not be read at all. No later move may follow the gap.
+            self.save()
+            self._closed, self.warning = True, f"Only the first {MAX_BYTES // 2**20} MiB of a game are saved."
+            return
+        with self._lock:
+            self._moves += 1
+            self._pending += line
+        self.save()
 
     def _timed(self, move: Mapping[str, Any]) -> Mapping[str, Any]:
         """Add the elapsed time to a move, if the header has a start time."""
@@ -113,15 +123,18 @@ class Recorder:
         self._descriptor = descriptor
         self._closer = weakref.finalize(self, os.close, descriptor)
 
-    def _save(self) -> None:
+    def save(self) -> None:
+        """Write the lines that are not in the file yet. A disk error only sets `warning`."""
         try:
-            if self._descriptor is None:
-                self._open()
-            if self._descriptor is not None:
-                self._flush(self._descriptor)
-                self.warning = ""
+            with self._lock:
+                if self._descriptor is None and not self._closed:
+                    self._open()
+                if self._descriptor is not None:
+                    self._flush(self._descriptor)
+                    self.warning = ""
         except OSError as error:
             self.warning = f"This game is not being saved: {reason(error)}."
+            self.on_failure(self)
 
     def _open(self) -> None:
         if self._create is None:

@@ -6,15 +6,18 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
-from levels.io.files import Unreadable, as_utf8, read_bytes, reason, replace_text, set_aside
+from levels.io.files import Unreadable, read_bytes, reason, replace_text, set_aside
 from levels.io.format_version import NEEDS_UPGRADE, is_newer
 
 
 class Records:
-    """The JSON files in a folder, which is created on first write. Warnings go to `complain`."""
+    """The JSON files in a folder, which is created on first write.
 
-    def __init__(self, folder: Path, complain: Callable[[str], None]) -> None:
-        self._folder, self._warn = folder, complain
+    A failure to save goes to `complain`, and a file that cannot be used to `report`.
+    """
+
+    def __init__(self, folder: Path, complain: Callable[[str], None], report: Callable[[str], None]) -> None:
+        self._folder, self._warn, self._report = folder, complain, report
         self._blocked: set[str] = set()
         """Files that must not be overwritten: unreadable ones, and those in a newer format."""
         self._limits: dict[str, int] = {}
@@ -32,10 +35,10 @@ class Records:
             raw = read_bytes(file, limit)
         except Unreadable as unreadable:
             self._blocked.add(name)
-            self._warn(f"{file} {unreadable}.")
+            self._report(f"{file} {unreadable}.")
             return None
         try:
-            record = json.loads(as_utf8(raw).decode("utf-8")) if len(raw) <= limit else None
+            record = json.loads(raw) if len(raw) <= limit else None
         except (ValueError, RecursionError):
             record = None
         if not isinstance(record, dict):
@@ -43,7 +46,7 @@ class Records:
             return None
         if is_newer(record):
             self._blocked.add(name)
-            self._warn(f"{name} {NEEDS_UPGRADE}.")
+            self._report(f"{name} {NEEDS_UPGRADE}.")
             return None
         return record
 
@@ -53,7 +56,7 @@ class Records:
         if aside is None:
             self._blocked.add(name)
         end = f"it was renamed to {aside.name}" if aside else "and it cannot be renamed"
-        self._warn(f"{self._folder / name} is not valid: {end}.")
+        self._report(f"{self._folder / name} is not valid: {end}.")
 
     def write(self, name: str, record: Mapping[str, Any], complaint: str) -> bool:
         """Replace a file, and return whether that succeeded. If not, the warning starts with `complaint`."""

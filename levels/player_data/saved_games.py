@@ -13,22 +13,24 @@ from levels.player_data.records import Records
 from levels.player_data.transcript import TranscriptError, read_transcript
 
 _CACHE: Final = "progress.json"
-_CACHE_BYTES: Final = 16 * 2**20
-_MAX_GAMES: Final = 20_000
+_CACHE_BYTES: Final = 256 * 2**20
+_NAMES_IN_WARNING: Final = 5
 
 
 class SavedGames:
-    """All students' transcripts in `folder`, which is created on first write. Warnings go to `complain`."""
+    """All students' transcripts in `folder`, which is created on first write. See `Records` for the rest."""
 
-    def __init__(self, folder: Path, records: Records, complain: Callable[[str], None]) -> None:
-        self._folder, self._records, self._warn = folder, records, complain
+    def __init__(
+        self, folder: Path, records: Records, complain: Callable[[str], None], report: Callable[[str], None]
+    ) -> None:
+        self._folder, self._records, self._warn, self._report = folder, records, complain, report
         self._known: dict[str, GameSummary] | None = None
         """The cached summaries; None until they are first read."""
 
     def summaries(self) -> dict[str, GameSummary]:
         known = self._cached() if self._known is None else self._known
         found: dict[str, GameSummary] = {}
-        unreadable: list[str] = []
+        unreadable: dict[str, str] = {}
         changed = False
         for name, stamp in self._files():
             play = known.get(name)
@@ -38,13 +40,15 @@ class SavedGames:
                 except TranscriptError as error:
                     # An empty file is left if the game was killed before the first line, and needs no warning.
                     if stamp[0] and not _belongs_to_other_user(self._folder / name):
-                        unreadable.append(str(error))
+                        unreadable[name] = str(error)
                     continue
                 changed = True
             found[name] = play
         if unreadable:
-            more = f", and {len(unreadable) - 1} more" if len(unreadable) > 1 else ""
-            self._warn(f"A saved game cannot be read: {unreadable[0]}{more}.")
+            first, *others = unreadable
+            self._report(f"A saved game cannot be read: {unreadable[first]}.")
+            for at in range(0, len(others), _NAMES_IN_WARNING):
+                self._report(f"Nor can {', '.join(others[at : at + _NAMES_IN_WARNING])}.")
         if changed or len(found) != len(known):
             self._write_cache(found)
         self._known = found
@@ -85,7 +89,7 @@ class SavedGames:
         except OSError as error:
             self._warn(f"The saved games in {self._folder} cannot be read: {reason(error)}.")
             return
-        for name in names[:_MAX_GAMES]:
+        for name in names:
             if name.endswith(".jsonl"):
                 try:
                     found = os.stat(os.path.join(folder, name))

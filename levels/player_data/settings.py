@@ -47,6 +47,10 @@ class Settings:
         saved = self._records.write(_FILE, untouched | updates, "Your settings are not being saved")
         self._stored = dict(self._current) if saved else stored
 
+    def save_again(self) -> None:
+        if self._stored is not None and self._current != self._stored:
+            self.save(self._current)
+
     def _read(self) -> dict[str, Any]:
         return self._records.read(_FILE, _BYTES) or {}
 

@@ -14,8 +14,9 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Final, NoReturn
 
-from levels.io.files import Unreadable, as_utf8, read_bytes
+from levels.io.files import Unreadable, read_bytes
 from levels.io.sanitize import clean, is_clean
+from levels.io.text_encoding import decode
 
 FORMAT: Final = 1
 
@@ -207,7 +208,7 @@ def transcripts_in(raw: bytes, name: str) -> Iterator[Transcript | TranscriptErr
     if len(raw) > MAX_BYTES:
         yield TranscriptError(name, 0, f"is larger than {MAX_BYTES // 2**20} MiB")
         return
-    lines = as_utf8(raw).replace(b"\r\n", b"\n").replace(b"\r", b"\n").split(b"\n")
+    lines = decode(raw).encode().replace(b"\r\n", b"\n").replace(b"\r", b"\n").split(b"\n")
     # Editors and mail programs add empty lines; the game writes none.
     numbers = [number for number, line in enumerate(lines, 1) if line.strip()]
     # Only header lines start with the format.

@@ -189,15 +189,6 @@ class Argue(Move, kind="claim", name="argue"):
     number: int
 
 
-class _SavedArgue(Argue, kind="claim", name="argue"):
-    """What `from_record` returns for `argue`. Unlike a program's `Argue`, it never replaces a played proof."""
-
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, Argue) and other.number == self.number
-
-    __hash__ = Argue.__hash__
-
-
 @dataclass(frozen=True)
 class Watch(Move, kind="claim", name="watch"):
     """See the solution that a false claim missed, at the cost of a star. The answer is `Step.solution`."""

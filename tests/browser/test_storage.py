@@ -164,3 +164,48 @@ def test_signing_out_offers_to_save_and_leaves_nothing(browser, course, url):
     tab.sees("Games added or updated: 1.")
     tab.page.get_by_label("What to play").select_option("week-3-bob.assignment")
     tab.sees("enter resume")
+
+
+def test_correcting_an_id_offers_to_bring_the_games_along(browser, url):
+    tab = Tab(browser.new_page(), url)
+    tab.page.get_by_label("Your student ID").fill("aad")
+    tab.press("Enter", "Student ID: aad")
+    tab.make_a_move()
+    tab.click("Student ID")
+    tab.page.get_by_label("Your student ID").fill("ada")
+    tab.press("Enter", "There is work under the ID “aad”")
+    tab.photograph("bring-games")
+    tab.click("Yes, move it")
+    tab.sees("The work of aad now belongs to ada.")
+    tab.sees("is unfinished")
+
+
+def test_a_draft_survives_a_reload_and_the_newer_one_is_loaded(browser, second_site, tmp_path):
+    tab = Tab(browser.new_page(), f"{second_site}?play=First-Page")
+    tab.sees("Names you can use")
+    tab.page.mouse.click(*tab.locate("Records"))
+    tab.sees("record")
+    tab.press("Enter", "F2 run")
+    for name in ("first", "second"):
+        tab.page.keyboard.type(f"# {name} ")
+        tab.sees(f"# {name}")
+        tab.page.keyboard.press("Shift+Tab")
+        assert tab.page.evaluate("document.activeElement === terminal.textarea")
+        with tab.page.expect_download() as download:
+            tab.click("Save progress")
+        download.value.save_as(tmp_path / f"{name}.json")
+    tab.wait_until_stored()
+    tab.page.reload()
+    tab.sees("Your draft of")
+
+    tab.click("Sign out")
+    tab.click("Remove my work")
+    tab.sees("New here?")
+    for name in ("first", "second"):
+        tab.choose("Load progress", tmp_path / f"{name}.json")
+        tab.sees("Drafts added or updated: 1")
+        tab.click("Close")
+    tab.press("Enter", "Names you can use")
+    tab.page.get_by_role("button", name="Back", exact=True).click()
+    tab.sees("# first # second")
+    tab.photograph("desktop-editor")

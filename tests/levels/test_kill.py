@@ -371,9 +371,10 @@ def test_corrupt_small_files_are_set_aside_and_no_star_is_lost(tmp_path: Path) -
     assert home.progress().stars("three-tents") == 3
     assert home.settings == {}
     home.save_settings({"theme": "parchment"})
-    assert home.warning == (
-        f"{tmp_path / 'progress.json'} is not valid: it was renamed to progress.corrupt-1.json."
-    )
+    assert home.warnings == [
+        f"{tmp_path / name}.json is not valid: it was renamed to {name}.corrupt-1.json."
+        for name in ("progress", "settings")
+    ]
     assert (tmp_path / "progress.corrupt-1.json").read_bytes() == b"{\xff\x00 half a fi"
     assert (tmp_path / "settings.corrupt-1.json").read_bytes() == b"[1, 2"
     assert Home(tmp_path).settings == {"theme": "parchment"}

@@ -168,7 +168,7 @@ class PlainAttack:
         """The free hints come first, and then the price of the enemy's."""
         level = self._level
         # A withheld hint keeps its turn, or a script that only reads the price would accept it.
-        texts = [each if words.may_show(level, each) else words.WITHHELD for each in self._target.table.hints]
+        texts = [each if words.is_free(level, each) else words.WITHHELD for each in self._target.table.hints]
         has_broken = bool(self._match.run.now.attack.best)
         has_help = level.move_hints or (self._target.table.fix and not has_broken)
         if has_help and self._match.asking_costs:

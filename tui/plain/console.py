@@ -7,13 +7,14 @@ from collections import deque
 from collections.abc import Callable, Container, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from importlib import import_module
+from io import BufferedReader, TextIOWrapper, UnsupportedOperation
 from itertools import groupby
 from typing import TextIO
 
+from levels.io.text_encoding import encoding_of
 from levels.player_data.home import Home
 from tui.input.terminal import FALLBACK_SIZE
 from tui.plain._screenful import REST, Block, Rank, note, screenful
-from tui.plain._script_encoding import detect_encoding
 from tui.plain._words import with_words
 from tui.view.panels.cells import cell_len
 from tui.view.panels.lines import wrap
@@ -45,7 +46,7 @@ class Console:
 
     def __init__(self, lines: TextIO, out: TextIO, width: int = 78, home: Home | None = None) -> None:
         self._lines, self._out, self._width = lines, out, width
-        self._home, self._warned = home, ""
+        self._home, self._warned = home, list[str]()
         self.rows = 0
         self.scripted = not (hasattr(lines, "isatty") and lines.isatty())
         self._unread: str | None = None
@@ -105,11 +106,11 @@ class Console:
         del self.script[lines:]
 
     def warn(self) -> None:
-        """Print the data folder's warning, if it is new."""
-        warning = self._home.warning if self._home is not None else ""
-        if warning and warning != self._warned:
-            self.say(warning)
-        self._warned = warning
+        """Print the data folder's warnings that are new."""
+        shown, self._warned = self._warned, self._home.warnings if self._home is not None else []
+        for warning in self._warned:
+            if warning not in shown:
+                self.say(warning)
 
     @property
     def terminal(self) -> int:
@@ -205,7 +206,7 @@ class Console:
             return input(prompt)
         print(prompt, end="", file=self._out, flush=True)
         if self.scripted and not self.script:
-            detect_encoding(self._lines)
+            _set_encoding(self._lines)
         line = self._again.popleft() if self._again else self._lines.readline().removeprefix("\ufeff")
         if not line:
             raise EOFError
@@ -237,3 +238,11 @@ class Console:
                 return -1
             with self._ranked(Rank.PROMPT):
                 self.say(f"Type a number from 1 to {len(texts)}, or quit.")
+
+
+def _set_encoding(script: TextIO) -> None:
+    """Set a piped script's encoding from its first bytes, unless it has been read from. Waits for input."""
+    if isinstance(script, TextIOWrapper) and isinstance(script.buffer, BufferedReader):
+        with suppress(UnsupportedOperation):
+            script.reconfigure(errors="replace", newline=None)
+            script.reconfigure(encoding=encoding_of(script.buffer.peek()), errors="replace")

@@ -32,6 +32,8 @@ def present(voice: Console, home: Home, show: "Presentation") -> None:
     from tui.view.hall.presentation import MAX_COUNT
     from tui.view.hall.show import save_show
 
+    if show.is_begun and not _resumes(voice):
+        show.reset()
     printed: object = None
     while True:
         while show.is_waiting:
@@ -59,6 +61,19 @@ def present(voice: Console, home: Home, show: "Presentation") -> None:
         else:
             show.count(parse_number(answer))
             show.forward()
+
+
+def _resumes(voice: Console) -> bool:
+    """A script that does not answer resumes, and its line is its first command."""
+    voice.say("This presentation was begun earlier. Type resume, or new to start again without any votes.")
+    while (answer := voice.ask().lower()) not in ("resume", "new"):
+        if answer in ("quit", "q"):
+            raise Ended
+        if voice.scripted:
+            voice.rewind(len(voice.script) - 1)
+            break
+        voice.say("Type resume, new or quit.")
+    return answer != "new"
 
 
 def _print_page(voice: Console, page: "Page") -> None:

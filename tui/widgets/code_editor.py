@@ -75,6 +75,7 @@ class CodeEditor(TextArea):
         Binding("enter", "new_line", show=False),
         Binding("tab", "tab", show=False),
         Binding("shift+tab", "shift(-1)", show=False),
+        Binding("ctrl+right_square_bracket", "shift(1)", show=False),  # For a button. Tab may also type.
         Binding("ctrl+slash", "toggle_comment", show=False),  # The kitty protocol's name for ctrl+/.
         Binding("f6,f7", "leave_to_screen", show=False),
         Binding("ctrl+a", "select_all", show=False),

@@ -28,7 +28,7 @@ def folder(path: Path, files: dict[str, str]) -> Path:
 
 
 def copy(source: Path, target: Path, encoding: str = "utf-8") -> int:
-    return load_backup(target, "saved.json", save_backup(source).encode(encoding))
+    return load_backup(target, "saved.json", save_backup(source).encode(encoding)).games
 
 
 SHORT, LONG, FORK, OTHER = game("a", "hint"), game("a", "hint", "undo"), game("a", "next"), game("b", "hint")
@@ -53,14 +53,23 @@ def test_a_new_folder_gets_the_same_files_and_times(tmp_path: Path, encoding: st
     assert save_backup(tmp_path / "a") == save_backup(there)
 
 
-def test_drafts_are_carried_over_but_never_overwritten(tmp_path: Path) -> None:
+@pytest.mark.parametrize(("saved_at", "current", "other"), [(2000, "theirs", "mine"), (500, "mine", "theirs")])
+def test_the_newer_draft_is_shown_and_the_older_is_kept(tmp_path, saved_at, current, other):
     here = folder(tmp_path / "a", {"drafts/road.txt": "mine"})
     there = folder(tmp_path / "b", {"drafts/road.txt": "theirs", "drafts/treaty.txt": "new"})
+    os.utime(here / "drafts/road.txt", (1000, 1000))
+    os.utime(there / "drafts/road.txt", (saved_at, saved_at))
+    loaded = load_backup(here, "saved.json", save_backup(there).encode())
+    assert (loaded.drafts, loaded.older_drafts) == ((2, 0) if current == "theirs" else (1, 1))
+    assert [Home(here).draft(level).changed() for level in ("road", "treaty")] == [current, "new"]
     copy(there, here)
-    assert [Home(here).draft(level).changed() for level in ("road", "treaty")] == ["mine", "new"]
-    copy(there, here)
-    assert Home(here).draft("road").copies() == {"road.copy-1.txt": "theirs"}
-    assert json.loads(save_backup(there))["files"] == {}
+    assert Home(here).draft("road").copies() == {"road.copy-1.txt": other}
+
+
+def test_the_better_stars_of_an_attack_are_kept(tmp_path):
+    here = folder(tmp_path / "a", {"settings.json": '{"path-attacks": "bad-sensor:1 hung-vote:3"}'})
+    copy(folder(tmp_path / "b", {"settings.json": '{"path-attacks": "bad-sensor:3 hung-vote:2"}'}), here)
+    assert Home(here).settings == {"path-attacks": "bad-sensor:3 hung-vote:3"}
 
 
 def test_other_files_are_merged(tmp_path: Path) -> None:

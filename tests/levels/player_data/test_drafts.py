@@ -13,10 +13,10 @@ FILES = [
     b"a\r\n\tb  \r\n",
     b"a\rb",
     b"\xef\xbb\xbfa\r\n",
-    b"# caf\xe9\nb\x00\x1b[0m\n",
+    b"# caf\xe9\nb\n",
+    b"# cafe\nb\x00\x1b[0m\n",
     "# e\u0301 👩\u200d💻\u00a0\n".encode(),
     b"\xff\xfe" + "é\r\nb".encode("utf-16-le"),
-    b"\xfe\xff" + "é\nb".encode("utf-16-be"),
 ]
 
 
@@ -119,3 +119,10 @@ def test_no_word_is_lost_between_two_games_and_an_editor(tmp_path, seed):
         poll(game)
     saved = " ".join((path.read_text(), *game.copies().values()))
     assert set(saved.split()) == set(words)
+
+
+@pytest.mark.parametrize("content", [b"\xfe\xff" + "é\nb".encode("utf-16-be"), "é\nb".encode("cp1252")])
+def test_a_file_whose_encoding_has_to_change_loses_no_character(draft, content):
+    draft.path.write_bytes(content)
+    draft.save(f"{draft.changed()}→")
+    assert Draft(draft.path, print).changed() == "é\nb→"

@@ -28,7 +28,6 @@ from tests.tui.snapshots.states import (
 )
 from tui.capture.screenshots import MemoryHome
 from tui.view import scenes as scene_package
-from tui.view._columns.scene import ColumnScene
 from tui.view.scenes.knobs import KnobScene, PlanView
 from tui.view.tasks.arguments import CaseScene, CaseView
 
@@ -44,7 +43,6 @@ class SceneShot(Shot):
 
     def _check_scene(self, app) -> None:
         scene = app.screen.board.scene
-        scene = scene.source() if isinstance(scene, ColumnScene) else scene
         assert type(scene.view if isinstance(scene, KnobScene | CaseScene) else scene).__name__ == self.scene
 
 
@@ -202,7 +200,7 @@ SHOTS = {
     "drawer-worlds": Shot(LIES, "w"),
     "drawer-growth": Shot(board("the-price"), page("growth")),
     "first-level-chain": Shot(board("one-last-letter", 3), "enter"),
-    "first-level-plan": SceneShot(board("one-last-letter", 4), "enter", scene="PlannedLetters", size=LARGE),
+    "first-level-plan": Shot(board("one-last-letter", 4), "enter", size=LARGE),
     "first-level-claim": Shot(board("one-last-letter", 4), "enter", "i", "down", "space", "enter"),
     "large-tents": Shot(LIES, size=LARGE),
     "large-paxos": Shot(states.sandbox("paxos"), "enter", "enter", size=LARGE),

@@ -3,11 +3,13 @@
 from dataclasses import replace
 
 import pytest
+from textual.keys import key_to_character
 
 from tests.soak import soak_except
 from tests.tui.screens.player import player
 from tui.input import keymap
 from tui.screens.campaign.screen import CampaignScreen
+from tui.screens.pages.dialogs import Briefing
 from tui.web.page.buttons import buttons_of, disabled_keys
 
 WAYS_IN = (
@@ -88,3 +90,22 @@ async def test_the_palette_can_be_typed_in_and_confirmed(tmp_path):
         await you.strike(enabled(you)["commands"])
         await you.settled()
         assert enabled(you) == {"confirm": "enter", "type": "keyboard"}
+
+
+async def test_no_button_types_into_the_code(tmp_path):
+    async with player(tmp_path, start="first-page") as you:
+        await you.press("enter")
+        editor, buttons = you.screen.editor, enabled(you)
+        before = editor.text
+        assert [key for key in buttons.values() if key_to_character(key)] == ["keyboard"]  # It is no key.
+        await you.strike(buttons["indent"])
+        assert editor.text == f"    {before}"
+        await you.strike(buttons["undo"], buttons["redo"], buttons["unindent"], buttons["task and language"])
+        assert (editor.text, type(you.screen)) == (before, Briefing)
+
+
+async def test_the_keys_that_remove_a_card_share_one_button(tmp_path):
+    async with player(tmp_path, start="march-at-dawn") as you:
+        await you.press("1")
+        labels = [label for _, label in buttons_of(you.app).actions]
+        assert (labels.count("remove"), "delete" in labels) == (1, False)

@@ -20,6 +20,7 @@ HEADER = Header(
     "lies 3",
     "par 3",
     role="L6, a traitor",
+    traitor=True,
 )
 
 

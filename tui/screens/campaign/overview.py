@@ -1,5 +1,6 @@
 """Where the player is in the campaign, and the texts that say so: the level's details and the status line."""
 
+import os
 from typing import TYPE_CHECKING
 
 from textual.content import Content
@@ -8,6 +9,7 @@ from levels.format._nicknames import with_names
 from levels.format._tracks import Track
 from levels.format.exam_file import EXAM, exam_seed
 from levels.player_data._marks import SELECTED, marks_of
+from levels.player_data.drafts import DRAFTS
 from tui.look.rich_text import prose
 from tui.platform import IN_BROWSER, SET_ID
 from tui.screens.campaign.level_list import NUMERALS, stars
@@ -64,6 +66,21 @@ class Overview:
         known = game.pack.ids if exam is None else (*game.pack.ids, exam.id)
         self._is_new_player = not any(progress.won(id) for id in (*known, *game.pack.successors))
         self.saved_games = [play for play in progress.unfinished if self._entry_id(play) in known]
+        self.drafted = self._newest_draft()
+        """The page whose code was typed last, if it has never been run; otherwise ""."""
+
+    @property
+    def _draft_status(self) -> str:
+        title = title_of(self._game.pack, self.drafted)
+        return f"Your draft of {title} is saved: {self._game.keyring.key('open')} opens it."
+
+    def _newest_draft(self) -> str:
+        home, progress = self._game.home, self.progress
+        if not os.path.isdir(home.path / DRAFTS):
+            return ""
+        files = {id: home.draft_file(id) for id in self._game.pack.ids if not progress.tried(id)}
+        times = {id: file.stat().st_mtime for id, file in files.items() if os.path.isfile(file)}
+        return max(times, key=times.__getitem__, default="")
 
     @property
     def _awaits_marks(self) -> bool:
@@ -153,6 +170,8 @@ class Overview:
             title = title_of(game.pack, self.saved_games[0].level_id)
             resumes = key("open" if self.latest == selected else "go-on")
             return f"{title} is unfinished: {resumes} resumes where you left off.", "gold"
+        if selected == self.drafted != "":
+            return self._draft_status, "gold"
         if (homework := homework_of(game.pack)) is not None:
             if self._awaits_marks:
                 return f"{MARKING} {key('hand-in')} saves your submission.", "muted"
@@ -189,6 +208,8 @@ class Overview:
         if self.unfinished(selected):
             title = title_of(pack, selected)
             return f"{title} is unfinished: {key('open')} resumes where you left off.", "gold"
+        if selected == self.drafted:
+            return self._draft_status, "gold"
         if earned := max(map(self.progress.stars, pack.versions(selected))):
             return f"You earned {earned} of 3 stars in an earlier version of this level.", "gold"
         if advice := preparation(pack, selected):

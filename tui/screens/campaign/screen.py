@@ -122,7 +122,9 @@ class CampaignScreen(GameScreen):
     def _select_initial_level(self) -> None:
         """Select the requested level, or else the unfinished one, or else the next to play."""
         pack, home, overview = self.game.pack, self.game.home, self._overview
-        wanted = pack.successors.get(self._wanted, self._wanted)
+        wanted = pack.successors.get(self._wanted, self._wanted) or (
+            "" if overview.latest else overview.drafted
+        )
         shown = current_track(pack, home)
         if wanted in self._lecture.ids:
             shown = track_of(pack, home, wanted)
@@ -166,8 +168,7 @@ class CampaignScreen(GameScreen):
         self._draw_banner()
         self.query_one("#about", Static).update(self._overview.about(self._level(), self.size.height))
         if self.game.warning:
-            self.game.new_warning()
-            self.say(self.game.warning, "lie")
+            self.say(self.game.new_warning() or self.game.warning, "lie")
         else:
             self.say(*self._status())
         self.show_keys()

@@ -112,11 +112,12 @@ class OrdersKeys(OrdersMode):
 
     def button_labels(self) -> dict[str, str]:
         """The touch buttons that keep their place; "" for those that do nothing here."""
-        useful, ids = self._commands(), TRICKS if self._attacking else ("delete-line",)
-        labels = {id: BY_ID[id].words if id in useful else "" for id in ids}
-        if "remove" in useful and not self._attacking:
-            labels["remove"] = BY_ID["delete-line"].words  # It does the same here, so the two share a button.
-        return labels
+        useful = self._commands()
+        if self._attacking:
+            return {id: BY_ID[id].words if id in useful else "" for id in TRICKS}
+        # With the word that the board uses, all the keys that remove a line share one button.
+        labels = {"delete-line": "remove" if "delete-line" in useful else ""}
+        return labels | ({"remove": "remove"} if "remove" in useful else {})
 
     def inactive(self, usual: set[str]) -> set[str]:
         """The unavailable commands, given those of an ordinary board."""

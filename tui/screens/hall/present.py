@@ -13,6 +13,7 @@ from tui.input.keymap import bindings, scope_commands
 from tui.screens.animator import Animator
 from tui.screens.base import GameScreen
 from tui.screens.confirm import Confirm
+from tui.screens.menu import Menu
 from tui.screens.worker import BACKGROUND, Worker
 from tui.view.hall.presentation import MAX_COUNT, Presentation
 from tui.view.hall.show import save_show
@@ -64,6 +65,21 @@ class PresentScreen(GameScreen):
     def on_mount(self) -> None:
         self._compute_ahead()
         self.redraw()
+        if self.show.is_begun:
+            # The saved page may show the answer, and the hall can already see the screen.
+            self.add_class("blank")
+            votes = ", with the votes so far" if self.show.has_votes else ""
+            options = [f"Resume where you left off{votes}", "Start from the beginning, without any votes"]
+            self.app.push_screen(Menu("This presentation was begun earlier", options, "choose"), self._begin)
+
+    def _begin(self, option: int | None) -> None:
+        if option is None:
+            self.do_leave()
+            return
+        if option == 1:
+            self._start_over()
+            self._compute_ahead()
+        self.remove_class("blank")
 
     def on_resize(self) -> None:
         self.redraw()

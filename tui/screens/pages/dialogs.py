@@ -8,6 +8,8 @@ from typing import Final, Literal
 from textual.app import ComposeResult
 from textual.containers import VerticalScroll
 from textual.content import Content
+from textual.events import Click
+from textual.style import Style
 from textual.widgets import Static
 
 from engine.checker.search.verdicts import Result
@@ -133,10 +135,19 @@ class Briefing(Reading[int]):
             shown.append(_EDITING)
         if name == "Rules":
             shown.insert(0, _legend(self.game.glyphs))
-        tabs = ((f" {each} ", "$gold bold reverse" if each == name else "$muted") for each in _TABS)
+        tabs = (
+            Content.styled(f" {each} ", "$gold bold reverse" if each == name else "$muted").stylize(
+                Style.from_meta({"tab": at})
+            )
+            for at, each in enumerate(_TABS)
+        )
         self.query_one(".dialog").border_title = Content.assemble(f"{self._level.title}: ", *tabs)
         self.query_one("#sheet", Static).update(sections_text(shown, _WIDTH, self.game.glyphs))
         self.query_one(VerticalScroll).scroll_home(animate=False)
+
+    def on_click(self, event: Click) -> None:
+        if (tab := event.style.meta.get("tab")) is not None:
+            self.action_turn(tab - self._tab)
 
     def action_close(self) -> None:
         self.dismiss(self._tab)

@@ -166,6 +166,11 @@ class Presentation(ABC):
     def has_votes(self) -> bool:
         return any(any(counts) for counts in (*self._counts.values(), *self.phones.counts.values()))
 
+    @property
+    def is_begun(self) -> bool:
+        """Whether it is past its first page, or has votes."""
+        return bool(self.place or self._resume_page or self.has_votes)
+
     def reset(self) -> None:
         self._counts.clear()
         self.phones = PhoneVotes()

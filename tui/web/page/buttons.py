@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
+from textual.keys import key_to_character
 from textual.screen import Screen
-from textual.widgets import Input
+from textual.widgets import Input, TextArea
 
 from tui.app import StrategikonApp
 from tui.input.keymap import COMMANDS, Command, scope_commands, shown
@@ -17,6 +18,12 @@ _NAMES: Final = {shown(key): key for command in COMMANDS for key in command.keys
 _ORDER: Final = {command.id: place for place, command in enumerate(COMMANDS)}
 _ATTACKING: Final = ("remove", "delay", "interrupt")
 """These keep their place only during an attack, since a phone has no room for them beside the editor's."""
+_EDITOR: Final = {
+    "ctrl+z": "undo",
+    "ctrl+y": "redo",
+    "ctrl+right_square_bracket": "indent",
+    "shift+tab": "unindent",
+}
 
 
 class Buttons(NamedTuple):
@@ -46,6 +53,9 @@ def buttons_of(app: StrategikonApp) -> Buttons | None:
     actions.pop("escape", None)
     if isinstance(screen.focused, Input):
         actions.setdefault("enter", "confirm")
+    if isinstance(screen.focused, TextArea):
+        first, *others = (each for each in actions.items() if not _types(each[0]))
+        actions = dict([first, *({} if screen.focused.read_only else _EDITOR).items(), *others])
     if _takes_typing(screen):
         actions["keyboard"] = "type"
     back = footer.get("esc", "" if isinstance(screen, CampaignScreen) else "back")
@@ -67,6 +77,12 @@ def _footer(screen: Screen[object]) -> Sequence[tuple[str, str]]:
     return getattr(screen, "key_hints", lambda: keys)()
 
 
+def _types(key: str) -> bool:
+    """Whether an editor would take a key as text."""
+    character = key_to_character(key) or ""
+    return len(character) == 1 and character.isprintable()
+
+
 def _place(command: Command) -> tuple[int, ...]:
     """The time commands come first. They are tapped repeatedly, so no other button may push them aside."""
     first = command.group == "Time", "enter" in command.keys, command.group == "Orders"
@@ -78,6 +94,7 @@ class _Commands:
 
     def __init__(self, screen: GameScreen, footer: dict[str, str]) -> None:
         self._keyring, self._footer = screen.game.keyring, footer
+        self._is_editor = isinstance(screen.focused, TextArea)
         self._never = screen.unsupported_commands()
         self._own: dict[str, str] = getattr(screen, "button_labels", dict)()
         """A screen can define `button_labels`: command id -> label, or "" if the command does not apply."""
@@ -94,7 +111,8 @@ class _Commands:
         """Key -> the command that it runs. A result's commands hide the board's."""
 
     def key(self, command: Command) -> str:
-        return self._keyring.keys(command)[0]
+        keys = self._keyring.keys(command)
+        return next((key for key in keys if not (self._is_editor and _types(key))), keys[0])
 
     def buttons(self) -> dict[str, str]:
         """Key -> label, for the available commands and for those that keep their place."""

@@ -12,6 +12,7 @@ from tests.soak import soak
 from tests.tui.screens.player import CampaignScreen, Player, player
 from tui.cli.entry import run
 from tui.screens.hall.present import PresentScreen
+from tui.screens.menu import Menu
 from tui.view.hall.show import show_for
 
 
@@ -25,6 +26,8 @@ async def show(lecturer: Player, level: str) -> None:
     else:
         lecturer.screen._move(road.ids.index(level) - road.cursor)
         await lecturer.press("p")
+    if isinstance(lecturer.screen, Menu):  # It was begun earlier, and the first option resumes it.
+        await lecturer.press("enter")
     assert isinstance(lecturer.screen, PresentScreen)
 
 

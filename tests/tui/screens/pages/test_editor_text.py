@@ -56,9 +56,9 @@ async def test_random_pastes_reloads_and_undos_keep_every_character(seed, tmp_pa
         return "".join(rng.choices(PIECES, k=rng.randint(1, 4)))
 
     def stored(text):
-        return mark + text.replace("\n", newline).encode(errors="surrogateescape")
+        return mark + text.replace("\n", newline).encode()
 
-    history = ["# caf\udce9 \x1b[2J\n\tpass  \n"]
+    history = ["# café \x1b[2J\n\tpass  \n"]
     file.write_bytes(stored(history[0]))
     async with player(tmp_path, start="treaty") as you:
         await you.strike("enter")

@@ -15,6 +15,8 @@ from tests.earlier_levels import earlier_level
 from tests.levels.stages import at_stage
 from tests.soak import soak
 from tests.tui.view.scenes.look import boards, picture
+from tui.view import boards as plain_boards
+from tui.view import scenes
 from tui.view.game_board import board_of
 from tui.view.panels.body import RenderContext
 from tui.view.panels.glyphs import ASCII
@@ -28,8 +30,8 @@ def play(level: str, *moves: Draft | Dispatch, stage: int = 1) -> Scene:
     session = at_stage(level, stage)
     for move in moves:
         session.play(move)
-    assert board_of(session).scene is not None
-    return board_of(session).scene
+    snapshot = session.step.position.visible_snapshot
+    return scenes.build(snapshot, plain_boards.board(snapshot))
 
 
 def check(before: Scene | None, scene: Scene | None) -> None:

@@ -184,7 +184,7 @@ class AttackPlay:
     # Hints.
 
     def hint(self) -> None:
-        nudges = [each for each in self.table.hints if words.may_show(self._level, each)]
+        nudges = [each for each in self.table.hints if words.is_free(self._level, each)]
         if self._screen.now.is_broken:
             self._screen.announce("You have broken it already.")
         elif self._nudges < len(nudges) and not self.progress.is_hinted:

@@ -85,10 +85,15 @@ const handlers = {
     if (!$("cover").hidden) playing = { name: "" };
     fail("The game stopped because of an error.", details);
   },
+  offer(old, student) {
+    $("whose").textContent = `There is work under the ID “${old}”, which ${student} cannot see. Is it yours?`;
+    $("bring").value = old;
+    $("bringing").showModal();
+  },
   store: (changes) => storage.update(changes),
   buttons(back, actions, disabled) {
     $("back").textContent = back || "back";
-    $("back").disabled = !back;
+    $("back").disabled = $("escape").disabled = !back;
     showButtons($("actions"), actions, disabled);
     pager.fit();
   },
@@ -211,7 +216,7 @@ async function openLinkedFile() {
   const path = new URLSearchParams(location.search).get("play");
   if (!path) return;
   try {
-    if (/^[a-z0-9-]+$/.test(path)) send("start", path);
+    if (/^[a-z0-9-]+$/i.test(path)) send("start", path.toLowerCase());
     else send("open", path.split("/").pop(), await fetchFile(`./${path}`));
     history.replaceState(null, "", location.pathname);
   } catch (error) {
@@ -238,6 +243,11 @@ function connectControls() {
     rescue: () => send("save"),
     student: askForId,
     later: () => $("identity").close(),
+    bring() {
+      $("bringing").close();
+      send("bring", $("bring").value);
+    },
+    theirs: () => $("bringing").close(),
     leave() {
       $("saved").hidden = true;
       $("leaving").showModal();

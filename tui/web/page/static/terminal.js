@@ -8,9 +8,10 @@ const CONTROL_KEYS = /^([pcq]|[aosxyz]|Arrow\w+|Home|End)$/;
 
 /** Whether a key is the browser's. Some keyboards type [ and ] with alt, or with control and alt. */
 function isBrowserKey({ key, ctrlKey, altKey, metaKey, shiftKey }) {
-  if (metaKey || /^F(5|1[1-9])$/.test(key) || (shiftKey && key === "Tab")) return true;
-  // F6, F7, F10, Ctrl+F and Ctrl+L are the browser's, except on a screen that has a command, and so a button, for them.
+  if (metaKey || /^F(5|1[1-9])$/.test(key)) return true;
+  // These keys are the browser's, except on a screen that has a command, and so a button, for them.
   const hasButton = (name) => document.querySelector(`[data-key="${name}"]`);
+  if (shiftKey && key === "Tab") return !hasButton("shift+tab");
   if (/^F(6|7|10)$/.test(key)) return !hasButton(key.toLowerCase());
   if (ctrlKey && !altKey) return !(CONTROL_KEYS.test(key) || (/^[fl]$/.test(key) && hasButton(`ctrl+${key}`)));
   return altKey && !ctrlKey && /^([a-z\d]|Arrow\w+|Home)$/.test(key);
