@@ -298,7 +298,8 @@ def _student(table: Table, row: Row, id_column: str) -> Student:
         if cell.lower() in STATUS_HEADERS
     )
     ids = tuple(dict.fromkeys((id, *others)))
-    return Student(id, name, cells.get("email", "").lower(), ids, row, identifiers, late)
+    email = cells.get("email", "").lower()
+    return Student(id, name, email if "@" in email else "", ids, row, identifiers, late)
 
 
 def _identifiers(table: Table, cells: Mapping[str, str]) -> Iterator[Identifier]:

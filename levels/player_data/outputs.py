@@ -30,6 +30,7 @@ class Outputs:
     def __init__(self, say: Callable[[str], object]) -> None:
         self._say, self._records = say, Home.default().path / "outputs"
         self._kept: list[tuple[Path, Path]] = []
+        self._edited: set[Path] = set()
 
     def __enter__(self) -> Self:
         return self
@@ -41,7 +42,8 @@ class Outputs:
                 self._say(clean(f"The earlier versions of {len(own)} files are kept in {folder}"))
             else:
                 for file, copy in own:
-                    self._say(clean(f"The earlier {file} is kept as {copy}"))
+                    edits = ". The new file does not have the edits made to it" * (file in self._edited)
+                    self._say(clean(f"The earlier {file} is kept as {copy}{edits}"))
 
     def write(
         self, file: str | Path, content: bytes, *, copies: Path | None = None, keep: bool = False
@@ -70,7 +72,10 @@ class Outputs:
                 checksum = file_digest(stream, sha256).hexdigest()
             if checksum in (_checksum(b""), content is not None and _checksum(content)):
                 return
-            if keep or file.suffix in _HANDED_OUT or checksum != self._recorded(file):
+            recorded = self._recorded(file)
+            if recorded not in ("", checksum):
+                self._edited.add(file)
+            if keep or file.suffix in _HANDED_OUT or checksum != recorded:
                 self._kept.append((file, _copy(file, (copies or file.parent) / REPLACED)))
         except OSError as error:
             message = f"was not replaced, because no copy of it could be kept: {reason(error)}"

@@ -1,13 +1,14 @@
 """Accounts for every mark: it goes in exactly one cell that the platform accepts, or it has a reason not to."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from levels.classroom.grading.uploads import Upload, parse_number
-from levels.classroom.identity import Identifier, Match, link, values
+from levels.classroom.identity import Identifier, Match, link, names_differ, values
 from levels.classroom.pack import round_points
 from levels.classroom.roster import STATUS_HEADERS, Roster, Student
+from levels.io.file_errors import line_errors
 from levels.phrases import join_names
 
 
@@ -26,8 +27,25 @@ class Enrollment:
             for id, match in self._matches.items()
             if len(match.keys) == 1 and claims[match.keys[0]] == 1
         }
+        if problems := dict(self._mix_ups(roster)):
+            raise line_errors(roster.file, problems)
         self.by_name = {id for id in self._rows if self._matches[id].by_name}
         self.roster = replace(roster, students=tuple(map(self._merged, roster.students)))
+
+    def _mix_ups(self, roster: Roster) -> Iterator[tuple[int, str]]:
+        """The roster's lines whose ID or address leads to one gradebook row, and whose name to another."""
+        for id, row in self._rows.items():
+            student = roster.by_id[id]
+            if names_differ(student.identifiers, row.identifiers):
+                for namesake in self._gradebook.matching(Identifier("name", student.name))[:1]:
+                    yield (
+                        student.row.line,
+                        (
+                            f"{student.name} has the ID or e-mail address of {row.name} in "
+                            f"{self._gradebook.file} "
+                            f"(lines {namesake.row.line} and {row.row.line}): correct one of the two files"
+                        ),
+                    )
 
     def _merged(self, student: Student) -> Student:
         row = self._rows.get(student.id)

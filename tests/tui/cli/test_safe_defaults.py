@@ -291,3 +291,25 @@ def test_the_folder_to_share_names_nobody_and_replaced_assignments_are_kept():
     assert (shared.name, "ada" in shared.read_text("utf-8").lower()) == ("students.md", False)
     assert Path("out/replaced/ada.1.assignment").read_bytes() == first
     assert Path("out/replaced/students.1.md").read_text("utf-8") == "Dear Ada"
+
+
+def test_a_roster_that_contradicts_the_gradebook_is_refused(grade):
+    write("book.csv", "name,email\nAda Lovelace,bob@example.org\nBob Kahn,ada@example.org\n")
+    code, totals, err = grade("in", *COURSE, "--gradebook", "book.csv")
+    assert (code, totals) == (2, {})
+    assert err.startswith("class.csv:2:1: Ada Lovelace has the ID or e-mail address of Bob Kahn in book.csv")
+
+
+def test_no_assignment_is_addressed_to_somebody_else(capsys):
+    write("class.csv", ROSTER.format("").replace("bob@", "ada@"))
+    assert run(["assign", "week", "--roster", "class.csv", "--key-file", "key", "-o", "out"]) == 2
+    assert "class.csv:3:1: Bob Kahn (bob) has the e-mail address of Ada" in capsys.readouterr().err
+    assert not Path("out").exists()
+
+
+def test_nothing_private_is_written_into_the_shared_folder(grade):
+    assign = ["assign", "week", "--roster", "class.csv", "-o", "out", "--key-file"]
+    assert (run([*assign, "out/handout/key"]), run([*assign, "key"])) == (2, 0)
+    for option in ("-o", "--html", "--feedback", "--decisions"):
+        assert grade("in", *COURSE, option, "out/handout/private")[0] == 2
+    assert [each.name for each in Path("out/handout").iterdir()] == ["students.md"]

@@ -6,17 +6,19 @@ from pathlib import Path
 from levels.classroom.assignment_folder import StudentFile
 from levels.classroom.grading.cells import table
 from levels.classroom.grading.ledger import Enrollment
+from levels.classroom.identity import names_differ
 from levels.classroom.instructions import Access, course_instructions
 from levels.classroom.moodle_zip import HANDOUT_ZIP, feedback_zip, participant_number
 from levels.classroom.pack import Pack
-from levels.classroom.roster import Roster, read_roster
-from levels.io.file_errors import file_error
+from levels.classroom.roster import Roster, Student, read_roster
+from levels.io.file_errors import file_error, line_errors
 from levels.io.files import reason
 from levels.phrases import count
 from levels.player_data.outputs import Outputs
 
 SHARED = "handout"
 """The subfolder for what the whole class may see. Nothing in it names a student."""
+_INSTRUCTIONS = "students.md"
 MAIL_MERGE = "mail-merge.csv"
 _GET_WORKSHEET = (
     "enable “Offline grading worksheet” in the Moodle assignment, download the worksheet, "
@@ -34,6 +36,28 @@ def moodle_enrollment(roster: Roster, gradebook: str | None) -> Enrollment | Non
     return None
 
 
+def refuse_shared_addresses(roster: Roster) -> None:
+    """A mail merge would send one student's assignment to another."""
+    first: dict[str, Student] = {}
+    problems = {
+        each.row.line: f"{each.label} has the e-mail address of {other.label} in line {other.row.line}"
+        for each in roster.students
+        if each.email
+        and names_differ(each.identifiers, (other := first.setdefault(each.email, each)).identifiers)
+    }
+    if problems:
+        raise line_errors(roster.file, problems)
+
+
+def require_private(option: str, file: str | None, assignments: Path | None = None) -> None:
+    """Refuse a path in the shared folder of `assign`. `assignments` is the folder that it is about to write."""
+    path = Path(file or "").resolve()
+    for folder in (path, *path.parents) if file else ():
+        is_planned = assignments is not None and folder.parent == assignments.resolve()
+        if folder.name == SHARED and (is_planned or (folder / _INSTRUCTIONS).exists()):
+            raise file_error(file or "", f"the whole class may see {folder}: give {option} a place outside it")
+
+
 def write_handout(
     outputs: Outputs,
     folder: Path,
@@ -43,7 +67,7 @@ def write_handout(
     moodle: Enrollment | None,
 ) -> list[str]:
     """Write the files into `folder`, and return the lines of a report."""
-    instructions = folder / SHARED / "students.md"
+    instructions = folder / SHARED / _INSTRUCTIONS
     outputs.write(instructions, course_instructions(pack, access).encode(), copies=folder)
     advice = "" if access.page or access.install else ". Add --page or --install to say where to get the game"
     return [

@@ -27,7 +27,14 @@ from levels.io.sanitize import clean
 from levels.phrases import count
 from tui.cli._progress import counted
 from tui.cli.commands._copied_script import variants_won_by_copying
-from tui.cli.commands._handout import MAIL_MERGE, SHARED, moodle_enrollment, write_handout
+from tui.cli.commands._handout import (
+    MAIL_MERGE,
+    SHARED,
+    moodle_enrollment,
+    refuse_shared_addresses,
+    require_private,
+    write_handout,
+)
 from tui.cli.commands._overwrites import same_file
 from tui.cli.commands.output import output_files, print_json
 
@@ -51,11 +58,13 @@ def assign(
     if pack.assignment is not None:
         raise file_error(file, f"this assignment is for {pack.student}; use the original pack instead")
     students = read_roster(roster)
+    refuse_shared_addresses(students)
     moodle = moodle_enrollment(students, gradebook)
     access = Access(page.strip(), install.strip())
     folder = Path(output)
     if any(same_file(roster, str(each / MAIL_MERGE)) for each in (folder, folder / SHARED)):
         raise file_error(roster, "is replaced on every run: copy it elsewhere to use it as the roster")
+    require_private("--key-file", key_file, folder)
     key = _read_or_create_key(key_file, folder, err)
     notes = _format_notes(pack, folder, replace)
     pack = in_assigned_format(pack, None if replace else folder)

@@ -63,6 +63,7 @@ from levels.io.sanitize import clean
 from levels.session.session import Session
 from tui.cli._progress import show_progress, status
 from tui.cli.commands._grading_progress import with_progress
+from tui.cli.commands._handout import require_private
 from tui.cli.commands._overwrites import protect_files, require_outside
 from tui.cli.commands.output import output_files
 
@@ -104,6 +105,13 @@ def grade(
     protect_files(feedback, "--feedback", (*inputs, decisions, html, output))
     require_outside(feedback, "--feedback", paths)
     require_outside(decisions, "--decisions", paths)
+    for option, path in {
+        "-o": output,
+        "--html": html,
+        "--feedback": feedback,
+        "--decisions": decisions,
+    }.items():
+        require_private(option, path)
     _refuse_packs(paths, levels)
     homework = homework_of(levels)
     homework = with_earlier_versions(homework, earlier)

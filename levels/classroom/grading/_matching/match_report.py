@@ -39,7 +39,8 @@ def match_summary(homework: Homework, found: Comparison, results: Iterable[Resul
         short = {id for each in found.matches if each.is_short and each.level == level for id in each.students}
         same = _first_few([labels.get(id, id) for id in students if id in short])
         yield (
-            f"{level}: too short to tell a copy from independent work: {count(len(students), 'student')}"
+            f"{level}: not checked for copying, as a protocol this short is often written the same way: "
+            f"{count(len(students), 'student')}"
             + (same and f". With the same protocol as a classmate or the level's author: {same}")
         )
     yield from _without_solutions(homework, found)

@@ -171,7 +171,7 @@ def test_short_or_common_work_is_too_short_to_tell(ids, size, kind, is_short):
 def test_a_short_protocol_without_a_match_is_still_too_short_to_tell():
     found = compare([submitted("ada", size=3)])
     assert list(match_summary(homework_of(None), found, ())) == [
-        "treaty: too short to tell a copy from independent work: 1 student"
+        "treaty: not checked for copying, as a protocol this short is often written the same way: 1 student"
     ]
 
 
