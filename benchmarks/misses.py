@@ -1,7 +1,7 @@
 """Measures what the enemy misses: the mutants that win a page, but fall to an attack ten times as long.
 
-A page gives one mutant of its solutions, and one of each known wrong protocol. Each is judged under the rules
-of 0.6.0 and of today, without the full search for a proof. `SEED` selects the mutants, and `PAGES` is a list of
+A page gives one mutant of its solutions, and one of each known wrong protocol. Each is judged
+without the full search for a proof. `SEED` selects the mutants, and `PAGES` is a list of
 ids, separated by spaces. The verdicts on each mutant go to standard error.
 """
 
@@ -13,19 +13,16 @@ from pathlib import Path
 from typing import Final, Literal, NamedTuple
 
 from benchmarks.report import Figure
-from engine.checker._releases import CURRENT, Release
 from engine.checker.search.driver import Options, check
 from engine.checker.search.rounds.forgery import situations
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.campaign import page_topics, shipped
 from levels.format.page.page import Page, page_of
-from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import LONGER, read, tidied
 from tests.engine.checker.simulator import deep_bugs
 from tests.engine.checker.simulator.mutants import mutants
 from tests.levels.page.service import samples as chronicle
 
-BASELINE: Final = Release.V0_6
 DRAWS: Final = 5
 """So many mutants of a protocol are drawn to find one that works in calm weather. The others need no enemy."""
 TESTS: Final = Path(__file__).parents[1] / "tests"
@@ -41,20 +38,18 @@ class Mutant(NamedTuple):
 
 def figures() -> Iterator[Figure]:
     ids, seed = os.environ.get("PAGES", "").split() or page_topics(), os.environ.get("SEED", "1")
-    rows = [outcomes(each) for id in ids for each in sample(id, seed)]
-    for release in (BASELINE, CURRENT):
-        count = [row[release] for row in rows].count
-        note = f"of {count('missed') + count('survives')} tested winners; "
-        note += f"{count('refuted')} refuted, {count('proved')} proved"
-        yield Figure(f"rules of {release}, winners that fall later", count("missed"), 0, "mutants", note)
+    count = [_reported(each) for id in ids for each in sample(id, seed)].count
+    note = f"of {count('missed') + count('survives')} tested winners; "
+    note += f"{count('refuted')} refuted, {count('proved')} proved"
+    yield Figure("winners that fall later", count("missed"), 0, "mutants", note)
 
 
 def sample(id: str, seed: str) -> Iterator[Mutant]:
     """Draw a page's mutants. Adding a wrong protocol does not change those of the others."""
-    page = under_release(page_of(shipped().level(id)), BASELINE)
+    page = page_of(shipped().level(id))
     for originals in (list(page.solutions), *([each] for each in _wrong_protocols(id, page))):
         drawn = (Mutant(page, *each) for each in islice(mutants(page, originals, f"{seed} {originals}"), DRAWS))
-        yield from islice((each for each in drawn if _results(each, BASELINE, weathers=1)), 1)
+        yield from islice((each for each in drawn if _results(each, weathers=1)), 1)
 
 
 def _wrong_protocols(id: str, page: Page) -> Iterator[str]:
@@ -66,26 +61,23 @@ def _wrong_protocols(id: str, page: Page) -> Iterator[str]:
         yield from map(chronicle.text_of, chronicle.WRONG)
 
 
-def outcomes(mutant: Mutant) -> dict[Release, Outcome]:
-    """Judge a mutant under both rules. Today's search includes the baseline's, so a survivor needs only one."""
-    now = _outcome(mutant, CURRENT)
-    before = now if now in ("proved", "survives") else _outcome(mutant, BASELINE)
-    print(f"{before:<9}{now:<9}{mutant.page.file.id}: {mutant.change}", file=sys.stderr)
-    return {BASELINE: before, CURRENT: now}
+def _reported(mutant: Mutant) -> Outcome:
+    print(f"{(outcome := _outcome(mutant)):<9}{mutant.page.file.id}: {mutant.change}", file=sys.stderr)
+    return outcome
 
 
-def _outcome(mutant: Mutant, release: Release) -> Outcome:
-    if not (results := _results(mutant, release)):
+def _outcome(mutant: Mutant) -> Outcome:
+    if not (results := _results(mutant)):
         return "refuted"
     if "tested" not in results:
         return "proved"
-    return "survives" if _results(mutant, release, LONGER) else "missed"
+    return "survives" if _results(mutant, LONGER) else "missed"
 
 
-def _results(mutant: Mutant, release: Release, effort: int = 1, weathers: int | None = None) -> Sequence[str]:
+def _results(mutant: Mutant, effort: int = 1, weathers: int | None = None) -> Sequence[str]:
     """The results in the first so many weathers, or in all. They are empty unless it passes each."""
-    program = read(under_release(mutant.page, release), tidied(mutant.text))
+    program = read(mutant.page, tidied(mutant.text))
     setups = [situations(program, each.setups) for each in mutant.page.weathers[:weathers]]
-    options = Options(effort=effort, shortens=False, full_proof=False, release=release)
+    options = Options(effort=effort, shortens=False, full_proof=False)
     verdict = check(setups, program.orders, DEFAULT_LIMITS, options)[1]
     return verdict.results if verdict.holds else ()

@@ -7,19 +7,15 @@ import os
 import sys
 from collections import Counter
 from collections.abc import Iterator
-from typing import Final
+from contextlib import nullcontext
 
 from benchmarks.report import Figure
-from engine.checker._releases import CURRENT, Release
 from engine.checker.search._sizes.numbers import sizes_in
 from engine.checker.search.verdicts import Verdict
 from levels.format.campaign import page_topics
-from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import read, rule, tidied
 from tests.engine.checker.simulator import sized
 from tests.levels.page.samples import page_for
-
-BASELINE: Final = Release.V0_9
 
 
 def figures() -> Iterator[Figure]:
@@ -27,18 +23,20 @@ def figures() -> Iterator[Figure]:
     note = ", ".join(f"{count} {outcome}" for outcome, count in sorted(outcomes.items()))
     yield Figure("bugs behind a size that win without a warning", outcomes["missed"], 0, "bugs", note)
     for name, id, text in _right_protocols():
-        (_, before), (verdict, now) = (_judged(id, text, each) for each in (BASELINE, CURRENT))
+        (_, before), (verdict, now) = (_judged(id, text, each) for each in (False, True))
         note = "FAILS" if not verdict.holds else "wins with a warning" if verdict.needed_sizes else "wins"
-        yield Figure(f"CPU time of {name}", now / before, 1.25, "times", f"{note}; {before:.1f} s before")
+        yield Figure(f"CPU time of {name}", now / before, 1.25, "times", f"{note}; {before:.1f} s without it")
 
 
 def _outcome(name: str, size: int) -> str:
     text = sized.text_of(name, size)
-    if not _judged(name, text, BASELINE)[0].holds:
-        outcome = f"refuted in {BASELINE} too"
+    if not _judged(name, text, False)[0].holds:
+        outcome = "refuted without it"
     else:
-        verdict = _judged(name, text, CURRENT)[0]
-        outcome = "refuted only now" if not verdict.holds else "warned of" if verdict.needed_sizes else "missed"
+        verdict = _judged(name, text, True)[0]
+        outcome = (
+            "refuted only by it" if not verdict.holds else "warned of" if verdict.needed_sizes else "missed"
+        )
     print(f"{outcome:<22}{size:>4} {name}", file=sys.stderr)
     return outcome
 
@@ -54,9 +52,10 @@ def _right_protocols() -> Iterator[tuple[str, str, str]]:
         yield name.replace("-wrong-", ", "), name, sized.text_of(name, 20, is_right=True)
 
 
-def _judged(id: str, text: str, release: Release) -> tuple[Verdict, float]:
+def _judged(id: str, text: str, attacks_sizes: bool) -> tuple[Verdict, float]:
     """The verdict, and the CPU time for it."""
-    page, began = under_release(page_for(id), release), sum(os.times()[:4])
-    ruling = rule(page, tidied(text), full_proof=False)
+    page, began = page_for(id), sum(os.times()[:4])
+    with nullcontext() if attacks_sizes else sized.without_size_attack():
+        ruling = rule(page, tidied(text), full_proof=False)
     assert not ruling.mistake, ruling.mistake
     return ruling.verdict, sum(os.times()[:4]) - began

@@ -3,7 +3,6 @@
 from typing import Final
 
 from engine._versions import Since
-from engine.checker._releases import Release
 
 NEWEST_PACK: Final = 9
 
@@ -23,7 +22,10 @@ class PackFormat(int):
     accepts_tests = Since(4)
     """A protocol can win without a proof, unless the pack says `needs_proof`."""
     marks_attacks = Since(5)
-    has_compiled_enemy = Since(5)
+    has_par = Since(6)
+    """A page's par earns a star."""
+    has_edge_cases = Since(6)
+    """Its copies of built-in pages have their playbooks and edge cases."""
     has_display_keys = Since(6)
     """Its copies of the campaign's levels have the keys that 0.6.0 rejects."""
     has_corrected_goals = Since(8)
@@ -31,23 +33,6 @@ class PackFormat(int):
     has_nicknames = Since(9)
     """Its copies of the campaign's levels have `nicknames`, and the other keys that 0.9.0 rejects."""
     has_weights = Since(9)
-
-    @property
-    def releases(self) -> tuple[Release, ...]:
-        """The releases whose rules count on its pages, newest first."""
-        return _RELEASES.get(self, UPGRADED_RELEASES)
-
-
-UPGRADED_RELEASES: Final = (Release.V0_6, Release.V0_5, Release.V0_4)
-"""The releases whose rules count in a pack that says `upgraded`, and in formats 1 to 3."""
-_RELEASES: Final[dict[int, tuple[Release, ...]]] = {
-    4: (Release.V0_6, Release.V0_5),
-    5: (Release.V0_6,),
-    6: (Release.V0_7,),
-    7: (Release.V0_8,),
-    8: (Release.V0_9,),
-    9: (Release.V0_10,),
-}
 
 
 class LevelFormat(int):

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
-from engine.checker._earlier.enemy import attacker, simulator
 from engine.checker._simulator import schedule
 from engine.checker._simulator.workers import cores
 from levels.page import rulings
@@ -19,19 +18,16 @@ _STEPS = {
     "BALLOT_STEPS": 2_000,
     "HARASSMENT_STEPS": 2_000,
 }
-_SLOWER_STEPS = {"SECOND_STEPS": 500, "FINAL_STEPS": 500, "STEPS_AFTER_OUTAGES": 500, "STEPS_PER_INPUT": 50}
 
 
 @contextmanager
 def quick_wins(verdicts: dict | None = None) -> Iterator[None]:
-    """Give each strategy of both enemies a few thousand steps. The verdicts are cached only in `verdicts`.
+    """Give each strategy of the simulator a few thousand steps. The verdicts are cached only in `verdicts`.
 
     It can decorate a test. Unlike the fixture `short_attacks`, it also works in a script that a test starts.
     """
     with (
         patch.multiple(schedule, **_STEPS),
-        patch.multiple(attacker, **_SLOWER_STEPS),
-        patch.object(simulator, "BATCH", _STEPS["GLANCE_STEPS"]),
         patch.object(rulings, "_searched", {} if verdicts is None else verdicts),
         cores(1),
     ):

@@ -58,7 +58,7 @@ def main(*extras: str) -> int:
     if failure := subprocess.call([*PIP, "-qq", "--no-deps", "--no-build-isolation", "-e", "."]):
         return failure
     if without_deno:
-        say("Installed without Deno. Blank pages will use a `deno` on the PATH, or else offer a slower enemy.")
+        say("Installed without Deno. Blank pages will use a `deno` on the PATH, or else only the exact search.")
     say("[3/3] Compiling, so that it starts quickly...")
     return subprocess.call(COMPILE_LIBRARIES)
 

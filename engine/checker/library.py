@@ -7,7 +7,6 @@ from functools import partial
 from itertools import chain, islice
 from typing import Any, Final
 
-from engine.checker._releases import EARLIER_SEALING
 from engine.checker.parse._changes import Extend
 from engine.checker.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
 from engine.checker.seals import MAX_SEALED, Seal, sealer
@@ -27,6 +26,9 @@ TYPES: Final[Mapping[str, type]] = {
 }  # fmt: skip
 """The type names that `isinstance` accepts, each with the immutable type that represents it."""
 _NUMBER_TOO_LARGE: Final = f"a number grows beyond {MAX_NUMBER:,}: keep it smaller"
+
+EARLIER_SEALING: Final = {"seal": "seal, with sets as lists", "sealer": "sealer, with sets as lists"}
+"""The names that `seal` and `sealer` have in a checked tree of the old syntax."""
 
 
 class Misuse(Exception):

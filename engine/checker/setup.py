@@ -5,7 +5,6 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, NamedTuple
 
 from engine.cached import cached_property
-from engine.checker._releases import CURRENT, Release
 from engine.checker.parse.syntax import Code
 
 START: Final = "start"
@@ -311,7 +310,6 @@ class Setup:
         links: each process of a typed protocol that cannot write to everybody -> those that it can write to.
         replays: whether a traitor can resend any message that he has received, even one without `SEALS`.
         drops_bad_lies: whether a traitor's message has no effect at all if its handler raises an error.
-        release: the release whose rules read, run and attack a typed protocol.
     """
 
     cast: Mapping[str, str]
@@ -345,7 +343,6 @@ class Setup:
     provable: bool = True
     links: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     drops_bad_lies: bool = False
-    release: Release = CURRENT
     replays: bool = False
 
     def __post_init__(self) -> None:

@@ -22,7 +22,6 @@ from levels.format.level import Level
 from levels.io.errors import LevelErrors
 from levels.io.sanitize import clean
 from levels.key_text import KeyText
-from levels.page._judging.enemies import is_stand_in
 from levels.phrases import count
 from levels.player_data.home import Home
 from levels.player_data.outputs import Outputs
@@ -89,8 +88,13 @@ class Attempt:
     stages: int = 0
     stage_stars: tuple[int, ...] = ()
     wins: tuple[NightWin, ...] | None = None
-    _has_slower_win: bool = False
     _graded: graded.Attempt | None = field(default=None, compare=False, repr=False)
+
+    @property
+    def recorded_stars(self) -> int:
+        """The stars that the game showed, which today's judge may not confirm."""
+        ends = (move for move in self.transcript.moves if move["move"] == "end" and move["won"])
+        return max((move["stars"] for move in ends), default=0)
 
     @property
     def told(self) -> str:
@@ -152,7 +156,9 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     none = {id: "has changed since you played it" if id in earlier else "not started" for id in attempts}
     also = {each.transcript.header.level: "; your work on the earlier version is included" for each in outdated}
     results = tuple(
-        f"{pack.level(id).title}: {none[id] if attempt is None else _told(pack, *marks[id])}" + also.get(id, "")
+        f"{pack.level(id).title}: {none[id] if attempt is None else _told(pack, *marks[id])}"
+        + _unconfirmed_note(pack.level(id), replayed[id])
+        + also.get(id, "")
         for id, attempt in attempts.items()
     )
     message = f"{named}: {count(len(started), 'attempt')} at {pack.title}{by_student}. Submit this file."
@@ -205,16 +211,28 @@ def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
     elif has_attack(level := pack.level(attempt.level)) and attempt.wins is not None:
         told = told if attempt.solved else progress_text(level, attempt.wins)
         parts = f" ({parts_text(pack.night_marks(level.id, attempt.wins))})"
-    if any(each._has_slower_win for each in sources):
-        parts += ", but against the slower enemy: grading uses the usual one, and may give fewer"
     return f"{told}, {out_of(mark.points, pack.max_points_of(attempt.level))} points{parts}"
+
+
+def _unconfirmed(level: Level, every: Sequence[Attempt]) -> list[Attempt]:
+    """The attempt at a blank page that recorded the most stars, if no replay gives as many."""
+    best = max(every, key=lambda each: each.recorded_stars, default=None) if level.is_page else None
+    return [best] if best and all(best.recorded_stars > each.stars for each in every) else []
+
+
+def _unconfirmed_note(level: Level, every: Sequence[Attempt]) -> str:
+    return "".join(
+        f"; your game recorded {count(each.recorded_stars, 'star')}, which cannot be confirmed here. "
+        "If grading does not confirm that either, your lecturer decides"
+        for each in _unconfirmed(level, every)
+    )
 
 
 def _to_export(pack: Pack, every: Sequence[Attempt], sources: Sequence[Attempt]) -> Sequence[Attempt]:
     level = pack.level(every[0].transcript.header.level)
     if level.exam or not PackFormat(pack.format).is_separate:
-        return sources
-    needed = *sources, _best(level, every)
+        return [*sources, *(each for each in _unconfirmed(level, every) if each not in sources)]
+    needed = *sources, _best(level, every), *_unconfirmed(level, every)
     return [each for at, each in enumerate(every) if each in needed or at >= len(every) - MAX_ATTEMPTS]
 
 
@@ -280,8 +298,6 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
         return None
     began, seconds = transcript.header.began, transcript.times[-1] if transcript.times else None
     result = with_result(graded.Attempt(level.id, "ok", "", began=began, seconds=seconds), replayed)
-    winners = replayed.match.run.now.winners if level.is_page else ()
-    is_slower = any(is_stand_in(each.enemy, each.page) for each in winners)
     reached = (getattr(replayed.match, "stage", 0), len(transcript.moves))
     ended = bool(transcript.moves) and transcript.moves[-1]["move"] == "end"
     skipped = level.first_stage
@@ -295,7 +311,6 @@ def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
         max(0, result.stages - skipped),
         result.stage_stars[skipped:],
         result.wins,
-        is_slower,
         result,
     )
 

@@ -16,9 +16,8 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, PlainValidator, ValidationInfo, model_validator
 
-from engine.checker._releases import Release
 from engine.machine import LEVEL_RULES
-from levels._formats import NEWEST_PACK, UPGRADED_RELEASES, PackFormat
+from levels._formats import NEWEST_PACK, PackFormat
 from levels.classroom._attack_marks import has_attack, has_fix, part_marks, weight_problems
 from levels.classroom.archive import is_archive, text_files
 from levels.classroom.clock import (
@@ -223,7 +222,7 @@ class Pack(campaign.Pack):
         self.digest = digest_of(self.id, self.levels)
 
     def _for_play(self, level: Level) -> Level:
-        level, dealer = self.with_proof_rule(level.as_homework()), self.id if self._format.is_separate else ""
+        level, dealer = self.with_scheme(level.as_homework()), self.id if self._format.is_separate else ""
         if level.has_nights:
             level = replace(level, counts_lines=self._format.marks_each_night and not level.counts_tricks)
         if self._format.marks_each_night:
@@ -237,28 +236,19 @@ class Pack(campaign.Pack):
         deal = deal_of(dealer, self.student) if dealer and self.student else 0
         return replace(level.with_deal(deal), dealer=dealer, move_hints=self.move_hints)
 
-    def with_proof_rule(self, level: Level) -> Level:
-        """Any version of a level, with this pack's enemy, and its rule on protocols that are only tested."""
+    def with_scheme(self, level: Level) -> Level:
+        """Any version of a level, with this pack's rules on par, and on protocols that are only tested."""
         if not level.is_page:
             return level
-        from levels.page.proofs import with_current_playbook, with_proof_rule
+        from levels.page.proofs import with_current_attacks, with_scheme
 
         if self.single:
-            return with_proof_rule(level, "optional")
-        if not self._format.accepts_tests:
-            return with_proof_rule(with_current_playbook(level), "to win", "python", self._releases)
+            return with_scheme(level, "optional")
+        if self.upgraded or not self._format.has_edge_cases:
+            level = with_current_attacks(level)
         rule: ProofRule = "required" if self.needs_proof else "optional"
-        return with_proof_rule(
-            level,
-            rule,
-            "compiled" if self._format.has_compiled_enemy and not self.upgraded else "python",
-            self._releases,
-        )
-
-    @property
-    def _releases(self) -> tuple[Release, ...]:
-        """The releases whose rules count on its pages, newest first."""
-        return UPGRADED_RELEASES if self.upgraded else self._format.releases
+        has_par = self._format.has_par and not self.upgraded
+        return with_scheme(level, rule if self._format.accepts_tests else "to win", has_par)
 
     @property
     def _format(self) -> PackFormat:
@@ -456,7 +446,6 @@ def _unwinnable_pages(tables: PackTables, levels: Iterable[Level]) -> Iterator[P
         from levels.format.page.page import page_of  # Only packs with pages need the checker.
 
         if has_attack(level) and (tables.upgraded or not PackFormat(tables.format).marks_attacks):
-            # Such packs use the slower enemy, which `check` has not tried on the flaw.
             key, fix = (
                 ("upgraded", "set it in a new pack")
                 if tables.upgraded

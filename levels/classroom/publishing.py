@@ -6,7 +6,6 @@ from io import BytesIO
 from pathlib import Path
 from typing import Final
 
-from engine.checker._releases import CURRENT
 from levels._formats import NEWEST_PACK, PackFormat
 from levels.cards.orders_code import is_built_in
 from levels.classroom._attack_marks import has_attack, has_fix
@@ -68,15 +67,6 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
     if not format.accepts_tests and (ids := [level.id for level in pack.levels if has_fix(level)]):
         yield (
             f"in format {pack.format}, a protocol that is only tested does not win {join_words(ids)}. "
-            f"For new homework, write format = {NEWEST_PACK} in {PACK_FILE}"
-        )
-    elif CURRENT not in format.releases and (ids := [level.id for level in pack.levels if has_fix(level)]):
-        is_slower = pack.upgraded or not format.has_compiled_enemy
-        enemy = (
-            "slower enemy of version 0.5.0" if is_slower else f"weaker enemy of version {format.releases[0]}"
-        )
-        yield (
-            f"in format {pack.format}, the {enemy} judges {join_words(ids)}. "
             f"For new homework, write format = {NEWEST_PACK} in {PACK_FILE}"
         )
     if earlier_releases and (ids := [level.id for level in pack.levels if is_newer(level.data)]):

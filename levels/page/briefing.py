@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Final, NamedTuple
 
 from engine.checker.replay._harassment import MAX_WAITS
@@ -240,7 +239,7 @@ def _crash_rule(page: Page) -> Iterator[str]:
 
 def _service_rules(page: Page, service: Service) -> Iterator[str]:
     words, role = page.file.words, service.role
-    has_bursts = any(allows_bursts(replace(each.setups[0], release=page.release)) for each in page.weathers)
+    has_bursts = any(allows_bursts(each.setups[0]) for each in page.weathers)
     clients = max([len(service.requests), *(each.clients or 0 for each in page.file.edge_case)])
     yield (
         f"{upper(words.enemy)} attacks with random runs, with up to {clients} clients in each, "

@@ -23,7 +23,8 @@ def caveats(ruling: Ruling) -> Iterator[str]:
     if ruling.verdict.holds and any(each.bounds for each in survived):
         yield "Only some of the runs were checked for getting stuck."
     if ruling.verdict.holds and any(each.enemy.lies and each.provable for each in survived):
-        yield "A proof covers only a finite set of lies. Others were tried at random."
+        others = "" if ruling.no_simulator else " Others were tried at random."
+        yield f"A proof covers only a finite set of lies.{others}"
     if ruling.verdict.holds and any(map(_watches_deaths, survived)):
         yield "After a death, goals were checked only between handlers, and not between the deeds of one."
 

@@ -22,7 +22,7 @@ from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.finale import blocking_runs, finale_run
 from levels.page.odd_deeds import goal_errors
-from levels.page.rulings import Ruling, name_for, rule, tidied
+from levels.page.rulings import Ruling, final, name_for, rule, tidied
 from levels.stage.turns import Stopped
 
 
@@ -45,6 +45,8 @@ def summary(ruling: Ruling) -> str:
         return f"has a mistake on line {ruling.mistake and ruling.mistake.line}: {ruling.mistake}"
     if attack := ruling.verdict.attack:
         return f"fails in “{ruling.weather.title}”: {Narrator(ruling.page, Story(ruling.program, attack)).text}"
+    if ruling.undecided:
+        return f"is undecided in “{ruling.undecided[0].title}”"
     if not ruling.tested:
         return "wins" if ruling.verdict.holds else "has no verdict"
     tested = f"is only tested in “{ruling.tested[0].title}”"
@@ -56,7 +58,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
 
     Raises `Stopped` if the limits cancel a search, with a `Problem` that says which.
     """
-    if page.release.checks_name_clashes and (clashes := list(name_clashes(page.file))):
+    if clashes := list(name_clashes(page.file)):
         yield from clashes
         return
     if page.target:
@@ -64,15 +66,14 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
         if not page.target.table.fix:
             return
     with _searching(page, ("page", "starter"), "the starter"):
-        starter, rulings = rule(page, tidied(page.file.page.starter), limits), []
+        starter, rulings = final(rule(page, tidied(page.file.page.starter), limits)), []
     for at, table in enumerate(page.file.protocol):
         with _searching(page, ("protocol", at, "text"), _described(page, at)):
-            rulings.append(rule(page, tidied(table.text), limits))
+            rulings.append(final(rule(page, tidied(table.text), limits)))
     every = [starter, *rulings]
     errors = [each.verdict.error for each in every if each.verdict.error]
-    if page.release.checks_goals_and_cheats:
-        errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
-        errors += _name_errors(page, rulings)
+    errors += goal_errors(page, filter(None, (each.verdict.attack or each.calm for each in every)))
+    errors += _name_errors(page, rulings)
     if errors:
         yield from map(problem_of, {each.origin: each for each in reversed(errors)}.values())
         return
@@ -86,8 +87,7 @@ def problems_of(page: Page, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[P
                 ("protocol", at, "text"), f"this protocol should {expected}, but it {summary(ruling)}"
             )
     solutions = [each.program for each in rulings if each.verdict.holds and each.program]
-    if page.release.checks_goals_and_cheats:
-        yield from _cheat_problems(page, solutions, limits)
+    yield from _cheat_problems(page, solutions, limits)
     if not page.solutions:
         yield Problem(("page",), "nothing shows that this page can be won: add a [[protocol]] that wins")
     if winners := [each for each in rulings if each.verdict.holds]:
@@ -119,7 +119,7 @@ def _cheat_problems(page: Page, solutions: Sequence[Program], limits: SearchLimi
     runs = calm_runs(page, solutions)
     for what, text, remedy in cheats(page, solutions, runs):
         with _searching(page, ("goals",), f"a usual cheat ({what.rstrip(',')})"):
-            ruling = rule(page, tidied(text), limits, rough=True)
+            ruling = final(rule(page, tidied(text), limits, rough=True))
         if ruling.verdict.holds:
             yield WinningCheat(("goals",), f"{what} wins: {remedy}", protocol=ruling.text.strip())
             break

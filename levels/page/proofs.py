@@ -13,13 +13,10 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
-from engine.checker._releases import Release
-from engine.checker._simulator.attacker import EnemyKind
 from engine.checker.search.verdicts import Result, Verdict
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.page.page import Page, PageTask, ProofRule, page_of
-from levels.page._judging.par import without_par
 
 RULE_TEXTS: Final[dict[ProofRule, str]] = {
     "required": "This homework needs proofs: a weather that is only tested earns no points, and no win.",
@@ -27,36 +24,25 @@ RULE_TEXTS: Final[dict[ProofRule, str]] = {
 }
 
 
-def with_proof_rule(
-    level: Level,
-    rule: ProofRule,
-    enemy: EnemyKind | None = None,
-    releases: tuple[Release, ...] = Page.releases,
-) -> Level:
-    if not level.is_page:
+def with_scheme(level: Level, rule: ProofRule, has_par: bool = True) -> Level:
+    """A level under the parts of a pack's marking scheme that concern pages."""
+    if not level.is_page or ((page := page_of(level)).proofs, page.has_par) == (rule, has_par):
         return level
-    page = page_of(level)
-    if (page.proofs, page.enemy, page.releases) == (rule, enemy, releases):
-        return level
-    if not releases[0].has_edge_cases and (not page.target or page.target.table.fix):
-        # Edge cases and par do not count then, and an earlier release would reject a student's copy with them.
-        data = {key: each for key, each in without_par(level.data).items() if key != "edge_case"}
-        if page.target:  # It would also reject these texts.
-            data["attack"] = {key: e for key, e in data["attack"].items() if key not in ("so_far", "prompt")}
-        level = replace(level, data=data)
-    return _with_page(level, replace(page, proofs=rule, enemy=enemy, releases=releases))
+    return _with_page(level, replace(page, proofs=rule, has_par=has_par))
 
 
-def with_current_playbook(level: Level) -> Level:
-    """Gives a copy of a built-in page the campaign's playbook, if it has none and the same rules."""
+def with_current_attacks(level: Level) -> Level:
+    """Gives an old copy of a built-in page the campaign's playbook and edge cases, if it lacks either."""
     page, campaign = page_of(level), shipped()
-    if page.file.simulation.plays or not campaign.has(level.id) or not campaign.level(level.id).is_page:
+    if not campaign.has(level.id) or not campaign.level(level.id).is_page:
         return level
-    current = page_of(campaign.level(level.id))
-    if current.digest != page.digest or not current.file.simulation.plays:
+    own, file = page.file, (current := page_of(campaign.level(level.id))).file
+    is_weaker = (file.simulation.plays and not own.simulation.plays) or (file.edge_case and not own.edge_case)
+    if current.digest != page.digest or not is_weaker:
         return level
-    pairs = zip(page.weathers, current.weathers, strict=True)
-    return _with_page(level, replace(page, weathers=tuple(replace(a, setups=b.setups) for a, b in pairs)))
+    weathers = tuple(replace(a, setups=b.setups) for a, b in zip(page.weathers, current.weathers, strict=True))
+    own = own.model_copy(update={"edge_case": file.edge_case})
+    return _with_page(level, replace(page, file=own, weathers=weathers, scored=current.scored))
 
 
 def _with_page(level: Level, page: Page) -> Level:
@@ -78,7 +64,8 @@ def under_rule(rule: ProofRule, passed: int, verdict: Verdict) -> tuple[int, Ver
 
 def weathers_earned(rule: ProofRule, passed: int, verdict: Verdict) -> int:
     """How many of the `passed` weathers earn points."""
-    return _proved(verdict.results) if rule == "required" else passed
+    needs_proof = rule == "required" or "undecided" in verdict.results
+    return _proved(verdict.results) if needs_proof else passed
 
 
 def _proved(results: Sequence[Result]) -> int:

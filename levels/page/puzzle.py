@@ -2,22 +2,19 @@
 
 import hashlib
 import re
+from dataclasses import replace
 from typing import Any, Final
 
-from engine.checker._releases import Release
-from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
+from engine.checker.setup import Setup
 from levels.cards.puzzle import NoPuzzleError, attack_par, puzzle_head
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.format.page._puzzle_release import puzzle_release
-from levels.format.page.page import page_of
+from levels.format.page._old_syntax import needs_old_syntax
+from levels.format.page.page import Page, page_of
 from levels.io.toml_text import toml_text
-from levels.page._judging.earlier_rules import under_release
-from levels.page._judging.enemies import slower_enemy
-from levels.page._judging.par import without_par
 from levels.page.certify import level_mistake
 from levels.page.rulings import Ruling, rule, tidied, without_comments
 
@@ -69,18 +66,13 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
     attack. Raises `NoPuzzleError`.
     """
     page, text = page_of(level), shared_text(text)
-    if not puzzle_release(text, page.scored, page.public).has_python_semantics:
-        page = under_release(page, Release.V0_5)
-    elif page.file.edge_case:  # A puzzle can have only the usual inputs.
-        page = under_release(page, Release.V0_6)
-    with slower_enemy():  # It goes first, so that a code gives the same puzzle as in earlier releases.
+    page = replace(_without_edge_cases(page), old_syntax=needs_old_syntax(text, page.scored, page.public))
+    # The exact search goes first, so that a code gives the same puzzle with and without Deno.
+    if not (ruling := rule(page, text, exact=True)).verdict.attack:
         ruling = rule(page, text)
-    if ruling.verdict.holds:
-        try:
-            ruling = rule(page, text)
-        except EnemyUnavailableError as error:
-            why = "only the usual enemy may break this protocol, and it cannot run"
-            raise NoPuzzleError(f"{why}. {error.in_one_line.rstrip('.')}") from None
+    if not (ruling.verdict.attack or ruling.is_final):
+        why = "only the simulator may break this protocol, and it cannot run"
+        raise NoPuzzleError(f"{why}. {ruling.no_simulator.rstrip('.')}")
     if why := why_no_puzzle(ruling):
         raise NoPuzzleError(why)
     assert ruling.verdict.attack is not None
@@ -95,11 +87,23 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
     digest = hashlib.sha256(repr((level.play_digest, text)).encode()).hexdigest()
     file = {
         **puzzle_head(level, digest, title, f"From “{level.title}”.", "this protocol"),
-        **without_par({key: level.data[key] for key in _COPIED if key in level.data}),
+        **{key: level.data[key] for key in _COPIED if key in level.data},
         "page": {**{key: each for key, each in level.data["page"].items() if key != "cards"}, "starter": ""},
         "night": [table],
     }
+    if "records" in file:
+        file["records"] = {key: each for key, each in file["records"].items() if key != "par"}
     [night] = nights_of(loads(toml_text(file)))
     if (par := attack_par(night, night.solution, MAX_PAR)).tricks > MAX_PAR:
         raise NoPuzzleError(f"the known attack takes more than the {MAX_PAR} tricks that a puzzle may take")
     return {**file, "night": [{**table, "par": par.tricks, "proven": par.proven}]}
+
+
+def _without_edge_cases(page: Page) -> Page:
+    """A puzzle can have only the usual inputs."""
+
+    def usual(setup: Setup) -> Setup:
+        return replace(setup, simulation=replace(setup.simulation, edge_cases=()))
+
+    weathers = tuple(replace(each, setups=tuple(map(usual, each.setups))) for each in page.weathers)
+    return replace(page, file=page.file.model_copy(update={"edge_case": ()}), weathers=weathers)

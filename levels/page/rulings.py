@@ -12,8 +12,7 @@ from itertools import chain, groupby
 from typing import Any, Final
 from unicodedata import category
 
-from engine.checker._releases import Release
-from engine.checker._simulator.attacker import EnemyKind
+from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.parse.outline import MAX_CHARACTERS
 from engine.checker.parse.program import Program, program_of
 from engine.checker.parse.syntax import CodeError
@@ -30,6 +29,7 @@ from engine.checker.search.costs import (
     service_cost,
 )
 from engine.checker.search.driver import Options, check
+from engine.checker.search.fault_models import outgrows_proofs
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Result, Verdict
@@ -45,7 +45,6 @@ from levels.format.verdict_store import VerdictStore
 from levels.io.errors import LevelError, LevelErrors
 from levels.io.sanitize import clean
 from levels.page._attack.hidden_flaws import hidden_flaw
-from levels.page._judging.enemies import ON_PROGRESS, enemy_of
 from levels.page._judging.line_ranks import with_lines, with_ranks
 from levels.page._judging.too_expensive import require_enough_steps
 from levels.page._notes.unsupported import unsupported_in, with_block
@@ -66,7 +65,10 @@ _COMMENT: Final = re.compile(
 _searched: dict[str, Any] = {}
 """The results of this process's own searches, as data."""
 
-_ON_RESULT: ContextVar[Callable[[int, Result], None] | None] = ContextVar("on_result", default=None)
+_LISTENER: Final[ContextVar[Options | None]] = ContextVar("listener", default=None)
+"""Options that have only the callbacks."""
+
+ASKED_FOR_EXACT: Final = "To use the simulator too, omit --slower-enemy. It needs Deno: `pip install deno`."
 
 
 @dataclass(frozen=True, eq=False)
@@ -82,7 +84,8 @@ class Ruling:
         setups: the situations of all weathers, with its program.
         effort: see `Options`. Stars and marks use only 1.
         own_scores: for the measures that the level defines.
-        enemy, full_proof: see `Options`.
+        full_proof: see `Options`.
+        no_simulator: why only the exact search ran, and the remedy; "" if the simulator ran too.
         follows_win: whether it comes from the search for a proof after a tested win.
     """
 
@@ -99,7 +102,7 @@ class Ruling:
     keeps_sending: bool = False
     effort: int = 1
     own_scores: Mapping[str, int] = field(default_factory=dict)
-    enemy: EnemyKind = "compiled"
+    no_simulator: str = ""
     full_proof: bool = True
     follows_win: bool = False
 
@@ -117,6 +120,17 @@ class Ruling:
     def tested(self) -> list[Weather]:
         """The weathers with neither a failing run nor a proof."""
         return [weather for weather, result in self.results.items() if result == "tested"]
+
+    @property
+    def undecided(self) -> list[Weather]:
+        """The weathers that the exact search could not settle without the simulator."""
+        return [weather for weather, result in self.results.items() if result == "undecided"]
+
+    @property
+    def is_final(self) -> bool:
+        """Whether the simulator has run, or could find nothing that the exact search has not."""
+        survived = (each.setups[0] for each in self.page.weathers[: self.passed])
+        return not self.no_simulator or not (self.undecided or any(map(outgrows_proofs, survived)))
 
     @property
     def lacks_proof(self) -> bool:
@@ -214,7 +228,7 @@ def without_comments(text: str) -> str:
 def read(page: Page, text: str) -> Program:
     """Parse and check a protocol for a page. Raises `CodeError`."""
     try:
-        return program_of(text, replace(page.scored, release=page.release), page.public)
+        return program_of(text, page.scored, page.public, old_syntax=page.old_syntax)
     except CodeError as error:
         for first in [] if error.origin else unsupported_in(page, text)[:1]:
             if (first.line, str(first)) != (error.line, str(error)):
@@ -232,13 +246,13 @@ def fingerprint(program: Program) -> str:
 
 
 @contextmanager
-def reporting(on_result: Callable[[int, Result], None]) -> Iterator[None]:
-    """Report each weather's result to a callback within this block and thread, even from inside a move."""
-    token = _ON_RESULT.set(on_result)
+def reporting(on_result: Callable[[int, Result], None], on_progress: Callable[[float], None]) -> Iterator[None]:
+    """Report every search within this block and thread, even from inside a move. See `Options`."""
+    token = _LISTENER.set(Options(on_result=on_result, on_progress=on_progress))
     try:
         yield
     finally:
-        _ON_RESULT.reset(token)
+        _LISTENER.reset(token)
 
 
 def rule(
@@ -250,43 +264,60 @@ def rule(
     effort: int = 1,
     *,
     full_proof: bool = True,
+    exact: bool = False,
 ) -> Ruling:
     """Judge a protocol: parse it, search each of the page's fault models for a failing run, and score a win.
 
     `text` must be `tidied`. An error in it, or in the level's code, is returned in the ruling. Verdicts are
     cached in memory, and in the `store` if there is one. If `rough`, a failing run need not be short.
 
-    Stars and marks do without the `full_proof`. The slower enemy and a page that needs proofs always have it.
+    Stars and marks do without the `full_proof`, unless the page needs proofs. If `exact`, or if the simulator
+    cannot run, only the exact search does.
 
-    Raises `Stopped` if cancelled, with the number of the weather if a search was in one.
+    Raises `Stopped` if cancelled, with the number of the weather if a search was in one. A longer attack raises
+    `EnemyUnavailableError` without the simulator.
     """
+    needs_proof, no_simulator = page.proofs != "optional", ASKED_FOR_EXACT
+    options = replace(_LISTENER.get() or Options(), effort=effort, needs_proof=needs_proof, shortens=not rough)
     try:
-        program = read(page, text)
-        weathers = [situations(program, each.setups) for each in page.weathers]
-        enemy, needs_proof = enemy_of(page), page.proofs != "optional"
-        options = Options(
-            effort=effort,
-            needs_proof=needs_proof,
-            shortens=not rough,
-            on_result=_ON_RESULT.get(),
-            enemy=enemy,
-            full_proof=full_proof or needs_proof or enemy == "python",
-            on_progress=ON_PROGRESS.get(),
-            release=page.release,
-        )
-        passed, found = under_rule(page.proofs, *_judged(page, program, weathers, limits, store, options))
-        if found.error:
-            raise found.error
-        require_enough_steps(found, weathers, options)
-        if page.target and found.holds and "tested" in found.results:
-            starter, fix = map(without_comments, (page.target.starter.text, text))
-            if hidden := hidden_flaw(starter, fix, found.never_ran):
-                raise hidden
-        ruling = Ruling(page, text, program, None, passed, found, setups=tuple(chain(*weathers)), effort=effort)
-        ruling = replace(ruling, enemy=enemy, full_proof=options.full_proof)
-        return _with_cost(ruling, program) if found.holds else ruling
+        if not exact:
+            try:
+                return _ruling(
+                    page, text, limits, store, replace(options, full_proof=full_proof or needs_proof)
+                )
+            except EnemyUnavailableError as error:
+                if effort > 1:
+                    raise
+                no_simulator = error.in_one_line
+        ruling = _ruling(page, text, limits, store, replace(options, exact=True))
+        return replace(ruling, no_simulator=no_simulator)
     except CodeError as error:
         return _rejected(page, text, error)
+
+
+def final(ruling: Ruling) -> Ruling:
+    """A ruling that a mark or a check can rest on. Raises `EnemyUnavailableError` for any other."""
+    if not ruling.is_final:
+        raise EnemyUnavailableError(ruling.no_simulator)
+    return ruling
+
+
+def _ruling(
+    page: Page, text: str, limits: SearchLimits, store: VerdictStore | None, options: Options
+) -> Ruling:
+    program = read(page, text)
+    weathers = [situations(program, each.setups) for each in page.weathers]
+    passed, found = under_rule(page.proofs, *_judged(page, program, weathers, limits, store, options))
+    if found.error:
+        raise found.error
+    require_enough_steps(found, weathers)
+    if page.target and found.holds and "tested" in found.results:
+        starter, fix = map(without_comments, (page.target.starter.text, text))
+        if hidden := hidden_flaw(starter, fix, found.never_ran):
+            raise hidden
+    ruling = Ruling(page, text, program, None, passed, found, setups=tuple(chain(*weathers)))
+    ruling = replace(ruling, effort=options.effort, full_proof=options.full_proof)
+    return _with_cost(ruling, program) if found.holds else ruling
 
 
 def _rejected(page: Page, text: str, error: CodeError) -> Ruling:
@@ -332,13 +363,15 @@ def rule_file(
     *,
     full_proof: bool = True,
     store: VerdictStore | None = None,
+    exact: bool = False,
 ) -> Ruling:
     """Read a protocol from a file, and judge it with `rule`.
 
     Raises `LevelErrors` for a mistake in the code (an `ErrorInRun` if a run causes it), or `Stopped`.
     """
     text = read_text(file)
-    ruling = rule(page, tidied("\n".join(text.lines)), limits, store, effort=effort, full_proof=full_proof)
+    code = tidied("\n".join(text.lines))
+    ruling = rule(page, code, limits, store, effort=effort, full_proof=full_proof, exact=exact)
     if error := ruling.error:
         errors = [
             replace(each, message="\n".join(with_block(mistake)) or each.message)
@@ -388,23 +421,19 @@ def _judged(
     return result
 
 
-_FIRST_CACHED: Final = Release.V0_6
-"""The release whose cache keys do not name it."""
-
-
 def _cache_key(
     page: Page, program: Program, simulation: Simulation, limits: SearchLimits, options: Options
 ) -> str:
-    """The cache key of a verdict, which covers all that it depends on.
-
-    Keep each release's keys as they were, or its wins are searched again.
-    """
-    asked = f"{limits.states} {options.effort} {options.needs_proof} {options.shortens}"
-    asked += f" {options.enemy} {options.full_proof}"
-    outside_digest: tuple[object, ...] = simulation.playbook, brief(simulation.inputs)
-    if options.release is not _FIRST_CACHED:
-        asked += f" {options.release}"
-        outside_digest += (page.file.edge_case,)
+    """The cache key of a verdict, which covers all that it depends on."""
+    asked = (
+        limits.states,
+        options.effort,
+        options.needs_proof,
+        options.shortens,
+        options.exact,
+        options.full_proof,
+    )
+    outside_digest = simulation.playbook, brief(simulation.inputs), page.file.edge_case
     attacks = hashlib.sha256(repr(outside_digest).encode()).hexdigest()[:16]
     return f"{page.digest} {attacks} {asked} {fingerprint(program)}"
 

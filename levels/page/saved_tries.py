@@ -1,7 +1,6 @@
 """Saves the failing run of a try in its transcript, and replays it. See `docs/reference/files.md`.
 
-Earlier releases reject unknown moves and keys, and an autograder may contain such a release. So the run is a
-comment: after the try, its text is written again, with one more line.
+The run is a comment: after the try, its text is written again, with one more line.
 """
 
 import json
@@ -17,10 +16,9 @@ from engine.checker.world.trace import Trace, calm_move
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 from levels.page._attack.progress import is_attack
-from levels.page._judging.earlier_rules import earlier_pages
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
-from levels.page.proofs import under_rule
+from levels.page.proofs import under_rule, weathers_earned
 from levels.page.rulings import Ruling, read, tidied
 
 _COMMENT: Final = "\n# saved result: "
@@ -40,10 +38,6 @@ class SavedTry:
     text: str
     result: str = ""
     stars: int = 0
-
-    @property
-    def claims_win(self) -> bool:
-        return bool(self.stars) and not self.result
 
 
 def text_with_result(ruling: Ruling) -> str:
@@ -78,20 +72,33 @@ def saved_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[Save
         yield last
 
 
+def starred_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[SavedTry]:
+    """The tries after which a transcript records a new star."""
+    stars = 0
+    for each in saved_tries(page, moves):
+        if each.stars > stars:
+            stars = each.stars
+            yield each
+
+
+def saved_weathers(page: Page, saved: SavedTry) -> int:
+    """How many weathers a failed try earned, according to its saved result alone."""
+    try:
+        data = json.loads(saved.result)
+        verdict, passed = Verdict(False, 0, results=tuple(data.get("results", ()))), int(data["passed"])
+    except (AttributeError, LookupError, TypeError, ValueError, OverflowError, RecursionError):
+        return 0
+    return min(weathers_earned(page.proofs, passed, verdict), len(page.weathers) - 1)
+
+
 def saved_ruling(page: Page, saved: SavedTry) -> Ruling | None:
     """The saved failure, with its run replayed. None if there is none, or the run does not fail.
 
     It is never a win. That the protocol survives the weathers before the run's, and whether they are
-    proved, is only the file's claim. A run that today's rules cannot replay is replayed under earlier ones.
+    proved, is only the file's claim.
     """
     if not saved.result:
         return None
-    # A try that only lacked a proof must not count as failed where the page needs none.
-    pages = page, *(each for each in earlier_pages(page) if each.proofs == page.proofs)
-    return next(filter(None, (_saved_under(each, saved) for each in pages)), None)
-
-
-def _saved_under(page: Page, saved: SavedTry) -> Ruling | None:
     try:
         return _replayed(page, saved.text, json.loads(saved.result))
     except MemoryError:
@@ -122,7 +129,7 @@ def _is_consistent(page: Page, passed: int, verdict: Verdict) -> bool:
     results = verdict.results
     if verdict.attack:
         return "fails" not in results[:passed] and results[passed:] == ("fails",)
-    if "fails" in results or len(results) != len(page.weathers):
+    if "fails" in results or "undecided" in results or len(results) != len(page.weathers):
         return False
     return under_rule(page.proofs, len(results), replace(verdict, holds=True)) == (passed, verdict)
 

@@ -42,7 +42,7 @@ class Outputs:
                 self._say(clean(f"The earlier versions of {len(own)} files are kept in {folder}"))
             else:
                 for file, copy in own:
-                    edits = ". The new file does not have the edits made to it" * (file in self._edited)
+                    edits = ". The new file does not have the edits made to it" if file in self._edited else ""
                     self._say(clean(f"The earlier {file} is kept as {copy}{edits}"))
 
     def write(

@@ -43,11 +43,7 @@ class VerdictCache:
                     remove_quietly(file)
 
     def _file(self, key: str) -> Path:
-        return self._folder / f"{_digest(key)[:40]}-{engine_digest()[:20]}.json"
-
-
-def _digest(text: str) -> str:
-    return hashlib.sha256(text.encode()).hexdigest()
+        return self._folder / f"{hashlib.sha256(f'{engine_digest()} {key}'.encode()).hexdigest()}.json"
 
 
 def _read(file: Path) -> Any:

@@ -11,14 +11,13 @@ from levels.format.verdict_store import VerdictStore
 from levels.page._judging.late_proofs import with_cached_proof
 from levels.page._notes.inputs import proved_label
 from levels.page.rulings import Ruling, scores_if_won
-from levels.page.saved_tries import saved_tries
-from levels.player_data._earlier_verdicts import across_updates
+from levels.page.saved_tries import saved_tries, starred_tries
 from levels.player_data.progress import GameSummary
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcript
-from levels.session._saved_wins import Results, saved_wins
 from levels.session.move_rules import Refused
 from levels.session.opening import level_for_transcript, replay
 from levels.session.position import Position
+from levels.session.saved_runs import Results
 from levels.stage.job_limits import job_limits
 from levels.stage.known_results import KnownResult
 from levels.stage.turns import Stopped
@@ -29,17 +28,8 @@ class Best(NamedTuple):
 
     scores: dict[str, int]
     verdict: Literal["proved", "tested", "unchecked"]
-
-    @property
-    def label(self) -> str:
-        """The verdict as a list shows it. A proof says how many inputs it covers."""
-        return self.verdict
-
-
-class _ProvedBest(Best):
-    """A released named tuple cannot gain a field, so the label is an attribute."""
-
-    label = ""
+    label: str
+    """The verdict as a list shows it. A proof says how many inputs it covers."""
 
 
 def best_scores(
@@ -47,7 +37,7 @@ def best_scores(
 ) -> Best | None:
     """None if no game replays to a win.
 
-    A verdict that `store` lacks, for every version, needs a search. If `limits` stop it, the result is
+    A verdict that `store` lacks needs a search. If `limits` stop it, the result is
     "unchecked", and has the scores of the tries that earned a star.
     """
     won = list(_won_games(level, games))
@@ -61,16 +51,15 @@ def best_scores(
                 winners += now.winners
                 attacks += [{"decisions": len(now.attack.best)}] if now.attack.best else []
     except Stopped:
-        return Best(_lowest(scores for game in won for scores in _starred_scores(*game)), "unchecked")
+        starred = (scores for game in won for scores in _starred_scores(*game))
+        return Best(_lowest(starred), "unchecked", "unchecked")
     if not winners:
         return None
-    winners = [with_cached_proof(each, across_updates(store)) for each in winners]
+    winners = [with_cached_proof(each, store) for each in winners]
     lowest, proved = _lowest(each.scores for each in winners), [each for each in winners if not each.tested]
     if not proved or _lowest(each.scores for each in proved) != lowest:
-        return Best(lowest | _lowest(attacks), "tested")
-    best = _ProvedBest(lowest | _lowest(attacks), "proved")
-    best.label = proved_label(min((each.page for each in proved), key=lambda page: page.release))
-    return best
+        return Best(lowest | _lowest(attacks), "tested", "tested")
+    return Best(lowest | _lowest(attacks), "proved", proved_label(proved[0].page))
 
 
 def _won_games(level: Level, games: Mapping[Path, GameSummary]) -> Iterator[tuple[Level, Transcript]]:
@@ -86,23 +75,18 @@ def _won_games(level: Level, games: Mapping[Path, GameSummary]) -> Iterator[tupl
 
 def _without_failures(level: Level, transcript: Transcript) -> Results:
     """The results of a game's tries. A saved failure has no score, so its run is not replayed."""
-    page, wins = page_of(level), saved_wins(level, transcript.moves, is_own=True, is_reopened=True)
+    page = page_of(level)
     failed = {each.at: each.text for each in saved_tries(page, transcript.moves) if each.result}
 
     def results(at: int, position: Position) -> KnownResult | None:
-        if at in failed:
-            return KnownResult(failed[at], Ruling(page, failed[at]))
-        return wins(at, position) if wins else None
+        return KnownResult(failed[at], Ruling(page, failed[at])) if at in failed else None
 
     return results
 
 
 def _starred_scores(level: Level, transcript: Transcript) -> Iterator[dict[str, int]]:
-    page, stars = page_of(level), 0
-    for each in saved_tries(page, transcript.moves):
-        if each.stars > stars:
-            stars = each.stars
-            yield scores_if_won(page, each.text)
+    page = page_of(level)
+    return (scores_if_won(page, each.text) for each in starred_tries(page, transcript.moves))
 
 
 def _lowest(all_scores: Iterable[Mapping[str, int]]) -> dict[str, int]:

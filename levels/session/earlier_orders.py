@@ -11,11 +11,10 @@ from levels.format.orders.night import Night
 from levels.format.page.page import Page
 from levels.player_data.home import Home
 from levels.player_data.transcript import TranscriptError, read_transcript
-from levels.session._saved_wins import replay_move
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.opening import level_for_transcript, with_verdicts
-from levels.session.saved_runs import saved_runs
+from levels.session.saved_runs import replay_move, saved_runs
 from levels.stage.job_limits import job_limits
 from levels.tasks.orders import StandingOrders
 
@@ -34,7 +33,7 @@ def won_orders(level: Level, home: Home, limits: SearchLimits = DEFAULT_LIMITS) 
     form, lines = with_verdicts(level_for_transcript(transcript.header, level), home.verdicts), list[str]()
     with job_limits(limits):
         session = LevelSession(form, transcript.header.seed, patience=limits)
-        results = saved_runs(form, transcript.moves, _is_reopened=True)
+        results = saved_runs(form, transcript.moves)
         for at, move in enumerate(transcript.moves):
             replay_move(session, at, move, results)
             task, is_won = session.playing.model, session.status in ("won", "between")

@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from engine.run import Run
-from levels.session._saved_wins import replay_move, saved_wins
 from levels.session.move_rules import Refused
 from levels.session.position import Position
 from levels.session.session import Record, Session
@@ -57,7 +56,7 @@ def replay_steps(match: Session, moves: Sequence[Record]) -> tuple[ReplayStep, .
         claim = at if at.claimant else None
         return ReplayStep(at.stage, at.run, dict(at.drafts), title, said, at.notes, dispatched, claim)
 
-    found, wins = [now("the beginning")], saved_wins(match.step.position.level, moves, is_own=True)
+    found = [now("the beginning")]
     for number, move in enumerate(moves, 1):
         name = move["move"]
         if name == "dispatch" and len(match.batch) > 1 and dict(match.drafts) != found[-1].drafts:
@@ -65,7 +64,7 @@ def replay_steps(match: Session, moves: Sequence[Record]) -> tuple[ReplayStep, .
             found.append(now("the draft", dispatched=False))
         before, stage, asked = match.run, match.stage, match.step.position.prediction
         try:
-            replay_move(match, number - 1, move, wins)
+            match.move(move)
         except Refused as refused:
             why = f"Move {number} of the file cannot be made: {refused}"
             found[-1] = replace(found[-1], said=f"{found[-1].said} {why}".strip())

@@ -17,14 +17,13 @@ from levels.format.play_id import new_play_id
 from levels.player_data.home import Home
 from levels.player_data.recorder import Busy, Recorder
 from levels.player_data.transcript import Header, Transcript, TranscriptError
-from levels.session._saved_wins import replay_move, saved_wins
 from levels.session.homework import _saved_moves, deal_of, had_help, hinted_stages
 from levels.session.level_cache import LevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
 from levels.session.moves import Helped, HintedBefore
 from levels.session.position import Position, Step
-from levels.session.saved_runs import Results, save_run, saved_runs
+from levels.session.saved_runs import Results, overturned_win, replay_move, save_run, saved_runs
 from levels.session.session import Session
 from levels.session.stars import Score
 from levels.stage.job_limits import job_limits
@@ -161,6 +160,7 @@ def resume(
     # Other predictions are not worth a notice.
     if play_digest(form.data, form.bet) != play_digest(level.data, level.bet):
         session.update_position(feedback=EARLIER)
+    session.overturned = overturned_win(session, transcript.moves)
     _carry_help(session, home)
     return session
 
@@ -183,7 +183,7 @@ def recording_session(make: Callable[[Write], C], recorder: Recorder, moves: Seq
 
     session = make(record)
     level = session.step.position.level
-    results = saved_runs(level, moves, _is_reopened=True) if level and moves else None
+    results = saved_runs(level, moves) if level and moves else None
     for at, move in enumerate(moves):
         replay_move(session, at, move, results)
     replaying = False
@@ -241,9 +241,9 @@ def level_for_transcript(header: Header, level: Level) -> Level:
         form = replace(form, counts_lines=RulesVersion(header.rules).scores_lines_and_tests)
     if level.is_page:
         from levels.format.page.page import page_of
-        from levels.page.proofs import with_proof_rule
+        from levels.page.proofs import with_scheme
 
-        form = with_proof_rule(form, _proof_rule(level), page_of(level).enemy, page_of(level).releases)
+        form = with_scheme(form, page_of(level).proofs, page_of(level).has_par)
     return form.as_homework() if level.homework or header.pack else form
 
 
@@ -333,7 +333,6 @@ def replay_session(
     transcript: Transcript, match: Session, watch: Watch | None = None, results: Results | None = None
 ) -> Replayed:
     """Replay a transcript in a new session, and compare the results."""
-    results = results or saved_wins(match.step.position.level, transcript.moves)
     line, why, whole = 0, "", True
     scores: list[Score] = []
     wins: list[tuple[int, Step, tuple[Score, ...]]] = []
@@ -357,7 +356,7 @@ def replay_session(
             end = _end_of(match)
             actual = (bool(end["won"]), int(end["stars"]))
             level = match.step.position.level
-            # On a blank page, a try that release 0.4.0 could not decide may win now, and add a star.
+            # On a blank page, a try that was undecided may win now, and add a star.
             has_gained = level is not None and level.is_page and stated[0] and stated < actual
             if stated != actual and not has_gained:
                 line, why = number, f"The file says {_end(*stated)}, but the result is {_end(*actual)}."

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from operator import attrgetter
 from threading import RLock
-from typing import Any, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from engine.configuration import Choice
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -21,6 +21,9 @@ from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.task import Repaired
 from levels.stage.tree import TimelineStep
 from levels.stage.turns import Turns
+
+if TYPE_CHECKING:
+    from levels.page.rulings import Ruling
 
 Record = Mapping[str, Any]
 _T = TypeVar("_T")
@@ -58,6 +61,8 @@ class Session:
     """
 
     step: Step
+    overturned: "Ruling | None" = None
+    """Of a resumed game: the ruling on a protocol that won when it was played, but no longer does."""
 
     def __init__(
         self,

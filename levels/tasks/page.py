@@ -21,7 +21,6 @@ from levels.format.verdict_store import VerdictStore
 from levels.io.problems import Problem
 from levels.page._attack.progress import AttackReplay, Progress, attack_text, is_attack
 from levels.page._attack.rematch import with_own_attack
-from levels.page._judging.enemies import enemy_of
 from levels.page._judging.par import par_of, reaches_par
 from levels.page.briefing import bounds
 from levels.page.certify import summary
@@ -77,7 +76,7 @@ class BlankPage(Task[PageState]):
 
     def __init__(self, page: Page, store: VerdictStore | None = None, rough: bool = False) -> None:
         self.page, self._store, self._rough = page, store, rough
-        self._rulings: dict[tuple[str, str], Ruling] = {}
+        self._last: Ruling | None = None
         self._program_key = lru_cache(maxsize=64)(fingerprint)
         self._summary = lru_cache(maxsize=1)(summary)
         self._attacks = AttackReplay(page.target) if page.target else None
@@ -96,12 +95,9 @@ class BlankPage(Task[PageState]):
         known: Ruling | None = known_result(text)
         if known:
             return known
-        key = text, enemy_of(self.page)
-        found = self._rulings.get(key) or rule(
-            self.page, text, limits, self._store, self._rough, full_proof=False
-        )
-        self._rulings = {key: found}
-        return found
+        if self._last is None or self._last.text != text:
+            self._last = rule(self.page, text, limits, self._store, self._rough, full_proof=False)
+        return self._last
 
     # The transition relation.
 

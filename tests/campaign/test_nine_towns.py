@@ -4,9 +4,9 @@ from functools import cache
 
 import pytest
 
-from engine.checker._earlier.enemy.simulator import Simulator
 from levels.page.live import storm_film
 from levels.page.rulings import read, rule, scores_if_won, tidied
+from tests.engine.checker.simulated import attacked_by
 from tests.levels.page.samples import page_for
 from tests.levels.page.sentences import assert_is_true
 from tui.view.page import run
@@ -78,12 +78,14 @@ def test_checking_one_town_at_a_time_gives_the_same_failures(start):
 @pytest.mark.soak
 def test_an_outage_in_which_one_town_hears_nothing_outlasts_a_rumour():
     program = read(PAGE, protocol("Rumour"))
-    assert Simulator(program.orders).outages(program.within(PAGE.weathers[1].setups[0]))
+    assert attacked_by("outages", program.orders, program.within(PAGE.weathers[1].setups[0]), steps=100_000)
 
 
 def test_a_long_silence_is_no_answer():
     program = read(PAGE, protocol("It takes a long silence"))
-    assert Simulator(program.orders).silences(program.within(PAGE.weathers[1].setups[0]).with_generated_inputs)
+    assert attacked_by(
+        "silences", program.orders, *program.within(PAGE.weathers[1].setups[0]).with_generated_inputs
+    )
 
 
 def test_a_low_picture_names_every_town():

@@ -4,8 +4,15 @@ import re
 
 import pytest
 
-from engine.checker._releases import EARLIER_SEALING
-from engine.checker.library import ARGUMENTS, FIND_SEALER, FUNCTIONS, MAKE_SEAL, NO_ORDER, TYPES
+from engine.checker.library import (
+    ARGUMENTS,
+    EARLIER_SEALING,
+    FIND_SEALER,
+    FUNCTIONS,
+    MAKE_SEAL,
+    NO_ORDER,
+    TYPES,
+)
 from engine.checker.parse.outline import MAX_CHARACTERS
 from engine.checker.parse.program import MAX_VARIABLES
 from engine.checker.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS

@@ -92,7 +92,11 @@ def wins_only_with_certified_code(transcript, level):
         return False
     page = page_of(level)
     certified = {without_comments(tidied(text)) for text in page.solutions}
-    wins = {without_comments(each.text) for each in saved_tries(page, transcript.moves) if each.claims_win}
+    wins = {
+        without_comments(each.text)
+        for each in saved_tries(page, transcript.moves)
+        if each.stars and not each.result
+    }
     return bool(wins) and wins <= certified
 
 

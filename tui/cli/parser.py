@@ -196,7 +196,7 @@ def _link_numbers(context: click.Context, option: click.Parameter, text: str | N
 @click.option(
     "--effort", type=click.IntRange(1, 10**6), metavar="N", help="For a blank page: attack N times as long."
 )
-@flag("--slower-enemy", help="For a blank page: use the enemy of version 0.5.0, which needs no Deno.")
+@flag("--slower-enemy", help="For a blank page: use only the exact search, which needs no Deno.")
 @click.option(
     "--why",
     metavar="N,N...",
@@ -287,17 +287,24 @@ def _challenge_orders(
     if level.is_page and watch:
         return _watch_page(level, files[0])
     if level.is_page:
-        from levels.page._judging.enemies import slower_enemy
         from tui.cli.commands import challenge_page as page
 
         if starter is not None:
             return page.write_starter(level, starter, as_json=as_json, out=sys.stdout)
         if not files:
             return page.print_task(level, as_json=as_json, out=sys.stdout)
-        with slower_enemy(is_slower):
-            return page.check_file(
-                level, files[0], as_json=as_json, out=sys.stdout, err=sys.stderr, effort=effort or 1, why=why
-            )
+        if is_slower and effort not in (None, 1):
+            raise click.UsageError("--effort is for the simulator, which --slower-enemy turns off: omit one")
+        return page.check_file(
+            level,
+            files[0],
+            as_json=as_json,
+            out=sys.stdout,
+            err=sys.stderr,
+            effort=effort or 1,
+            why=why,
+            exact=is_slower,
+        )
     if starter is not None:
         return write_starter(level, starter, night, as_json=as_json, out=sys.stdout)
     if not files:

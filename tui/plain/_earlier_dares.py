@@ -25,7 +25,7 @@ class EarlierDare(Exception):
 def switch_if_earlier(level: Level, typed: str) -> None:
     """Raise `EarlierDare` if this is a friend's dare, and only version 0.5.0 had the command."""
     page = page_of(level)
-    is_homework = page.enemy is not None
+    is_homework = bool(level.dealer)
     if page.target and not page.target.table.fix and not is_homework and typed.lower() in _OPENINGS:
         with suppress(NoPuzzleError):  # That version could not have made this dare.
             file = typed_puzzle_file(level, page.file.page.starter, "a friend", level.title)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
 from typing import Final
 
 from engine.checker._simulator.host import EnemyUnavailableError
@@ -16,7 +15,6 @@ from levels.io.sanitize import clean
 from levels.page._attack.dare import why_no_dare
 from levels.page._attack.rematch import rematch, what_changed
 from levels.page._attack.words import rematch_words
-from levels.page._judging.enemies import slower_enemy
 from levels.page._judging.late_proofs import awaits_proof, with_proof
 from levels.page._notes.hint_titles import hint_title
 from levels.page._reruns.last_edit import last_edit
@@ -43,8 +41,8 @@ from tui.plain._why import WHY_HELP, PlainWhy
 from tui.plain.cluster import PlainProtocolCluster
 from tui.plain.console import Console, Ended
 from tui.view.page._marks import FIX_ALONE, attack_mark
-from tui.view.page._notes import failure_note, proof_note
-from tui.view.page._progress import Progress, following, slower_offer
+from tui.view.page._notes import failure_note, overturned_note, proof_note
+from tui.view.page._progress import Progress, following
 from tui.view.page.report import report, steps
 from tui.view.page.results import narrator_of, saved_texts
 
@@ -64,10 +62,7 @@ class PlainPage:
         self._reported: Ruling | None = None
         """The last result that was printed, which may be that of a longer attack."""
         self._home, self._store = home, home.verdicts if home else None
-        self._is_slower = False
         self._why: PlainWhy | None = None
-        self._retry: Callable[[], None] | None = None
-        """The attack that the usual enemy could not make."""
 
     def play(self) -> None:
         """Returns when the player moves on after a win. Raises `Ended` if they quit."""
@@ -81,6 +76,9 @@ class PlainPage:
                 return
         with console._ranked(Rank.STORY):
             self._print_sections("task")
+        if overturned := self._match.overturned:
+            console.say(overturned_note(overturned))
+            self._print_report(overturned)
         if self._draft:
             self._draft.create(self._match.run.now.text)
             with console._ranked(Rank.VERDICT):
@@ -99,7 +97,7 @@ class PlainPage:
                 if word in _SECTIONS:
                     self._print_sections(word)
                 elif word == "run":
-                    self._attack(partial(self._run, file.strip().strip("\"'")))
+                    self._run(file.strip().strip("\"'"))
                 elif word == "why" and word in commands:
                     self._ask_why(file)
                 elif word in ("help", "?") and "why" in commands:
@@ -110,7 +108,7 @@ class PlainPage:
                     commands[word]()
                 elif word not in ("", "help", "?"):  # The prompt lists the commands.
                     raise Refused(self._why_not(word))
-            except (Refused, LevelErrors) as refused:
+            except (Refused, LevelErrors, EnemyUnavailableError) as refused:
                 console.say(str(refused))
 
     def _commands(self) -> dict[str, Callable[[], object]]:
@@ -126,9 +124,8 @@ class PlainPage:
             "hint": (self._level.hints_for(0), self._hint),
             "protocols": (self._draft, self._open_saved),
             "dare": (self._failure and may_dare_with(self._level, self._failure), self._dare),
-            "longer": (last and last.verdict.holds, partial(self._attack, self._attack_longer)),
-            "prove": (self._unproved, partial(self._attack, self._prove)),
-            "slower": (self._retry, self._use_slower_enemy),
+            "longer": (last and last.verdict.holds, self._attack_longer),
+            "prove": (self._unproved, self._prove),
             "finale": (is_won and self._page.finale, self._finale),
             "next": (is_won, lambda: None),
         }
@@ -148,7 +145,6 @@ class PlainPage:
             "dare": f"You cannot dare a friend: {no_dare}.",
             "longer": "A longer attack needs a protocol that has just won.",
             "prove": "That needs a win that is only tested, and that the game has not tried to prove yet.",
-            "slower": "The slower enemy is offered only if the usual one cannot run.",
             "finale": "The finale comes after a win." if self._page.finale else "This level has no finale.",
             "next": "You can move on after a win. To leave now, type quit.",
         }.get(word, f"There is no command “{clean(word, 40)}”.")
@@ -176,22 +172,6 @@ class PlainPage:
         self._draft.create(self._match.run.now.text)
         if problem := edit_file(self._draft.path):
             raise Refused(problem)
-
-    def _attack(self, attack: Callable[[], None]) -> None:
-        self._retry = None
-        try:
-            with slower_enemy(self._is_slower):
-                attack()
-        except EnemyUnavailableError as error:
-            self._retry = attack
-            self._console.say(
-                "\n".join((*filter(None, slower_offer(self._page, error)), "To use it, type slower."))
-            )
-
-    def _use_slower_enemy(self) -> None:
-        assert self._retry is not None
-        self._is_slower = True
-        self._attack(self._retry)
 
     def _run(self, file: str) -> None:
         source, said = self._text(file), {""}

@@ -7,7 +7,7 @@ from itertools import count
 from typing import Any, Final
 
 from engine.checker._simulator import schedule
-from engine.checker._simulator.attacker import Weather
+from engine.checker._simulator.attacker import Attacker, Weather
 from engine.checker._simulator.schedule import Job
 from engine.checker._simulator.translation.program import Translation, translated
 from engine.checker._simulator.wire import plan_data, plan_from, setup_data
@@ -69,7 +69,7 @@ def _length(found: Counterexample) -> int:
     return len(found.plan)
 
 
-class CompiledAttacker:
+class CompiledAttacker(Attacker):
     """The `Attacker` that runs the simulator in JavaScript. Its methods raise `EnemyUnavailableError`.
 
     Each job has a seed of its own, and the first failure by number counts, however the jobs share the cores.
@@ -78,6 +78,7 @@ class CompiledAttacker:
     def __init__(
         self, machine: TypedMachine, translation: Translation, workers: Workers, on_steps: Callable[[int], None]
     ) -> None:
+        super().__init__()
         self._machine, self._workers, self._on_steps = machine, workers, on_steps
         self._unreached = dict(enumerate(translation.lines))
         self._setup_data, self._seeds = cache(setup_data), count(1)
@@ -85,9 +86,8 @@ class CompiledAttacker:
             "staleReplies": count(2**30),
             "marathons": count(2**29),
         }
-        """Separate seeds for each release's new strategies, so that the older ones keep theirs."""
+        """Some strategies have seeds of their own, so that adding one does not change the others' runs."""
         self._has_tried_outages = False
-        self.steps, self.reach, self.saturated = 0, Reach(), set[str]()
 
     @property
     def never_ran(self) -> tuple[int, ...]:

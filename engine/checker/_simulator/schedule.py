@@ -143,7 +143,7 @@ def targeted(weather: Weather, effort: int, has_failed: bool = False) -> list[Jo
         for setup in weather
         for strategy in strategies
     )
-    if weather[0].enemy.asynchronous and weather[0].release.attacks_with_stale_replies:
+    if weather[0].enemy.asynchronous:
         each = int(steps * STALE_REPLIES_SHARE) // len(weather)
         jobs += _in_turn(_jobs(setup, "staleReplies", each) for setup in weather)
     return jobs + _in_turn(map(_marathons, weather))
@@ -168,7 +168,7 @@ def stretching(setup: Setup, steps: int) -> list[Job]:
 def _marathons(setup: Setup) -> list[Job]:
     """The jobs that use every client and crash. Edge cases get them in full, since they set the bounds."""
     enemy, clients = setup.enemy, len(setup.service.requests) if setup.service else 0
-    if not setup.release.reaches_its_bounds or not (clients or (enemy.asynchronous and enemy.crashes)):
+    if not (clients or (enemy.asynchronous and enemy.crashes)):
         return []
     stages = max(clients, enemy.crashes)
     parts = -(-stages // MARATHON_STAGES)
@@ -177,8 +177,6 @@ def _marathons(setup: Setup) -> list[Job]:
 
 def _targeted_strategies(weather: Weather) -> tuple[str, ...]:
     first, enemy = weather[0], weather[0].enemy
-    if not first.release.has_targeted_attacks:
-        return ()
     if first.service:
         return ("underLoad",) if enemy.asynchronous else ()
     if any(map(is_divided, weather)):
@@ -193,9 +191,7 @@ def _longer_steps(effort: int, has_failed: bool) -> int:
 
 
 def max_strings(job: Job, is_longer: bool) -> int:
-    """The number of strings after which a job ends, or 0 for no limit."""
-    if not job.setup.release.limits_padding:
-        return 0
+    """The number of strings after which a job ends."""
     return job.steps * (LONGER_STRINGS_PER_STEP if is_longer else STRINGS_PER_STEP)
 
 

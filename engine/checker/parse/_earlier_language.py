@@ -7,7 +7,7 @@ import ast
 from collections.abc import Iterator
 from dataclasses import replace
 
-from engine.checker._releases import EARLIER_SEALING
+from engine.checker.library import EARLIER_SEALING
 from engine.checker.parse._calls import CallChecker
 from engine.checker.parse._changes import root_of
 from engine.checker.parse._level_checker import LevelChecker

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field, replace
 from functools import reduce
 from typing import Any, Final, NoReturn, TypeVar
 
-from engine.checker._releases import CURRENT, Release
 from engine.checker.library import CHANGES, NO_ORDER, OPERATORS, QUERIES, TYPES
 from engine.checker.parse import advice
 from engine.checker.parse._portable import is_printable
@@ -56,7 +55,7 @@ class Words:
     commands: Collection[str]
     timer_values: tuple[str, ...] = ()
     has_seal: bool = False
-    _release: Release = CURRENT
+    old_syntax: bool = False
 
 
 @dataclass(frozen=True)
@@ -111,8 +110,7 @@ class ExpressionChecker(ABC):
         return replace(scope, depth=scope.depth + 1)
 
     def _value(self, node: ast.AST, scope: Scope) -> ast.expr:
-        if self._words._release.has_extended_syntax:
-            node = without_keywords(node, self._outline.helpers)
+        node = without_keywords(node, self._outline.helpers)
         return at(node, self._expression(as_in_python(node), self._deeper(node, scope)))
 
     def _plain_value(self, node: ast.expr, scope: Scope, unknown: Collection[str], message: str) -> ast.expr:
@@ -189,7 +187,7 @@ class ExpressionChecker(ABC):
 
     def _operator(self, operator: N, place: ast.AST) -> N:
         if isinstance(operator, ast.Invert | ast.Pow | ast.LShift | ast.RShift):
-            return operator if self._words._release.has_extended_syntax else refuse_construct(operator, place)
+            return operator
         return checked_operator(operator, place)
 
     def _name(self, node: ast.AST, name: str, scope: Scope) -> ast.expr:

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from typing import Any, Final, cast
 
 from engine.checker._readable import readable
-from engine.checker._releases import CURRENT, Release
 from engine.checker.library import FUNCTIONS
 from engine.checker.parse._earlier_language import EarlierChecker
 from engine.checker.parse._portable import any_letters
@@ -54,7 +53,6 @@ class Program:
         variables: role -> the names of the player's variables.
         headings: the line of each handler's heading. A missing `restart` has that of `start`, which it runs.
         cards, letters: as in `Setup`.
-        is_guarded: always true, since shared values behave as in Python.
     """
 
     text: str
@@ -63,16 +61,14 @@ class Program:
     headings: Mapping[Block, int]
     cards: Mapping[str, tuple[Code, ...]]
     letters: Mapping[str, tuple[str, ...]]
-    is_guarded: bool = True
     _warnings: frozenset[tuple[int, str]] = frozenset()
-    _release: Release = CURRENT
 
     @property
     def orders(self) -> Orders:
         return Orders() | {block: (Line(str(block)),) for block in self.headings}
 
     def within(self, setup: Setup) -> Setup:
-        return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters, release=self._release)
+        return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters)
 
 
 def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
@@ -113,19 +109,20 @@ def given_names(setup: Setup, public: Collection[str]) -> set[str]:
     return names
 
 
-def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
+def program_of(text: str, setup: Setup, public: Collection[str], *, old_syntax: bool = False) -> Program:
     """Parses and checks the text of a protocol.
 
-    `public` are the constants that the code may read. Raises `CodeError`.
+    `public` are the constants that the code may read. `old_syntax` is for code in a level file that only the
+    language of 0.5.0 accepts. Raises `CodeError`.
     """
-    with any_letters(not setup.release.has_python_semantics):
+    with any_letters(old_syntax):
         outline = outline_of(text, setup.roles, events_of(setup))
     letters = _letters(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
     warnings = set[tuple[int, str]]()
     for id_, role in setup.roles.items():
         words = Words(id_, {*public, *role.knows, "me"}, (), letters, role.deeds, _commands(setup))
-        words = replace(words, has_seal=role.has_seal, _release=setup.release)
+        words = replace(words, has_seal=role.has_seal, old_syntax=old_syntax)
         if setup.service:
             words = _for_service(words, setup.service, outline)
         _check_definitions(outline, words)
@@ -138,9 +135,7 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
     for block in [each for each in headings if each.event == START]:
         if (restart := Block(block.role, RESTART)) not in headings:
             headings[restart], cards[str(restart)] = headings[block], cards[str(block)]
-    program = Program(
-        text, roles, variables, headings, cards, letters, _warnings=frozenset(warnings), _release=setup.release
-    )
+    program = Program(text, roles, variables, headings, cards, letters, _warnings=frozenset(warnings))
     machine = TypedMachine(program.within(setup), program.orders)
     for process in range(machine.processes):
         machine.begin(process)
@@ -148,9 +143,7 @@ def program_of(text: str, setup: Setup, public: Collection[str]) -> Program:
 
 
 def _checker(outline: Outline, words: Words) -> Checker:
-    if not words._release.has_python_semantics:
-        return EarlierChecker(outline, words)
-    return Checker(outline, words)
+    return (EarlierChecker if words.old_syntax else Checker)(outline, words)
 
 
 def _for_service(words: Words, service: Service, outline: Outline) -> Words:
@@ -247,7 +240,7 @@ def _with_handlers(
     """
     first_values = {name: cast(ast.expr, role.variables[name].body[0]) for name in words.variables}
     bodies, sharing = [each.body for each in handlers.values()], None
-    if words._release.has_python_semantics:
+    if not words.old_syntax:
         bodies, sharing = with_cells(first_values, role.kept, list(handlers.values()))
     if sharing:
         line = min(each.lineno for each in first_values.values())

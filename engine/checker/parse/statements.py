@@ -54,7 +54,7 @@ class Checker(CallChecker):
 
     def _split(self, node: ast.stmt) -> Iterator[ast.stmt]:
         """Yields the simpler statements that a statement stands for, or else the statement itself."""
-        if self._words._release.has_extended_syntax and (parts := simpler_statements(node, self._commands)):
+        if parts := simpler_statements(node, self._commands):
             yield from (each for part in parts for each in self._split(part))
             return
         match node:

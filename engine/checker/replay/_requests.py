@@ -15,7 +15,7 @@ def allows_bursts(setup: Setup) -> bool:
     It never may if linearizability is checked, since that would take too long.
     """
     has_no_model = setup.service is not None and not setup.service.model
-    return has_no_model and setup.enemy.asynchronous and setup.release.has_targeted_attacks
+    return has_no_model and setup.enemy.asynchronous
 
 
 def new_request(run: Run, operation: int, in_burst: bool = False) -> Letter | None:

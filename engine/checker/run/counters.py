@@ -31,8 +31,6 @@ def repeat_limit(setup: Setup) -> int:
     A goal usually compares that count with a number, a constant, or the items of an input. The limit is two
     above them all, so that one call too many breaks the goal before the limit is reached.
     """
-    if not setup.release.counts_as_goals_need:
-        return 2
     codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
     literals = [node.value for code in codes for node in code.nodes if isinstance(node, ast.Constant)]
     named = [value for name, value in setup.constants.items() if any(name in code.reads for code in codes)]
@@ -54,8 +52,6 @@ def crash_limit(setup: Setup) -> CrashLimit:
         for name in role.knows:
             needs += _needed_counts(role.variables[name].body[0], is_test=False)
     highest = max([1, *filter(None, needs)])
-    if not setup.release.counts_as_goals_need:
-        return CrashLimit(1, is_exact=None not in needs and highest == 1)
     if None in needs or highest > MAX_COUNT:
         return CrashLimit(min(MAX_COUNT, max(MIN_COUNT, highest)), is_exact=False)
     return CrashLimit(highest, is_exact=True)

@@ -136,9 +136,7 @@ class TypedMachine(OrdersMachine):
 
         A field named `round` or `sender` gets a dot, to keep it apart from the built-in name.
         """
-        return (
-            f".{field}" if field in ("round", "sender") and self.setup.release.allows_any_field_name else field
-        )
+        return f".{field}" if field in ("round", "sender") else field
 
     @cached_property
     def boxes_booleans(self) -> bool:
@@ -168,9 +166,7 @@ class TypedMachine(OrdersMachine):
     def after_crash(self, process: int, state: Variables) -> Variables:
         role = self._roles[process]
         kept = {name: value for name, value in zip(role.variables, state, strict=True) if name in role.kept}
-        if CRASHES in kept and (
-            CRASHES in level_variables(role) or not self.setup.release.counts_only_visible_crashes
-        ):
+        if CRASHES in kept and (CRASHES in level_variables(role)):
             kept[CRASHES] = min(self._crash_limit, kept[CRASHES] + 1)
         try:
             return self.first_values(process, tuple(kept.items()))

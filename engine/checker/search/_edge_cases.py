@@ -6,7 +6,6 @@ They are attacked as a separate group, so the usual inputs keep their steps, the
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, replace
 
-from engine.checker._releases import Release
 from engine.checker.search.rounds.forgery import possible_letters
 from engine.checker.setup import Orders, Setup
 
@@ -20,15 +19,10 @@ class EdgeSetup(Setup):
     case: int = 0
 
 
-def edge_cases(setup: Setup, release: Release) -> tuple[Setup, ...]:
-    """The level's edge cases, if they count under the rules of this release."""
-    return setup.simulation.edge_cases if release.has_edge_cases else ()
-
-
 def edge_setups(weather: Sequence[Setup]) -> list[EdgeSetup]:
     """Combine each edge case with each of a fault model's choices of traitors."""
     found = list[EdgeSetup]()
-    for number, case in enumerate(edge_cases(weather[0], weather[0].release)):
+    for number, case in enumerate(weather[0].simulation.edge_cases):
         for usual in {each.enemy.traitors: each for each in weather}.values():
             own = {each.name: getattr(usual, each.name) for each in fields(Setup)}
             own |= {"constants": case.constants, "service": case.service}

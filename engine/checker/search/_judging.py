@@ -25,7 +25,5 @@ def judged_from(world: World, start: State, effort: int = 1) -> CalmRun:
         return run
     patient = limits._replace(timeouts=PATIENCE * MAX_TIMEOUTS, letters=PATIENCE * MAX_LETTERS)
     longer = follow(world, start, patient)
-    if not world.setup.release.watches_finished_work:
-        return run if longer.trace.failure else longer
     fails_either_way = run.trace.failure and longer.trace.failure
     return run if fails_either_way and longer.trace.ending != "quiet" else longer

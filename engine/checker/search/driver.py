@@ -11,6 +11,8 @@ A `Weather` is a fault model, with a setup for each input. All of the policy is 
 5. If nothing has failed, the hardest fault model with unproved runs is attacked at the protocol's own sizes.
 6. If the fault-free run was cut, it is only tested, unless a harder fault model has a proof without bounds.
 
+Without the simulator, only the exact search runs, and what it cannot settle is undecided instead of tested.
+
 Every limit counts work, and every choice is seeded, so a verdict is the same on every machine.
 """
 
@@ -18,9 +20,8 @@ from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 
-from engine.checker._releases import CURRENT, Release
 from engine.checker._simulator import schedule
-from engine.checker._simulator.attacker import Attacker, EnemyKind
+from engine.checker._simulator.attacker import Attacker
 from engine.checker._simulator.attacker import Weather as Weather
 from engine.checker._simulator.compiled import CompiledAttacker, compiled_attacker
 from engine.checker.parse.syntax import CodeError
@@ -35,6 +36,7 @@ from engine.checker.search.fault_models import (
     has_bounds,
     includes,
     is_calm,
+    outgrows_proofs,
 )
 from engine.checker.search.prover import Finding, GaveUp, Proved, Prover
 from engine.checker.search.verdicts import STATE_FACTOR, Result, Verdict, gc_paused
@@ -53,20 +55,18 @@ class Options:
         needs_proof: whether the exact search uses all of its limits, even if a proof is out of reach.
         shortens: whether a failing run is made as short as possible.
         on_result: called with a fault model's number whenever its result changes.
-        enemy: the simulator. "python" is the slower one of version 0.5.0, which needs no JavaScript.
+        exact: whether to do without the simulator, which needs JavaScript. It needs `full_proof`.
         full_proof: whether the full exact search follows the small one. `needs_proof` implies it.
         on_progress: called with the part of the simulator's steps that is done, from 0 to 1, if that is known.
-        release: the release whose search is used.
     """
 
     effort: int = 1
     needs_proof: bool = False
     shortens: bool = True
     on_result: Callable[[int, Result], None] | None = None
-    enemy: EnemyKind = "compiled"
+    exact: bool = False
     full_proof: bool = True
     on_progress: Callable[[float], None] | None = None
-    release: Release = CURRENT
 
 
 @gc_paused()
@@ -75,9 +75,10 @@ def check(
 ) -> tuple[int, Verdict]:
     """Judge a typed protocol under each fault model, from the mildest to the hardest.
 
-    Return how many come before the first that fails, and the verdict, which `holds` if none fails.
+    Return how many come before the first that fails, or else before the first that is undecided, and the
+    verdict, which `holds` if there is no such one.
 
-    Raises `EnemyUnavailableError` if the compiled simulator cannot run.
+    Raises `EnemyUnavailableError` if the simulator cannot run.
     """
     try:
         with _attacker(weathers, orders, limits, options) as attacker:
@@ -86,20 +87,16 @@ def check(
         return 0, Verdict(None, 0, error=error)
     except _CancelledError as cancelled:
         return 0, Verdict(None, 0, undecided=cancelled.args)
+    if verdict.holds is None:
+        return verdict.results.index("undecided"), verdict
     return len(verdict.results) - verdict.results.count("fails"), verdict
 
 
 def _attacker(
     weathers: Sequence[Weather], orders: Orders, limits: SearchLimits, options: Options
 ) -> AbstractContextManager[Attacker]:
-    if not options.release.accepts_tests:
-        from engine.checker._earlier.enemy.first_attacker import FirstAttacker
-
-        return nullcontext(FirstAttacker(orders, replace(limits, states=limits.states * STATE_FACTOR)))
-    if options.enemy == "python":
-        from engine.checker._earlier.enemy.attacker import PythonAttacker
-
-        return nullcontext(PythonAttacker(orders, lambda: limits.stopped))
+    if options.exact:
+        return nullcontext(Attacker())
     planned, report = schedule.steps_of_a_tested_win(weathers, options.effort), options.on_progress
 
     def on_steps(steps: int) -> None:
@@ -198,8 +195,7 @@ class _Driver:
         """A fault model with twins is skipped, since a copy's twins tell other lies than the real ones."""
         attacker, numbers = self._attacker, filter(self._has_unproved_runs, range(len(self._results)))
         unproved = [each for each in numbers if not self._weathers[each][0].enemy.twins]
-        is_wanted = self._options.release.attacks_sizes and unproved and not self._failure
-        if is_wanted and isinstance(attacker, CompiledAttacker):
+        if unproved and not self._failure and isinstance(attacker, CompiledAttacker):
             attack = SizeAttack(
                 attacker, self._weathers[unproved[-1]], self._orders, lambda: self._limits.stopped
             )
@@ -258,7 +254,7 @@ class _Driver:
         setup, result = self._weathers[number][0], self._result(number)
         if is_calm(setup) or result in (None, "fails"):
             return False
-        return result == "tested" or has_bounds(setup) or bool(setup.simulation.inputs)
+        return result == "tested" or outgrows_proofs(setup)
 
     def _test_longer(self, number: int) -> Counterexample | None:
         weather, effort = self._weathers[number], self._options.effort
@@ -300,7 +296,10 @@ class _Driver:
         if self._result(number) != result:
             self._results[number : number + 1] = [result]
             if self._options.on_result:
-                self._options.on_result(number, result)
+                self._options.on_result(number, self._reported(result))
+
+    def _reported(self, result: Result) -> Result:
+        return "undecided" if result == "tested" and self._options.exact else result
 
     def _in_mildest_weather(self, number: int, found: Counterexample) -> tuple[int, Counterexample]:
         """Shorten a failing run, and move it to the mildest fault model that allows it.
@@ -318,7 +317,7 @@ class _Driver:
         return number, found
 
     def _verdict(self) -> Verdict:
-        failure, results = self._failure, tuple(self._results)
+        failure, results = self._failure, tuple(map(self._reported, self._results))
         if isinstance(failure, Counterexample):
             if self._options.shortens:
                 weather = self._weathers[len(results) - 1]
@@ -328,9 +327,9 @@ class _Driver:
             assert failure.failure is not None
         if self._limits.stopped:
             raise _CancelledError(len(results) - 1)
-        tested = tuple(at for at, result in enumerate(results) if result == "tested")
+        tested = tuple(at for at, result in enumerate(self._results) if result == "tested")
         return Verdict(
-            holds=failure is None,
+            holds=False if failure else None if "undecided" in results else True,
             states=self._prover.states,
             attack=failure,
             grew=next((why.reason for at, why in self._gave_up.items() if at in tested and why.reason), ""),

@@ -32,7 +32,7 @@ def has_endless_states(world: World) -> bool:
 def _never_repeats(steps: Steps, local: int, event: Event) -> bool:
     seen = set[int]()
     while local not in seen and len(seen) < REPEATS:
-        if steps.world.setup.release.limits_padding and is_exhausted(steps.world):
+        if is_exhausted(steps.world):
             return True  # A search would run out of work too.
         seen.add(local)
         if event == TIMER and not steps.locals[local].timer:

@@ -23,6 +23,11 @@ def has_bounds(setup: Setup) -> bool:
     return bool(setup.bounds or setup.enemy.traitors)
 
 
+def outgrows_proofs(setup: Setup) -> bool:
+    """Whether it has runs that only the simulator tries: longer ones, or ones with other lies or inputs."""
+    return not is_calm(setup) and (has_bounds(setup) or bool(setup.simulation.inputs))
+
+
 def includes(hard: Setup, easy: Setup) -> bool:
     """Whether every run of one fault model is a run of the other, within the same bounds."""
     more, less = hard.enemy, easy.enemy

@@ -27,10 +27,11 @@ STATE_FACTOR: Final = 5
 _WORTH_HELP: Final = 1_000
 """After this many states without an attack, the other searches are likely to be worth starting helpers."""
 
-Result = Literal["proved", "tested", "fails"]
+Result = Literal["proved", "tested", "undecided", "fails"]
 """The verdict on one fault model.
 
-"tested" means that the simulator found no failing run, and there is no proof.
+"tested" means that the simulator found no failing run, and there is no proof. "undecided" means that the
+exact search found neither, and the simulator did not run.
 """
 
 

@@ -11,7 +11,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
-from engine.checker._earlier.calm import follow_until_done
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.call_frame import is_out_of_room
 from engine.checker.world._calm_run import CalmRun, Limits
@@ -30,8 +29,6 @@ def follow(
     world: World, start: State, limits: Limits, in_turn: bool = False, on_step: Callable[[], None] | None = None
 ) -> CalmRun:
     """Runs a protocol without faults from `start`, and judges its goals. See `calm_steps` for `in_turn`."""
-    if not world.setup.release.watches_finished_work:
-        return follow_until_done(world, start, limits, in_turn, on_step)
     run = _Follower(world, limits)
     try:
         return run.follow(start, in_turn, on_step)

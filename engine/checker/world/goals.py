@@ -211,7 +211,7 @@ class Goals(Reactions, Clients):
     def _situation(self) -> Hashable:
         """All that the goals depend on besides a state."""
         setup = self.setup
-        return setup.goals, setup.release, setup.enemy.traitors, *setup.cast.items(), *setup.constants.items()
+        return setup.goals, setup.enemy.traitors, *setup.cast.items(), *setup.constants.items()
 
     def _saturated_in(self, state: State) -> Iterator[str]:
         if isinstance(self.machine, TypedMachine):
@@ -224,12 +224,7 @@ class Goals(Reactions, Clients):
         That is the state itself, and for the "never" goals of a typed protocol in rounds, each earlier moment.
         """
         yield self._view(state, self._names_read)
-        if (
-            when == "never"
-            and self.setup.typed
-            and self.setup.rounds
-            and self.setup.release.judges_every_moment
-        ):
+        if when == "never" and self.setup.typed and self.setup.rounds:
             for moment in moments(self.setup, self.variables(state)):
                 yield self.machine.view(moment, tuple(state.down), state.crashes)
 

@@ -106,8 +106,6 @@ class Reactions:
 
         The next output may undo it, as `leave()` undoes `enter()`, so "never" goals must see these points too.
         """
-        if not self.setup.release.judges_every_moment:
-            return ()
         process, local, _, _ = cause
         role = self.setup.roles[self.machine.role_ids[process]]
         deeds = {name: at for at, name in enumerate(role.variables) if name in role.deeds}

@@ -18,7 +18,6 @@ from levels.classroom.grading.publishing import github_accounts, refuse_private_
 from levels.classroom.publishing import game_files, public_pack, zipped
 from levels.classroom.roster import Roster
 from levels.format.level import Level
-from levels.format.page.page import page_of
 from levels.io.file_errors import file_error
 from levels.player_data.outputs import Outputs
 
@@ -114,7 +113,7 @@ def _requirements(levels: Iterable[Level]) -> Iterator[str]:
         declared = requires("strategikon") or []
     except PackageNotFoundError:
         declared = []
-    needs_deno = any(level.is_page and page_of(level).enemy != "python" for level in levels)
+    needs_deno = any(level.is_page for level in levels)
     for name in (*_GRADING_LIBRARIES, *(["deno"] if needs_deno else [])):
         found = [line for line in declared if re.match(rf"{name}\b", line) and "extra" not in line]
         yield from found or [name]

@@ -20,6 +20,8 @@ EVERYBODY: Final = ""
 KINDS: Final = {
     "case-solution": "everybody who won with a solution that comes with the page",
     "case-exam": "everybody who sat another exam than the class",
+    "case-enemy": "everybody whose game recorded more points than today's judge gives",
+    "case-old-game": "everybody whose game recorded no result for a try that may have earned more",
 }
 """The code that stands for all cases of a kind, and whom it concerns."""
 

@@ -1,8 +1,9 @@
 """What grading finds out about a submission and each of its attempts."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
+from levels.classroom._attack_marks import ATTACK
 from levels.classroom.grading._ownership.owners import Source
 from levels.classroom.grading.attempt_analysis import AttemptAnalysis
 from levels.classroom.grading.edit_history import Signature
@@ -11,7 +12,7 @@ from levels.classroom.identity import Identifier
 from levels.session.stars import NightWin
 
 Verdict = Literal[
-    "ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable", "pending"
+    "ok", "other-student", "other-level", "edited", "unfinished", "missing", "unreadable", "pending", "disputed"
 ]
 
 
@@ -20,6 +21,20 @@ class Suspicion(NamedTuple):
 
     kind: Literal["solution", "exam"]
     text: str
+
+
+class Claim(NamedTuple):
+    """The result at a blank page that a file records, and that an earlier judge may have given.
+
+    Attributes:
+        stars: 0 if it records no win.
+        weathers: how many weathers with faults its best protocol got past.
+        is_bound: whether the file lacks that count, so that it is only the highest that is possible.
+    """
+
+    stars: int
+    weathers: int
+    is_bound: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +66,7 @@ class Attempt:
         last_try: why its last try failed, if requested. Only a file's last attempt at a level has one.
         tested: whether a protocol that won is tested, not proved.
         _has_tested_winner: the same, even if the level is not solved because its attack is missing.
+        claim: what its file records, if that is more than the judge gives.
     """
 
     level: str
@@ -85,6 +101,18 @@ class Attempt:
     tested: bool = False
     _has_tested_winner: bool = field(default=False, compare=False, repr=False)
     suspicion: Suspicion | None = None
+    claim: Claim | None = None
+
+    def as_claimed(self) -> "Attempt":
+        """The attempt as it would be if its `claim` were true."""
+        if self.claim is None:
+            return self
+        stars, weathers, _ = self.claim
+        claimed = replace(self, verdict="ok" if stars else "unfinished", solved=stars > 0, stars=stars)
+        if self.wins is None:
+            return replace(claimed, stage_stars=(0,) * min(weathers, self.stages))
+        attacks = (each for each in self.wins if each.stage == ATTACK)
+        return replace(claimed, wins=(*attacks, *(NightWin(at + 1, False, False) for at in range(weathers))))
 
 
 @dataclass(frozen=True, slots=True)

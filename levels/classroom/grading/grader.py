@@ -34,19 +34,16 @@ from levels.classroom.pack import Pack
 from levels.classroom.roster import Roster
 from levels.classroom.variants import variants
 from levels.classroom.versions import played_versions, unrestricted
-from levels.format.campaign import shipped
 from levels.format.earlier_versions import played_version
 from levels.format.level import Level
-from levels.format.page.page import page_of
 from levels.format.play_id import fits
 from levels.format.wording import identity
-from levels.page._judging.par import reaches_par
 from levels.player_data.transcript import Header, Move, Transcript, TranscriptError, transcripts_in
 from levels.session.homework import has_own_deal
 from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
-from levels.session.opening import OTHER_NIGHTS, Replayed, level_for_transcript, replay
+from levels.session.opening import OTHER_NIGHTS, level_for_transcript, replay
 from levels.session.position import Position
 from levels.session.practice import FULL_SERIES
 from levels.session.session import Session
@@ -66,9 +63,6 @@ FORMAT_1: Final = "played from a pack of format 1, and graded as such"
 FORMAT_2: Final = "played from a pack of format 2, and graded as such"
 
 LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end of a series of cases"
-
-ONLY_TESTED: Final = "it won with a protocol that is only tested, but this pack needs a proof"
-_SLOWER_WIN: Final = "a win holds only against the slower enemy of version 0.5.0"
 
 _OTHER_PACK: Final = "this attempt is from the pack {}: pass that pack with --levels"
 
@@ -247,7 +241,7 @@ class Grader:
 
         try:
             form = self.homework.pack.under_own_rules(played) if header.deal and self.homework.pack else played
-            form = (self.homework.pack.with_proof_rule(form) if self.homework.pack else form).as_homework()
+            form = (self.homework.pack.with_scheme(form) if self.homework.pack else form).as_homework()
             searches = self._searches(play, form, needs)
             results = searches.result if searches else None
             replayed = replay(
@@ -314,14 +308,12 @@ class Grader:
         if replayed.reason == FULL_SERIES and not header.pack:
             # The move was legal where it was made, so the file was not edited.
             return _with_remark(attempt, LEFT_EARLY)
-        if isinstance(searches, PageSearches) and searches._has_slower_win and replayed.whole:
-            if self.homework.pack:
-                return _with_remark(attempt, f"{_SLOWER_WIN}, which does not count in this pack")
-            attempt = _with_remark(attempt, _SLOWER_WIN)
-        if replayed.line and replayed.whole and _was_won_by_tests(header, searches):
-            return _with_remark(attempt, ONLY_TESTED)
-        if replayed.line and replayed.whole and _claims_campaign_par(play, replayed):
-            return _with_remark(attempt, "the campaign's star for par does not count in this homework")
+        if (
+            isinstance(searches, PageSearches)
+            and replayed.whole
+            and (not replayed.line or searches.explains_stars())
+        ):
+            return replace(attempt, claim=searches.claim(attempt.stars))
         if replayed.line and not exact:
             reason = (
                 "this level was reworded, and a move no longer fits it: grade with the copy that was played"
@@ -416,24 +408,6 @@ def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: 
         return _rejected(attempt, "other-level", reason)
     format = earlier_format(header, played, pack)
     return _with_remark(attempt, FORMAT_1 if format == 1 else FORMAT_2) if format else attempt
-
-
-def _was_won_by_tests(header: Header, searches: Searches | None) -> bool:
-    """Whether a claim may be honest, because the campaign or a pack of format 4 accepted a tested protocol."""
-    may_accept = not header.pack or RulesVersion(header.rules).scores_lines_and_tests
-    return may_accept and isinstance(searches, PageSearches) and searches.lacks_proof
-
-
-def _claims_campaign_par(play: Transcript, replayed: Replayed) -> bool:
-    """Whether a disputed second star may be honest, because the campaign's page gives it for par."""
-    level, campaign = replayed.match.level, shipped()
-    if play.header.pack or not (level and level.is_page and campaign.has(level.id)):
-        return False
-    most = max(move["stars"] for move in play.moves if move["move"] == "end")
-    if play.moves[replayed.line - 2]["stars"] != 2 or most > max(2, replayed.stars):
-        return False
-    own, scores = campaign.level(level.id), (each.scores for each in replayed.match.run.now.winners)
-    return own.play_digest == level.play_digest and reaches_par(page_of(own), scores)
 
 
 def _claims_win(play: Transcript) -> bool:

@@ -10,6 +10,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from levels.classroom._attack_marks import parts_text
+from levels.classroom._numbers import points_text
 from levels.classroom.grading._level_mark import level_mark, start_time
 from levels.classroom.grading._ownership.owners import Source
 from levels.classroom.grading._platforms.downloads import UNREADABLE_TIME, parse_path
@@ -41,7 +42,7 @@ class Mark:
         decision: for a suspicion in `grade`'s output, "undecided", "accepted", "confirmed" or "mark".
         nights: in a level that is marked by night, or by attack and fix, a line on the points of each.
         tested: whether it was won with a protocol that is tested, not proved.
-        suspicion: the kind of the attempt's `Suspicion`; "" if it has none.
+        suspicion: the kind of the attempt's `Suspicion`, or of the dispute; "" if it has none.
     """
 
     student: str
@@ -243,6 +244,7 @@ class Marks:
             elif not attempt.counts and chosen.counts and self._may_beat(attempt, chosen):
                 reason = f"an attempt at {attempt.level} was not counted: {attempt.reason}"
                 yield Mark(person.id, name, "", attempt.verdict, reason, file=graded.file), attempt
+        yield from self._disputes(person, name, entries, levels)
         others = [id for id in plays if id not in self.homework.expected]
         if not self.homework.expected and not others and not files:
             yield Mark(person.id, name, "", "missing", "nothing was submitted"), None
@@ -251,6 +253,22 @@ class Marks:
                 yield self._row(person, name, levels[id], plays[id]), levels[id].attempt
             else:
                 yield _missing_row(person, name, id, files), None
+
+    def _disputes(
+        self, person: _Person, name: str, entries: Sequence[_Entry], levels: dict[str, _Entry]
+    ) -> Iterator[tuple[Mark, Attempt]]:
+        """A row for each level at which the files record more points than the judge gives."""
+        claims = {each.attempt.level: each.attempt.claim for each in entries if each.attempt.claim}
+        claimed = [each._replace(attempt=each.attempt.as_claimed()) for each in entries] if claims else []
+        for id, chosen in self._choose(claimed).items():
+            attempt, judged = chosen.attempt, levels[id].attempt
+            if id in claims and self._points(attempt) > self._points(judged):
+                is_bound = (attempt.claim or claims[id]).is_bound
+                theirs, ours = (points_text(self._points(each)) for each in (attempt, judged))
+                says = f"may have earned up to {theirs}" if is_bound else f"earned {theirs}"
+                reason = f"points for {id}: the student's game {says}, and today's judge gives {ours}"
+                row = Mark(person.id, name, "", "disputed", reason, file=chosen.graded.file)
+                yield replace(row, suspicion="old-game" if is_bound else "enemy"), attempt
 
     def totals(self) -> dict[str, int | float]:
         """The points of each student who has submitted an attempt, by ID."""

@@ -36,6 +36,11 @@ _PENDING: Final = (
     "lecturer, who can grade your file with `strategikon grade`."
 )
 
+_DISPUTED: Final = (
+    "Your game recorded more points than today's judge gives, so this is not your final mark. Please show this "
+    "message to your lecturer, who decides."
+)
+
 _BOILERPLATE: Final = ("readme", "license", "result.json", "release-body.md")
 """Prefixes of file names that are common in a repository and are not submissions."""
 _MAX_PROBLEMS: Final = 10
@@ -101,6 +106,8 @@ def _report(
     rows = list(marks.rows())
     if (pending := [row for row in rows if row.verdict == "pending"]) or left:
         notes[:0] = [_PENDING, *(f"{row.file}: {row.reason}" for row in pending if row.file and not row.level)]
+    if disputed := [row.reason for row in rows if row.verdict == "disputed"]:
+        notes[:0] = [_DISPUTED, *disputed]
     return list(_scores(homework, files, rows, left)), list(dict.fromkeys(notes))
 
 

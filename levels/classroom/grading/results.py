@@ -40,7 +40,7 @@ class Case(NamedTuple):
     @property
     def kind(self) -> str:
         """The code for all cases like this one; "" if it has to be decided on its own."""
-        is_alone = self.row.verdict in ("ok", "unfinished") and not self.row.same_as
+        is_alone = self.row.verdict in ("ok", "unfinished", "disputed") and not self.row.same_as
         return f"case-{self.row.suspicion}" if self.row.suspicion and is_alone else ""
 
     def is_about_file(self, file: str) -> bool:
@@ -380,7 +380,7 @@ def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, hom
                 row = replace(
                     row,
                     points=points,
-                    reason=row.reason if about.level else "another attempt was accepted by the lecturer",
+                    reason=_reason_if_accepted(row, about),
                     file=about.file,
                     nights=tuple(each.text for each in homework.nights_of(replace(attempt, counts=True))),
                     **{
@@ -389,3 +389,9 @@ def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, hom
                     },
                 )
     return row
+
+
+def _reason_if_accepted(row: Mark, case: Mark) -> str:
+    if case.verdict == "disputed":
+        return f"the lecturer accepted the result that the game recorded; for today's judge, {row.reason}"
+    return row.reason if case.level else "another attempt was accepted by the lecturer"

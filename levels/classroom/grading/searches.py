@@ -9,23 +9,21 @@ mark as it is, so it depends neither on the options of `grade` nor on whether th
 
 import hashlib
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
-from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.search.verdicts import Verdict
 from engine.checker.setup import Orders
 from levels.classroom.grading._replaying.recent_results import RecentResults
+from levels.classroom.grading.graded import Claim
 from levels.classroom.grading.guard import Guard, Interrupted
 from levels.classroom.grading.last_try import LastTry, last_orders, last_protocol
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
-from levels.page._judging.claims import Claims, slower_win
-from levels.page._judging.enemies import is_stand_in, slower_enemy
 from levels.page._judging.par import reaches_par
-from levels.page.rulings import Ruling, mistake_in, read, rule, scores_if_won
-from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries
+from levels.page.rulings import Ruling, final, mistake_in, read, rule, scores_if_won, tidied
+from levels.page.saved_tries import SavedTry, saved_ruling, saved_tries, saved_weathers
 from levels.player_data.transcript import Move
 from levels.session.position import Position
 from levels.session.stars import Score, stars
@@ -142,11 +140,12 @@ def _subject(task: StandingOrders, orders: Orders) -> object:
     return task.night.number, sorted(orders.blocks)
 
 
-class PageSearches(Searches):
-    """Verifies the claimed wins and records first. Without a win, it looks for the most weathers.
+def _final_ruling(page: Page, text: str, store: "VerdictStore | None") -> Ruling:
+    return final(rule(page, text, store=store, rough=True, full_proof=False))
 
-    `_has_slower_win` says whether a claimed win holds only against the slower enemy. No pack counts that.
-    """
+
+class PageSearches(Searches):
+    """Verifies the claimed wins and records first. Without a win, it looks for the most weathers."""
 
     def __init__(
         self,
@@ -161,14 +160,8 @@ class PageSearches(Searches):
         recent = _recent or RecentResults()
         self._page = page = page_of(level)
         self._tries = self._tries_in(moves)
-        self._claims = Claims(page, self._tries)
-        self._earlier_weathers = cache(self._claims.weathers)
         self._texts = {each.at: each.text for each in self._tries}
-        self._search = cache(partial(self._under, page))
-        self._search_under: Callable[[Page, str], Ruling] = partial(
-            recent, rule, store=store, rough=True, full_proof=False
-        )
-        self._has_slower_win = False
+        self._search: Callable[[str], Ruling] = cache(partial(recent, _final_ruling, page, store=store))
         self._saved = cache(partial(saved_ruling, page))
         self._mistake: Callable[[str], Ruling | None] = cache(partial(recent, mistake_in, page))
         self._scores: Callable[[str], dict[str, int]] = cache(partial(recent, scores_if_won, page))
@@ -194,11 +187,34 @@ class PageSearches(Searches):
             found = Ruling(self._page, text, read(self._page, text), verdict=_SKIPPED)
         return KnownResult(text, found)
 
-    @property
-    def lacks_proof(self) -> bool:
-        """Whether a try that claims a win was searched, and is only tested."""
-        claims = (self._rulings.get(each.at) for each in self._tries if each.claims_win)
-        return any(ruling and ruling.lacks_proof for ruling in claims)
+    def claim(self, stars: int) -> Claim | None:
+        """What the file records, if a judge can have given it. The replay has earned these `stars`."""
+        page, starter = self._page, tidied(self._page.file.page.starter)
+        own = [each for each in self._tries if each.text != starter]
+        if (recorded := self._recorded_stars(own)) > stars:
+            return Claim(recorded, len(page.weathers) - 1)
+        saved = max((saved_weathers(page, each) for each in own), default=0)
+        if (most := max(map(self._unrecorded_weathers, own), default=0)) > max(saved, self._passed):
+            return Claim(0, most - 1, is_bound=True)
+        return Claim(0, saved - 1) if saved > self._passed and not stars else None
+
+    def explains_stars(self) -> bool:
+        """Whether another judge can account for every difference between the file's stars and the replay's."""
+        starter = tidied(self._page.file.page.starter)
+        return all(each.text != starter or self._stars(each.at) for each in self._tries if each.stars) and any(
+            each.stars for each in self._tries
+        )
+
+    def _recorded_stars(self, tries: Sequence[SavedTry]) -> int:
+        return max((each.stars for each in tries), default=0)
+
+    def _unrecorded_weathers(self, each: SavedTry) -> int:
+        """Version 0.4.0 saved nothing about a failure, although its weathers earned points."""
+        page = self._page
+        if page.proofs != "to win" or any(other.result for other in self._tries) or self._winners:
+            return 0
+        is_code = not (self._mistake(each.text) and mistake_in(replace(page, old_syntax=True), each.text))
+        return (len(page.weathers) - 1) * is_code
 
     def last_try(self) -> LastTry | None:
         if not self._tries:
@@ -243,37 +259,9 @@ class PageSearches(Searches):
 
     def _verify(self, each: SavedTry) -> None:
         try:
-            ruling = self._guarded(each.text, partial(self._search, each.text))
-            ruling = self._claims.best_ruling(each, today := ruling, partial(self._earlier, each.text))
-            self._has_slower_win |= bool(today.verdict.attack) and today.enemy != ruling.enemy
-            if each.claims_win and ruling.verdict.attack and ruling.enemy == "compiled":
-                slower = slower_win(self._page, partial(self._slower, each.text))
-                slower = self._as_played(each, slower or ruling)
-                self._has_slower_win |= bool(slower.verdict.holds)
-                ruling = slower if slower.verdict.holds and self._page.enemy is None else ruling
-            if each.claims_win and not ruling.verdict.holds and is_stand_in(ruling.enemy, self._page):
-                # Only the usual enemy can say that the claim is false.
-                ruling = self._guarded(each.text, partial(self._search_under, self._page, each.text))
-            self._add(each, self._as_played(each, ruling))
+            self._add(each, self._as_played(each, self._guarded(each.text, partial(self._search, each.text))))
         except Interrupted as error:
             self._interrupted[each] = str(error)
-
-    def _under(self, page: Page, text: str) -> Ruling:
-        """Outside a pack, a win against the slower enemy counts anyway, so grading needs no Deno."""
-        try:
-            return self._search_under(page, text)
-        except EnemyUnavailableError:
-            if page.enemy:
-                raise
-        with slower_enemy():
-            return self._search_under(page, text)
-
-    def _earlier(self, text: str, page: Page) -> Ruling:
-        return self._guarded((str(page.release), text), partial(self._under, page, text))
-
-    def _slower(self, text: str, page: Page) -> Ruling:
-        with slower_enemy():
-            return self._guarded(("slower", str(page.release), text), partial(self._under, page, text))
 
     def _add(self, each: SavedTry, ruling: Ruling) -> None:
         self._rulings[each.at], self._passed = ruling, max(self._passed, ruling.earned)
@@ -283,7 +271,7 @@ class PageSearches(Searches):
     def _most_weathers(self, each: SavedTry) -> int:
         """How many weathers a try earns at best."""
         failure = self._mistake(each.text) or self._saved(each)
-        return max(failure.earned, self._earlier_weathers(each)) if failure else len(self._page.weathers)
+        return failure.earned if failure else len(self._page.weathers)
 
     def _may_improve(self, each: SavedTry) -> bool:
         """Whether searching a try can raise the mark."""
@@ -296,7 +284,7 @@ class PageSearches(Searches):
         scores, best = self._scores(each.text), self._page.records
         if reaches_par(self._page, [scores]) and self._stars(self._tries[-1].at) < 2:
             return True
-        records = {name for name, score in scores.items() if score <= best[name]} | self._claims.records(each)
+        records = {name for name, score in scores.items() if score <= best[name]}
         return not records <= self._records()
 
     def _records(self, until: int | None = None) -> set[str]:

@@ -258,7 +258,7 @@ class Night:
 
     def verdict(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         if self.typed:
-            # The slower enemy goes first, so that a puzzle has the same attack as in earlier releases.
-            found = check([self.setups], orders, limits, Options(enemy="python"))[1]
-            return check([self.setups], orders, limits, Options())[1] if found.holds else found
+            # The exact search goes first, so that a puzzle has the same attack with and without Deno.
+            found = check([self.setups], orders, limits, Options(exact=True))[1]
+            return found if found.attack else check([self.setups], orders, limits, Options())[1]
         return verdict(self.setups, orders, limits)

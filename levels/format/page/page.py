@@ -6,8 +6,6 @@ from typing import TYPE_CHECKING, Literal, get_args
 
 from pydantic import PrivateAttr
 
-from engine.checker._releases import Release
-from engine.checker._simulator.attacker import EnemyKind
 from engine.checker.parse.syntax import Code, Template
 from engine.checker.setup import Setup
 from levels.format.page._attack import Target
@@ -44,9 +42,9 @@ class Page:
         digest: the level's play digest.
         proofs: set by a pack; see `levels.page.proofs`.
         measures: the scores that the level defines.
-        enemy: set by a pack. Elsewhere the compiled one attacks, but a saved win against either stands.
         target: what the player attacks, if the page opens with that.
-        releases: those whose rules count for saved work, newest first. A pack allows only some.
+        has_par: whether par earns a star, which it does not in packs before format 6.
+        old_syntax: whether protocols are read in the language of 0.5.0, to make a puzzle of one.
     """
 
     file: PageFile
@@ -59,14 +57,9 @@ class Page:
     digest: str
     proofs: ProofRule = "optional"
     measures: Mapping[str, Code] = field(default_factory=dict)
-    enemy: EnemyKind | None = None
     target: Target | None = None
-    releases: tuple[Release, ...] = tuple(reversed(Release))
-
-    @property
-    def release(self) -> Release:
-        """The release whose rules judge a new try."""
-        return self.releases[0]
+    has_par: bool = True
+    old_syntax: bool = False
 
     @property
     def is_service(self) -> bool:

@@ -1,13 +1,11 @@
 """Presents the `[[night]]` of a blank page's file as a night of standing orders, which the player attacks."""
 
-from dataclasses import replace
-
 from engine.checker.parse.program import program_of
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search.rounds.forgery import situations
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import Card, Night, Par, Typed
-from levels.format.page._puzzle_release import puzzle_release
+from levels.format.page._old_syntax import needs_old_syntax
 from levels.format.page.page import Page
 from levels.io.sanitize import clean
 
@@ -20,8 +18,8 @@ def puzzle_night(page: Page) -> Night:
         refuse(("night", 0, "situation"), f"write a number up to {len(weather.setups)}")
     try:
         text = clean(table.protocol, len(table.protocol) + 1, lines=True)
-        release = puzzle_release(text, page.scored, page.public)
-        program = program_of(text, replace(page.scored, release=release), page.public)
+        old_syntax = needs_old_syntax(text, page.scored, page.public)
+        program = program_of(text, page.scored, page.public, old_syntax=old_syntax)
         setup = situations(program, weather.setups)[table.situation - 1]
     except CodeError as error:
         refuse(("night", 0, "protocol"), f"in line {error.line} of this protocol: {error}")

@@ -5,7 +5,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.checker._releases import Release
 from engine.checker.parse._level_code import PageVocabulary
 from engine.checker.parse.program import program_of
 from engine.checker.parse.syntax import CodeError, parse_expression
@@ -65,16 +64,16 @@ def service_of(table: ServiceTable, calm: Setup, public: Collection[str]) -> Ser
         return replace(service, model=_model(table.model, setup, service, public))
     except CodeError:
         with suppress(CodeError):  # A level file of version 0.5.0 must still open.
-            return replace(
-                service, model=_model(table.model, replace(setup, release=Release.V0_5), service, public)
-            )
+            return replace(service, model=_model(table.model, setup, service, public, old_syntax=True))
         raise
 
 
-def _model(text: str, setup: Setup, service: Service, public: Collection[str]) -> Model:
+def _model(
+    text: str, setup: Setup, service: Service, public: Collection[str], old_syntax: bool = False
+) -> Model:
     """Reads the service on one machine, and tries it on a few requests."""
     try:
-        program = program_of(text, setup, public)
+        program = program_of(text, setup, public, old_syntax=old_syntax)
     except CodeError as error:
         raise CodeError(str(error), error.line, ("service", "model")) from None
     model = model_of(

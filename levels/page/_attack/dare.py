@@ -1,14 +1,12 @@
 """Turns a wrong protocol into a dare: a copy of its page, with an `[attack]` on it and nothing to fix."""
 
 import hashlib
-from contextlib import suppress
 from textwrap import shorten
 from typing import Any, Final, NamedTuple
 
 from engine.checker._by_hand.decisions import Decision, script_of
 from engine.checker._by_hand.lines import MAX_MOVES, win_like
 from engine.checker._by_hand.position import Position
-from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search._edge_cases import EdgeSetup, edge_setups
 from engine.checker.search.fault_models import is_calm
@@ -19,7 +17,6 @@ from levels.format.load import loads
 from levels.format.page.page import Page, page_of
 from levels.io.errors import LevelErrors
 from levels.io.toml_text import toml_text
-from levels.page._judging.enemies import slower_enemy
 from levels.page.certify import level_mistake
 from levels.page.puzzle import MAX_PAR, shared_text
 from levels.page.rulings import Ruling, rule, tidied
@@ -51,14 +48,8 @@ def setups_in(page: Page, weather: int) -> tuple[Setup, ...]:
 
 
 def ruling_on(level: Level, text: str) -> Ruling:
-    """Judge a protocol, with the slower enemy if the usual one cannot run.
-
-    Raises `Stopped` if the search is cancelled.
-    """
-    with suppress(EnemyUnavailableError):
-        return rule(page_of(level), tidied(text))
-    with slower_enemy():
-        return rule(page_of(level), tidied(text))
+    """Judge a protocol. Raises `Stopped` if the search is cancelled."""
+    return rule(page_of(level), tidied(text))
 
 
 def why_no_dare(ruling: Ruling) -> str:
@@ -68,6 +59,8 @@ def why_no_dare(ruling: Ruling) -> str:
         return "this protocol has a mistake in its code"
     if ruling.verdict.error:
         return f"this protocol {level_mistake(ruling.verdict.error)}"
+    if attack is None and not ruling.is_final:
+        return f"only the simulator may break this protocol. {ruling.no_simulator.rstrip('.')}"
     if attack is None:
         return "the enemy found no attack on this protocol"
     if not ruling.passed:

@@ -66,7 +66,7 @@ def with_own_attack(ruling: Ruling, attack: Sequence[Decision]) -> Ruling:
         target.weather,
         verdict,
         setups=ruling.setups,
-        enemy=ruling.enemy,
+        no_simulator=ruling.no_simulator,
     )
 
 

@@ -7,7 +7,7 @@ from engine.checker._simulator.workers import reusing_replies
 from engine.checker.search.fault_models import is_calm
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.verdict_store import VerdictStore
-from levels.page.rulings import Ruling, rule
+from levels.page.rulings import Ruling, final, rule
 from levels.stage.turns import Stopped
 
 
@@ -30,7 +30,7 @@ def with_proof(
     Raises `Stopped` or `EnemyUnavailableError`.
     """
     with reusing_replies():
-        found = rule(ruling.page, ruling.text, limits, store, effort=ruling.effort)
+        found = final(rule(ruling.page, ruling.text, limits, store, effort=ruling.effort))
     return replace(found, follows_win=bool(ruling.verdict.holds))
 
 

@@ -6,7 +6,6 @@ from typing import Final
 from engine.checker._simulator.attacker import Weather
 from engine.checker._simulator.schedule import steps_of_a_tested_win
 from engine.checker.parse.syntax import CodeError
-from engine.checker.search.driver import Options
 from engine.checker.search.fault_models import is_calm
 from engine.checker.search.verdicts import Verdict
 
@@ -14,9 +13,9 @@ MIN_SHARE: Final = 0.004
 """The part of the planned steps that a tested win must have had."""
 
 
-def require_enough_steps(verdict: Verdict, weathers: Sequence[Weather], options: Options) -> None:
+def require_enough_steps(verdict: Verdict, weathers: Sequence[Weather]) -> None:
     """Raise `CodeError` if a win rests on too few simulated steps."""
-    if not verdict.holds or not options.release.limits_padding or options.enemy != "compiled":
+    if not verdict.holds:
         return
     results = zip(verdict.results, weathers, strict=False)
     is_tested = any(result == "tested" and not is_calm(weather[0]) for result, weather in results)

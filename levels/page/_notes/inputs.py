@@ -5,7 +5,6 @@ from math import prod
 from typing import Final
 
 from engine.checker._readable import readable
-from engine.checker.search._edge_cases import edge_cases
 from engine.checker.setup import Setup
 from engine.grammar import quantity
 from levels.format.page.page import Page
@@ -20,7 +19,7 @@ def proved_inputs(page: Page) -> list[dict[str, str]]:
     A service has `requests`, each with its ticket first.
     """
     usual = page.weathers[0].setups
-    return [_values(page, each) for each in (*usual, *edge_cases(usual[0], page.release))]
+    return [_values(page, each) for each in (*usual, *usual[0].simulation.edge_cases)]
 
 
 def _values(page: Page, setup: Setup) -> dict[str, str]:
@@ -48,7 +47,7 @@ def inputs_note(page: Page) -> Iterator[str]:
     if not proved_inputs(page)[0]:
         return
     what = "requests" if page.is_service else "inputs"
-    if edge_cases(page.scored, page.release):
+    if page.scored.simulation.edge_cases:
         yield f"The {what} include edge cases, which are tried in every weather."
     yield f"{proof_limit(page)} Do not assume more about them than the task says."
 
@@ -82,5 +81,5 @@ def proof_scope(page: Page, *, in_full: bool = False) -> str:
     if in_full or (len(listed) <= _MAX_INLINE and not page.is_service):
         return f"{start}: {listed}."
     labels = dict.fromkeys(each.means for each in page.file.edge_case)
-    edges = f" The edge cases are: {'; '.join(labels)}." if edge_cases(page.scored, page.release) else ""
+    edges = f" The edge cases are: {'; '.join(labels)}." if page.scored.simulation.edge_cases else ""
     return f"{start}, which challenge --json lists.{edges}"

@@ -4,7 +4,6 @@ import ast
 import re
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
 from functools import lru_cache
 from itertools import islice
 from textwrap import dedent
@@ -94,7 +93,7 @@ def _errors(page: Page, lines: list[str], most: int) -> Iterator[CodeError]:
         if next(tries, None) is None:
             return None
         try:
-            program_of("\n".join(lines), replace(page.scored, release=page.release), page.public)
+            program_of("\n".join(lines), page.scored, page.public)
         except CodeError as error:
             return None if error.origin or error.line > len(lines) else error
         return None

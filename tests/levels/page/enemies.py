@@ -16,32 +16,30 @@ from tests.levels.page.doorbell import doorbell_text
 LEVEL = loads(doorbell_text(), "doorbell.toml")
 TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000_000)
 PROVED = 2, Verdict(True, 0, results=("proved", "proved"))
+UNDECIDED = 1, Verdict(None, 0, results=("proved", "undecided"))
+USUAL, WITH_PROOF, EXACT = "usual", "with proof", "exact"
 REFUTES, MISSING = "refutes", "missing"
 NO_DENO = "The enemy runs in Deno, which is not installed."
 
 
 class Enemies:
-    """The answer of each enemy, and of the usual one with the full proof. The starter really fails."""
+    """The answer of the usual search, the full proof, and the exact search. The starter really fails."""
 
     def __init__(self):
         self.asked = []
         self.answer()
 
-    def answer(self, usual=TESTED, slower=TESTED, proof=None):
-        self._answers = {
-            ("compiled", False): usual,
-            ("compiled", True): proof or usual,
-            ("python", True): slower,
-        }
+    def answer(self, usual=TESTED, exact=UNDECIDED, proof=None):
+        self._answers = {USUAL: usual, WITH_PROOF: proof or usual, EXACT: exact}
         rulings._searched.clear()
 
     def check(self, weathers, orders, limits, options):
-        self.asked.append(key := (options.enemy, options.full_proof))
+        self.asked.append(key := EXACT if options.exact else WITH_PROOF if options.full_proof else USUAL)
         answer = self._answers[key]
         if answer == MISSING:
             raise EnemyUnavailableError(NO_DENO)
         if answer == REFUTES:
-            return check(weathers, orders, limits, replace(options, enemy="python"))
+            return check(weathers, orders, limits, replace(options, exact=True, full_proof=True))
         return answer(limits, options) if callable(answer) else answer
 
 

@@ -4,12 +4,10 @@ import json
 
 import pytest
 
-from engine.checker._releases import Release
 from levels.format.campaign import shipped
 from levels.io.errors import LevelErrors
 from levels.page._attack.dare_code import dare_code
-from levels.page._judging.earlier_rules import under_release
-from levels.page._judging.enemies import slower_enemy
+from levels.page.puzzle import _without_edge_cases
 from levels.page.rulings import rule, tidied
 from tests.levels.page.dares import checked_target
 from tests.levels.page.doorbell import doorbell
@@ -36,9 +34,9 @@ def test_an_edge_case_refutes_the_mistake(name):
 
 @pytest.mark.parametrize("name", soak_except(MISTAKES, "amount-as-flag"))
 @quick_wins()
-def test_the_mistake_wins_under_the_rules_without_edge_cases(name):
+def test_the_mistake_wins_without_edge_cases(name):
     mistake = MISTAKES[name]
-    assert ruled(under_release(page_for(mistake.level), Release.V0_6), mistake.text).verdict.holds
+    assert ruled(_without_edge_cases(page_for(mistake.level)), mistake.text).verdict.holds
 
 
 @pytest.mark.soak
@@ -47,10 +45,9 @@ def test_every_page_with_edge_cases_has_a_mistake():
     assert ids == {each.level for each in MISTAKES.values()}
 
 
-def test_the_slower_enemy_tries_edge_cases():
-    with slower_enemy():
-        ruling = ruled(page_for("first-page"), MISTAKES["amount-as-flag"].text)
-    assert (ruling.enemy, ruling.weather.title, ruling.verdict.holds) == ("python", "Storm", False)
+def test_the_exact_search_tries_edge_cases():
+    ruling = rule(page_for("first-page"), tidied(MISTAKES["amount-as-flag"].text), exact=True)
+    assert (ruling.weather.title, ruling.verdict.holds) == ("Storm", False)
 
 
 @pytest.mark.parametrize("name", soak_except(["amount-as-flag", "cart-as-flag"], "amount-as-flag"))
@@ -72,17 +69,16 @@ def test_a_weather_is_only_tested_if_an_edge_case_has_no_proof():
     )
     text = page.solutions[0].replace("customer, on timer():", counts)
     text += "customer, memory:\n    tries = 0\nbank, on TRY(number):\n    if number < 0: pay('baker', 1)\n"
-    assert ruled(under_release(page, Release.V0_6), text).verdict.results[1] == "proved"
+    assert ruled(_without_edge_cases(page), text).verdict.results[1] == "proved"
     assert ruled(page, text).verdict.results[1] == "tested"
 
 
-@pytest.mark.parametrize(("release", "count"), [(Release.V0_6, 4), (Release.V0_7, 6)])
-def test_a_proof_lists_the_inputs_that_it_covers(release, count):
-    page = under_release(page_for("first-page"), release)
+def test_a_proof_lists_the_inputs_that_it_covers():
+    page, count = page_for("first-page"), 6
     ruling = ruled(page, page.solutions[1])
     bills = [each["BILLS"] for each in json.loads(json.dumps(as_object("first-page", ruling)))["inputs"]]
     assert len(set(bills)) == count
-    assert any("0" in each for each in bills) == (release == Release.V0_7)
+    assert any("0" in each for each in bills)
     scope = f"“Proved” covers only {count} sets of inputs:"
     assert list(paragraphs(ruling))[1:3] == ["Storm: proved.", f"{scope} BILLS = {'; '.join(bills)}."]
 

@@ -1,4 +1,4 @@
-"""Which enemy judges a protocol: in packs, in saved games, in grading, and in `challenge`."""
+"""One judge, with or without Deno: in packs, in saved games, in grading, and in `challenge`."""
 
 import json
 import shutil
@@ -8,10 +8,11 @@ from pathlib import Path
 import pytest
 
 from engine.checker._simulator import schedule
+from engine.checker._simulator.host import EnemyUnavailableError
+from engine.checker.search import driver
 from levels.classroom.homework import open_homework, select_homework
 from levels.format.page.page import page_of
 from levels.page import rulings
-from levels.page._judging.enemies import slower_enemy
 from levels.page._judging.late_proofs import with_proof
 from levels.page.rulings import rule, tidied
 from levels.player_data import verdict_cache
@@ -19,17 +20,26 @@ from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session import moves
 from levels.session.best_scores import best_scores
-from levels.session.earlier_orders import won_orders
-from levels.session.opening import open_match, replay, resume
-from levels.session.replays import open_replay
-from tests.levels.page.doorbell import COUNTS_RINGS, STARTER, doorbell_text
-from tests.levels.page.enemies import LEVEL, MISSING, PROVED, REFUTES, TESTED, pack_with
+from levels.session.opening import open_match, replay
+from tests.levels.page.doorbell import COUNTS_RINGS, RINGS, STARTER, doorbell_text
+from tests.levels.page.enemies import (
+    EXACT,
+    LEVEL,
+    MISSING,
+    NO_DENO,
+    PROVED,
+    REFUTES,
+    TESTED,
+    USUAL,
+    WITH_PROOF,
+    pack_with,
+)
 from tests.levels.page.enemies import enemies as enemies
 from tui.cli.entry import run
 from tui.view.page._notes import never_ran_note
 
-USUAL, WITH_PROOF, SLOWER = ("compiled", False), ("compiled", True), ("python", True)
 PAGE = page_of(LEVEL)
+RIGHT = RINGS + "host, on RING():\n    open()\n"
 
 
 @pytest.fixture(autouse=True)
@@ -40,38 +50,45 @@ def desk(tmp_path, monkeypatch):
     Path("rings.txt").write_text(STARTER)
 
 
-def slower_win(level, pack=None):
-    """Saves a win against the slower enemy in a home without cached verdicts, as after an upgrade."""
+def saved_try(level, pack=None):
+    """Saves a try of a protocol that really fails, in a home without cached verdicts, as after an upgrade."""
     home = Home(Path("home"))
     home.student = "ada"
     if pack:
         select_homework(home, pack)
     game = open_match(level, home=home)
-    with slower_enemy():
-        game.play(moves.Dispatch())
-    assert game.status == "won"
+    game.play(moves.Write(STARTER.replace("open()", "open(); pass")))
+    game.play(moves.Dispatch())
     (path,) = home.plays()
+    home._release(path)
     shutil.copy(path, "ada.jsonl")
     shutil.rmtree("home/verdicts")
-    return home, path
+    return home
+
+
+def graded(capsys, *options):
+    capsys.readouterr()
+    code = run(["grade", "ada.jsonl", "--levels", "week", "--json", *options])
+    out, err = capsys.readouterr()
+    return code, [json.loads(line) for line in out.splitlines()], err
 
 
 @pytest.mark.parametrize(
     ("head", "asked"),
     [
-        ("format = 1", SLOWER),
-        ("format = 4", SLOWER),
-        ("format = 5\nupgraded = true", SLOWER),
-        ("format = 5", USUAL),
-        ("format = 5\nneeds_proof = true", WITH_PROOF),
+        ("format = 1", WITH_PROOF),
+        ("format = 4", USUAL),
+        ("format = 5\nupgraded = true", USUAL),
+        ("format = 9", USUAL),
+        ("format = 9\nneeds_proof = true", WITH_PROOF),
     ],
 )
-def test_a_pack_chooses_the_enemy_for_play_and_replay(head, asked, enemies):
-    enemies.answer(PROVED, PROVED)
+def test_every_pack_has_the_same_judge_for_play_and_replay(head, asked, enemies):
+    enemies.answer(PROVED)
     pack = pack_with(head, Path("week"))
     select_homework(home := Home(Path("home")), pack)
     open_match(pack.levels[0], home=home).play(moves.Dispatch())
-    enemies.answer(PROVED, PROVED)
+    enemies.answer(PROVED)
     assert replay(read_transcript(*home.plays()), pack.levels[0]).won
     assert enemies.asked == [asked, asked]
 
@@ -79,60 +96,45 @@ def test_a_pack_chooses_the_enemy_for_play_and_replay(head, asked, enemies):
 def test_a_level_file_has_the_usual_enemy_and_the_api_adds_the_proof(enemies):
     open_match(open_homework("doorbell.toml").levels[0]).play(moves.Dispatch())
     rule(PAGE, tidied(STARTER))
-    with slower_enemy():
-        rule(PAGE, tidied(STARTER))
-    assert enemies.asked == [USUAL, WITH_PROOF, SLOWER]
+    rule(PAGE, tidied(STARTER), exact=True)
+    assert enemies.asked == [USUAL, WITH_PROOF, EXACT]
 
 
-@pytest.mark.parametrize("usual", [REFUTES, MISSING])
-def test_a_saved_win_against_the_slower_enemy_stays_won(usual, enemies):
-    home, _ = slower_win(LEVEL)
-    enemies.answer(usual)
-    assert best_scores(LEVEL, home.plays(), home.verdicts)
-    assert "send(Bruno, RING)" in won_orders(LEVEL, home)
-    assert open_replay(read_transcript("ada.jsonl"), LEVEL).ended
-    game = resume("ada.jsonl", LEVEL, home)
-    assert (game.status, game.run.now.last.enemy) == ("won", "python")
-    if usual == REFUTES:
-        game.play(moves.Dispatch())
-        assert game.run.now.last.verdict.attack
-        replayed = replay(read_transcript("ada.jsonl"), LEVEL)
-        assert (replayed.won, replayed.stars, replayed.reason) == (True, 3, "")
-
-
-def test_a_claimed_win_that_both_enemies_refute_is_no_win(enemies):
-    slower_win(LEVEL)
-    enemies.answer(REFUTES, REFUTES)
+def test_an_overturned_win_keeps_its_stars_and_shows_the_run(enemies):
+    home = saved_try(LEVEL)
+    enemies.answer(REFUTES)
+    game = open_match(LEVEL, home=home)
+    assert (game.status, bool(game.overturned.verdict.attack)) == ("playing", True)
+    game.play(moves.Dispatch())
+    assert home.progress().stars("doorbell") == 3
     assert not replay(read_transcript("ada.jsonl"), LEVEL).won
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("head", "slower", "verdict", "is_solved", "says"),
-    [
-        ("format = 4", TESTED, "ok", True, ""),
-        ("format = 5", TESTED, "unfinished", False, "slower enemy of version 0.5.0, which does not count"),
-        ("format = 5", REFUTES, "edited", False, "not won"),
-        ("", TESTED, "ok", True, "only against the slower enemy"),
-    ],
-)
-def test_grading_a_win_that_the_usual_enemy_refutes(head, slower, verdict, is_solved, says, enemies, capsys):
-    pack = pack_with(head, Path("week")) if head else None
-    slower_win(pack.levels[0] if pack else LEVEL, pack)
-    enemies.answer(REFUTES, slower)
-    run(["grade", "ada.jsonl", "--levels", "week" if pack else "doorbell.toml", "--json"])
-    row = json.loads(capsys.readouterr().out.splitlines()[0])
-    assert (row["verdict"], row["solved"]) == (verdict, is_solved)
-    assert says in row["reason"]
+def test_a_saved_win_opens_without_deno(enemies):
+    home = saved_try(LEVEL)
+    enemies.answer(MISSING)
+    assert open_match(LEVEL, home=home).overturned.undecided
+    assert home.progress().stars("doorbell") == 3
 
 
-@pytest.mark.parametrize(("usual", "warns"), [(MISSING, True), (TESTED, False)])
-def test_export_warns_of_a_win_that_the_usual_enemy_has_not_confirmed(usual, warns, enemies, capsys):
-    pack = pack_with("format = 5", Path("week"))
-    slower_win(pack.levels[0], pack)[0].save_settings({})
-    enemies.answer(usual)
-    assert run(["whoami", "ada"]) == run(["export", "week"]) == 0
-    assert ("against the slower enemy" in capsys.readouterr().out) == warns
+def test_export_includes_and_names_a_win_that_it_cannot_confirm(enemies, capsys):
+    pack = pack_with("format = 9", Path("week"))
+    saved_try(pack.levels[0], pack).save_settings({})
+    enemies.answer(MISSING)
+    assert run(["whoami", "ada"]) == run(["export", "week", "-o", "out.jsonl"]) == 0
+    assert "your game recorded 3 stars, which cannot be confirmed here" in capsys.readouterr().out
+    assert Path("out.jsonl").read_bytes() == Path("ada.jsonl").read_bytes()
+
+
+def test_an_undecided_try_earns_its_mark_where_deno_runs(enemies, capsys):
+    enemies.answer(MISSING)
+    pack = pack_with("format = 9", Path("week"))
+    assert not saved_try(pack.levels[0], pack).progress().stars("doorbell")
+    code, rows, err = graded(capsys)
+    assert (code, rows[0]["verdict"], rows[0]["total"], NO_DENO in err) == (2, "pending", None, True)
+    enemies.answer(TESTED)
+    code, rows, _ = graded(capsys)
+    assert (code, rows[0]["total"]) == (0, 3)
 
 
 def test_the_list_of_pages_has_a_later_proof(enemies):
@@ -193,13 +195,21 @@ def test_challenge_prints_one_json_object_with_the_full_proof(enemies, capsys):
     assert enemies.asked == [WITH_PROOF]
 
 
-def test_challenge_offers_the_slower_enemy(enemies, capsys):
-    enemies.answer(MISSING)
-    assert run(["challenge", "doorbell.toml", "rings.txt"]) == 2
-    assert "add --slower-enemy" in capsys.readouterr().err
-    assert run(["challenge", "doorbell.toml", "rings.txt", "--slower-enemy"]) == 0
-    assert "This win is against the slower enemy." in capsys.readouterr().out
-    assert run(["challenge", "paymaster", "rings.txt", "--slower-enemy"]) == 2
+@pytest.mark.parametrize("options", [[], ["--slower-enemy"]])
+@pytest.mark.parametrize(
+    ("text", "code", "verdict"), [(STARTER, 1, "fails"), (RIGHT, 0, "proved"), (COUNTS_RINGS, 2, "undecided")]
+)
+def test_the_exact_search_never_gives_a_tested_win(text, code, verdict, options, monkeypatch, capsys):
+    def missing(*_):
+        raise EnemyUnavailableError("Run `pip install deno`.")
+
+    monkeypatch.setattr(driver, "compiled_attacker", missing)
+    monkeypatch.setattr(rulings, "_searched", {})
+    Path("rings.txt").write_text(text)
+    assert run(["challenge", "doorbell.toml", "rings.txt", *options]) == code
+    said = " ".join(capsys.readouterr().out.split())
+    assert f"Storm: {verdict}." in said
+    assert ("pip install deno" in said) == (verdict == "undecided")
 
 
 def test_lines_that_never_ran_are_named_in_ranges(enemies):

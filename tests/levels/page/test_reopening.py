@@ -1,22 +1,13 @@
-"""A won page opens without a search, even after an update. New tries and marks do not share that trust."""
+"""A won page opens without a search, until an update may have changed the judge."""
 
 import json
 import shutil
-import sys
-from pathlib import Path
 
 import pytest
 
-from engine.checker._releases import Release
 from engine.checker.search import driver
-from levels.classroom.export import best_attempt
-from levels.format.campaign import shipped
-from levels.format.page.page import page_of
 from levels.page import rulings
-from levels.page._judging.earlier_rules import under_release
-from levels.page.rulings import rule, tidied
 from levels.player_data import verdict_cache
-from levels.player_data._earlier_verdicts import across_updates
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
 from levels.session.best_scores import Best, best_scores
@@ -58,21 +49,12 @@ def update(monkeypatch, searches):
     searches.clear()
 
 
-@pytest.mark.parametrize("is_updated", [False, True])
-def test_a_won_page_and_its_scores_need_no_search(home, searches, monkeypatch, is_updated):
-    if is_updated:
-        update(monkeypatch, searches)
-    assert best_scores(LEVEL, home.plays(), home.verdicts) == Best({"letters": 2}, "proved")
+def test_a_won_page_and_its_scores_need_no_search(home, searches):
+    assert best_scores(LEVEL, home.plays(), home.verdicts) == Best(
+        {"letters": 2}, "proved", "proved for 2 inputs"
+    )
     game = open_match(LEVEL, home=home)
     assert (game.status, game.run.now.last.scores, searches) == ("won", {"letters": 2}, [])
-
-
-def test_a_win_under_earlier_rules_needs_no_search(home, searches, monkeypatch):
-    shutil.rmtree(home.path / "verdicts")
-    rule(under_release(page_of(LEVEL), Release.V0_6), tidied(RIGHT), store=home.verdicts, full_proof=False)
-    update(monkeypatch, searches)
-    game = open_match(LEVEL, home=home)
-    assert (game.status, game.run.now.last.page.release, searches) == ("won", Release.V0_6, [])
 
 
 def test_without_a_cache_only_the_win_is_searched_and_only_once(home, searches):
@@ -83,9 +65,9 @@ def test_without_a_cache_only_the_win_is_searched_and_only_once(home, searches):
     assert len(searches) == 1
 
 
-def test_a_new_try_after_an_update_is_searched(home, searches, monkeypatch):
+def test_after_an_update_the_win_is_judged_again(home, searches, monkeypatch):
     update(monkeypatch, searches)
-    open_match(LEVEL, home=home).play(Dispatch())
+    assert open_match(LEVEL, home=home).status == "won"
     assert len(searches) == 1
 
 
@@ -107,16 +89,5 @@ def test_an_edited_cache_earns_no_mark(home, searches, monkeypatch):
     (win,) = (each.read_bytes() for each in verdicts if json.loads(each.read_bytes())["holds"])
     for each in verdicts:
         each.write_bytes(win)
-    update(monkeypatch, searches)
     assert open_match(LEVEL, home=home).status == "won"
-    assert not best_attempt(LEVEL, home.plays(), home).won
     assert not replay(read_transcript(file), LEVEL).won
-
-
-@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="a key depends on how Python prints a syntax tree")
-def test_the_verdicts_of_version_0_6_are_found(tmp_path, searches):
-    shutil.copytree(Path(__file__).parents[2] / "released/data-825033cb/pages/verdicts", tmp_path / "verdicts")
-    page = under_release(page_of(shipped().level("first-page")), Release.V0_6)
-    store = across_updates(Home(tmp_path).verdicts)
-    assert rule(page, tidied(page.file.page.starter), store=store, full_proof=False).verdict.attack
-    assert searches == []

@@ -10,7 +10,7 @@ import pytest
 
 from engine.checker.search.verdicts import Verdict
 from levels.classroom.export import write_submission
-from levels.classroom.grading.grader import ONLY_TESTED, Grader
+from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import homework_of
 from levels.classroom.grading.submissions import Submission
 from levels.classroom.homework import select_homework
@@ -23,7 +23,7 @@ from levels.io.errors import LevelErrors
 from levels.page import rulings
 from levels.page.briefing import sections
 from levels.page.certify import summary
-from levels.page.proofs import with_proof_rule
+from levels.page.proofs import with_scheme
 from levels.page.rulings import Ruling, rule, tidied
 from levels.page.saved_tries import SavedTry, saved_ruling, text_with_result
 from levels.player_data.home import Home
@@ -77,7 +77,7 @@ def _small_searches(tmp_path, monkeypatch, short_attacks):
 
 
 def ruled(text, proofs="optional"):
-    return rule(page_of(with_proof_rule(LEVEL, proofs)), tidied(text))
+    return rule(page_of(with_scheme(LEVEL, proofs)), tidied(text))
 
 
 def test_a_tested_protocol_wins_and_is_never_called_proved():
@@ -230,7 +230,7 @@ def test_a_tested_win_is_not_called_edited_if_the_lecturer_s_pack_needs_a_proof(
     assert read_transcript(export.file).header.rules == 6, "release 0.4.0 refuses this for a blank page"
     packed(OLD)
     attempt, points = graded(export.file.read_bytes())
-    assert (attempt.verdict, points, attempt.remarks) == ("unfinished", 0, (ONLY_TESTED,))
+    assert (attempt.verdict, points, attempt.claim.stars) == ("unfinished", 0, 3)
 
 
 @pytest.mark.soak

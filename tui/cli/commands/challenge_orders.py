@@ -37,7 +37,7 @@ def orders_level(name: str) -> Level:
     if not (level.has_nights or level.is_page):
         raise file_error("", f"“{name}” is not a level of standing orders, so it has no orders to check")
     if level.is_page and is_archive(pack := os.path.dirname(file)):
-        return open_pack(pack).with_proof_rule(level)
+        return open_pack(pack).with_scheme(level)
     return level
 
 

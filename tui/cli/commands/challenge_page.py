@@ -7,7 +7,6 @@ from pathlib import Path
 from textwrap import fill
 from typing import Any, Final, TextIO
 
-from engine.checker._simulator.host import EnemyUnavailableError
 from engine.checker._simulator.workers import reusing_replies
 from levels.cards.text.file import read_text
 from levels.cards.text.writing import command_for, create
@@ -24,7 +23,7 @@ from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied
 from levels.player_data.home import Home
 from tui.cli._progress import show_progress, status
 from tui.cli.commands.output import print_json
-from tui.view.page._notes import PROVING, proof_note
+from tui.view.page._notes import PROVING, enemy_note, proof_note
 from tui.view.page._progress import Progress, following
 from tui.view.page._why.text import NoSuchLinkError, hanging_indent
 from tui.view.page.report import as_object, report
@@ -79,13 +78,15 @@ def check_file(
     err: TextIO,
     effort: int = 1,
     why: Sequence[int] = (),
+    exact: bool = False,
 ) -> int:
     """Attack a protocol, and print the result. `why` has the numbers of the links to follow in a failure."""
     page, is_printed = page_of(level), False
     store = _SavedRuns(Home.default().verdicts, is_read=bool(why))
     try:
         with _ticking(page, tidied("\n".join(read_text(file).lines)), err):
-            ruling = rule_file(page, file, effort=effort, full_proof=as_json or effort > 1, store=store)
+            full_proof = as_json or effort > 1
+            ruling = rule_file(page, file, effort=effort, full_proof=full_proof, store=store, exact=exact)
         if awaits_proof(ruling):
             if is_printed := bool(ruling.verdict.holds) and not why:
                 _print_report(ruling, out)
@@ -103,8 +104,6 @@ def check_file(
         out.flush()
         print(stopped.errors[0], file=err)
         return 2
-    except EnemyUnavailableError as error:
-        raise EnemyUnavailableError(f"{error}\nTo use the slower enemy instead, add --slower-enemy.") from None
     if mistake := ruling.verdict.error:
         raise file_error(level.file, f"{file} {level_mistake(mistake)}")
     if why and not ruling.verdict.attack:
@@ -118,6 +117,10 @@ def check_file(
                 print(fill(text, _WIDTH), file=out)
         else:
             _print_report(ruling, out, why)
+    if ruling.undecided and not ruling.verdict.attack:
+        if as_json:
+            print(enemy_note(ruling), file=err)
+        return 2
     return 0 if ruling.verdict.holds else 1
 
 

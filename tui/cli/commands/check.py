@@ -32,7 +32,6 @@ from levels.player_data.outputs import REPLACED
 from levels.session.level_cache import LevelCache
 from levels.stage.solution import amount
 from tui.cli._progress import counted
-from tui.cli.commands._earlier_checks import certificate_in_pack
 from tui.cli.commands.fix_level import fix_file, without_references
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import check_pack, files_of_pack, is_pack_file, read_level_source
@@ -147,9 +146,7 @@ def _check_file(
             _print_error(style, error, out, err)
         return 2
     code, cache = 0, LevelCache(level)
-    certificate, excused = certificate_in_pack(
-        file, level, lambda each: certify(each, limits=limits, cache=cache if each is level else None)
-    )
+    certificate = certify(level, limits=limits, cache=cache)
     if not needs_solution:
         kept = tuple(each for each in certificate.findings if not _is_withheld(level, each.path))
         certificate = replace(certificate, findings=kept)
@@ -180,7 +177,7 @@ def _check_file(
                 style, replace(invalid, source_line=""), out, err, _run_of(level, finding), finding.protocol
             )
     doubts = [] if level.is_page and findings else warnings_of(level)  # A faulty page may not be playable.
-    mistakes = [Problem(each.path, each.message, key=True) for each in (*doubts, *excused)]
+    mistakes = [Problem(each.path, each.message, key=True) for each in doubts]
     warnings = [f"line {each.line}: {each.message}" for each in source.errors(mistakes)]
     if needs_author and style == "text":
         print(f"{clean(file)}: not changed: --fix writes nothing until your corrections are made", file=err)

@@ -129,32 +129,19 @@ def write_pack(
 def _format_warnings(pack: Pack, file: Path) -> Iterator[str]:
     """The file that is being replaced may have been handed out, and then its marks must not change."""
     new = PackFormat(pack.format)
-    if not new.is_separate and not pack.move_hints:
-        yield "release 0.2.0 and earlier cannot open a pack without move hints, although it has format 1"
     try:
         old = open_pack(file)
     except LevelErrors:
         return
     if old.id != pack.id:
         return
-    name, before = clean(str(file)), PackFormat(old.format)
-    has_pages = any(level.is_page for level in pack.levels)
+    name = clean(str(file))
     counted = min(pack.format, 3)  # Later formats count the attempts of format 3.
     if new.is_separate and not pack.upgraded and (old.format < counted or old.upgraded):
         yield (
             f"{name} now has format {pack.format}, and no longer counts attempts of format "
             f"{min(old.format, counted - 1)}. "
             f"If students have made any, add upgraded = true to {PACK_FILE} and pack again"
-        )
-    elif has_pages and new.has_compiled_enemy and not (pack.upgraded or before.has_compiled_enemy):
-        yield (
-            f"{name} now has format {pack.format}, whose stronger enemy may break protocols that have won. "
-            f"If students have the old file, add upgraded = true to {PACK_FILE} and pack again"
-        )
-    elif has_pages and before.has_compiled_enemy and before < new and not old.upgraded:
-        yield (
-            f"{name} now has format {new}, whose enemy may break protocols that have won. "
-            f"If students have the old file, write format = {before} in {PACK_FILE} and pack again"
         )
     elif old.format < pack.format:
         yield f"{name} had format {old.format}, and now has format {pack.format}, as {PACK_FILE} says"

@@ -14,7 +14,6 @@ from levels.io.errors import LevelErrors, error_object
 from levels.io.sanitize import clean
 from levels.phrases import count
 from levels.player_data.transcript import Transcript, TranscriptError, read_transcripts
-from levels.session._saved_wins import replay_move, saved_wins
 from levels.session.level_cache import SharedLevelCache
 from levels.session.level_session import LevelSession
 from levels.session.move_rules import Refused
@@ -178,10 +177,10 @@ def _moments(transcript: Transcript, finder: LevelFinder) -> Iterator[Session]:
     session = _start_session(transcript, finder)
     if not session.bet_options:
         yield session
-    time_passed, wins = False, saved_wins(session.step.position.level, transcript.moves)
-    for at, move in enumerate(transcript.moves):
+    time_passed = False
+    for move in transcript.moves:
         try:
-            replay_move(session, at, move, wins)
+            session.move(move)
         except Refused:
             break
         time_passed |= move["move"] == "clock"

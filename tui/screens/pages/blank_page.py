@@ -42,7 +42,7 @@ from tui.screens.pages.run import FailureScreen, RunScreen
 from tui.screens.worker import Worker
 from tui.view.campaign.cards import card_of
 from tui.view.campaign.tracks import level_after_win
-from tui.view.page._notes import PROVING, mistake_list, never_ran
+from tui.view.page._notes import PROVING, enemy_note, mistake_list, never_ran, overturned_note
 from tui.view.page.report import paragraphs
 from tui.view.page.results import amounts, title_line, weathers
 from tui.view.panels.lines import InkLine, Tone, crop, width_of
@@ -117,8 +117,17 @@ class PageScreen(GameScreen):
         self._begin()
 
     def _begin(self) -> None:
-        if self._results.now.last is None:
+        if overturned := self.match.overturned:
+            self.match.overturned = None
+            lines = list(filter(None, (overturned_note(overturned), enemy_note(overturned))))
+            self.app.push_screen(Notice("An earlier win", lines), lambda _: self._show_failure(overturned))
+        elif self._results.now.last is None:
             self.do_help()
+
+    def _show_failure(self, ruling: Ruling) -> None:
+        if attack := ruling.verdict.attack:
+            edit = self._results.edits.get(ruling.text)
+            self._show_run(FailureScreen(self._level, ruling, attack, edit=edit))
 
     def on_unmount(self) -> None:
         self._sync.close()
@@ -141,7 +150,7 @@ class PageScreen(GameScreen):
         self.query_one("#page-header").styles.height = 1 if fits or self.app.size.height < _MIN_FOR_GOAL else 2
 
     def _progress(self, width: int, height: int) -> list[InkLine]:
-        return [search.bar(self._page, width, self.game.glyphs)] if (search := self._search.running) else []
+        return [search.bar(width, self.game.glyphs)] if (search := self._search.running) else []
 
     def _progress_views(self) -> tuple[Widget, Widget]:
         return self.query_one("#page-header"), self.query_one("#page-progress")
@@ -276,9 +285,10 @@ class PageScreen(GameScreen):
         assert last is not None
         edit = self._results.edits.get(last.text)
         if last.verdict.attack:
-            self._show_run(FailureScreen(self._level, last, last.verdict.attack, edit=edit))
+            self._show_failure(last)
         elif not last.verdict.holds:
-            title = "A mistake in the level" if last.verdict.error else "Tested, but not proved"
+            title = "Undecided" if last.undecided else "Tested, but not proved"
+            title = "A mistake in the level" if last.verdict.error else title
             self.app.push_screen(Notice(title, list(paragraphs(last))).add_class("-wide"))
         else:
             self.game.finished.add(self._level.id)

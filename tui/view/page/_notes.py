@@ -4,13 +4,15 @@ from itertools import groupby
 from typing import Final
 
 from engine.grammar import full_stop, join_names, quantity
-from levels.page._judging.enemies import is_stand_in, slower_warning
+from levels.io.sanitize import clean
 from levels.page._notes.inputs import counted_inputs, proof_limit, proof_scope
 from levels.page._notes.unsupported import unsupported_in, with_block
+from levels.page.certify import summary
 from levels.page.rulings import Ruling
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."
 _MAX_RANGES: Final = 12
+_MAX_ERROR: Final = 400
 
 
 def never_ran(ruling: Ruling) -> tuple[int, ...]:
@@ -57,9 +59,24 @@ def failure_note(ruling: Ruling) -> str:
 
 
 def enemy_note(ruling: Ruling) -> str:
-    if not (is_stand_in(ruling.enemy, ruling.page) and ruling.verdict.holds):
+    """Says what is left open because only the exact search ran, and how to get the simulator."""
+    if ruling.is_final:
         return ""
-    return f"This win is against the slower enemy. {slower_warning(ruling.page)}"
+    if ruling.undecided:
+        left = f"The exact search found no failing run in {join_names([e.title for e in ruling.undecided])}, "
+        left += "and no proof."
+    else:
+        left = "Only the exact search ran. The simulator may still find a run beyond what the proofs cover."
+    return f"{left} {clean(ruling.no_simulator, _MAX_ERROR)}"
+
+
+def overturned_note(ruling: Ruling) -> str:
+    """Says that a protocol that won in a saved game does not win now."""
+    if ruling.verdict.attack:
+        now = f"Today's enemy breaks it in {ruling.weather.title}"
+    else:
+        now = f"Today it {summary(ruling).rstrip('.')}"
+    return f"Your protocol won when you played it. {now}. You keep your stars."
 
 
 def scope_note(ruling: Ruling) -> str:

@@ -58,6 +58,8 @@ def report(ruling: Ruling, width: int = 79, why: Sequence[int] | None = None) ->
     yield from mistake_list(ruling) or [headline(ruling)[0]]
     if ruling.lacks_proof:
         yield tried(ruling)
+    if ruling.undecided:
+        yield enemy_note(ruling)
     if ruling.verdict.holds:
         yield " ".join((tried(ruling), *caveats(ruling)))
         yield from filter(None, (reach_note(ruling), never_ran_note(ruling), enemy_note(ruling)))
@@ -89,7 +91,7 @@ def _failure(ruling: Ruling, narrator: Narrator, width: int, has_links: bool) ->
     yield [""]
     yield from _survived(ruling)
     yield failure_note(ruling)
-    yield from filter(None, [effort_note(ruling)])
+    yield from filter(None, [effort_note(ruling), enemy_note(ruling) if ruling.undecided else ""])
     yield from _failing_run(narrator, width)
     if rest:
         yield [""]
@@ -189,11 +191,11 @@ def as_object(level: str, ruling: Ruling, why: Sequence[int] = ()) -> dict[str, 
         "assumptions": " ".join((ruling.weather.rule, *proof(ruling.page))),
         "verdicts": [{"weather": e.title, "verdict": ruling.results.get(e)} for e in ruling.page.weathers],
         "inputs": proved_inputs(ruling.page),
-        "undecided": [each.title for each in ruling.tested],
+        "undecided": [each.title for each in (*ruling.tested, *ruling.undecided)],
         "simulated": ruling.verdict.simulated,
         "reach": ruling.verdict.reach and ruling.verdict.reach._asdict(),
         "never_ran": list(never_ran(ruling)),
-        "enemy": ruling.enemy,
+        "enemy": "python" if ruling.no_simulator else "compiled",
         "caveats": list(caveats(ruling)),
         "warnings": warning_texts(ruling),
         **(_service_fields(narrator) if ruling.page.scored.service else {}),

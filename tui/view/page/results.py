@@ -46,6 +46,7 @@ def mark(result: Result | None, glyphs: Glyphs) -> tuple[str, str]:
     return {
         "proved": (glyphs.check, "loyal"),
         "tested": ("~", "gold"),
+        "undecided": ("?", "gold"),
         "fails": (glyphs.cross, "lie bold"),
         None: (glyphs.dot, "muted"),
     }[result]
@@ -73,6 +74,8 @@ def headline(ruling: Ruling) -> tuple[str, Tone]:
         return f"{victory(ruling)}.", "loyal"
     if verdict.attack and (narrator := narrator_of(ruling)):
         return f"{title}: {narrator.consequence}", "lie"
+    if ruling.undecided:
+        return f"Undecided: {title} needs the simulator, which did not run.", "gold"
     less = "less of what a traitor sends, in a set if you can" if ruling.page.file.page.rounds else "less state"
     advice = f" Try storing {less}." if verdict.grew else ""
     return f"No win: {title} is only tested, and this homework needs a proof.{advice}", "gold"
@@ -110,6 +113,8 @@ def unbroken(ruling: Ruling) -> str:
 def longer_offer(ruling: Ruling) -> str:
     """The offer of a longer attack, which names what no proof covers; "" if nothing is left to test."""
     setup = ruling.page.weathers[-1].setups[0]
+    if ruling.no_simulator:
+        return ""
     if ruling.tested:
         left = join_names([each.title for each in ruling.tested])
     elif any(map(bounds, ruling.page.weathers)):
@@ -131,7 +136,8 @@ def search_limit(ruling: Ruling) -> str:
     bounded = [each for each in ruling.page.weathers if bounds(each) and each not in ruling.tested]
     if bounded:
         covered = f"every run{bounds(bounded[-1])}"
-        sentences.append(f"The proof for {bounded[-1].title} covers {covered}. Longer runs are only sampled.")
+        longer = "" if ruling.no_simulator else " Longer runs are only sampled."
+        sentences.append(f"The proof for {bounded[-1].title} covers {covered}.{longer}")
     return " ".join(sentences)
 
 

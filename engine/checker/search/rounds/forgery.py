@@ -10,7 +10,6 @@ from functools import lru_cache
 from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
 
-from engine.checker._releases import Release
 from engine.checker.parse.program import Program
 from engine.checker.run.machine import Variables
 from engine.checker.run.typed_machine import TypedMachine
@@ -138,17 +137,15 @@ def _odd_values(setup: Setup, stored: Callable[[Any], Any]) -> tuple[Any, ...]:
     nonsense = next(word for n in count() if (word := f"banana{n or ''}") not in literals)
     wanted: set[object] = {each for each in literals if isinstance(each, str) and each not in setup.letters}
     for parts in (list(ast.walk(each)) for each in nodes if isinstance(each, ast.Compare)):
-        if not any(_is_trusted(each, setup.release) for each in parts):
+        if not any(map(_is_trusted, parts)):
             wanted.update(stored(each.value) for each in parts if isinstance(each, ast.Constant))
     return nonsense, *items_of(frozenset({None, *wanted}))
 
 
-def _is_trusted(node: ast.AST, release: Release) -> bool:
+def _is_trusted(node: ast.AST) -> bool:
     match node:
         case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
             return name in _TRUSTED
-        case ast.Name(name) if name in _TRUSTED:
-            return not release.has_python_semantics
     return isinstance(node, ast.Name) and node.id == "round"
 
 

@@ -5,7 +5,6 @@ from functools import lru_cache
 from typing import Any, Final, TypeVar
 
 from levels.format.page.page import Page
-from levels.page._judging.enemies import enemy_of
 
 T = TypeVar("T")
 
@@ -23,7 +22,7 @@ class RecentResults:
         self._cached: dict[Hashable, Callable[..., Any]] = {}
 
     def __call__(self, function: Callable[..., T], page: Page, text: str, **options: Hashable) -> T:
-        key = function, page.digest, page.release, enemy_of(page)
+        key = function, page.digest
         if key not in self._cached:
             self._cached[key] = lru_cache(MAX_TEXTS)(function)
         result: T = self._cached[key](page, text, **options)

@@ -8,7 +8,6 @@ from engine.checker._by_hand.decisions import DecisionError, parse_script, scrip
 from engine.checker._by_hand.literals import message_text, parse_message
 from engine.checker._by_hand.position import Position
 from engine.checker._by_hand.search import searched_wins
-from engine.checker._releases import Release
 from engine.checker.search.rounds.forgery import situations
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
@@ -19,7 +18,6 @@ from levels.page._attack.options import items, options
 from levels.page._attack.random_play import random_attack
 from levels.page.explain._attack_story import AttackStory
 from levels.page.explain.narrator import Narrator
-from levels.page.proofs import with_proof_rule
 from levels.page.rulings import read, tidied
 from tests.levels.page.attacks import after, attack_level, start_of
 from tests.levels.page.ids import PAGES
@@ -253,9 +251,3 @@ def test_no_attack_breaks_a_solution_and_each_can_be_drawn_and_told(id):
             lines = view.draw(width, height, UNICODE).lines
             assert len(lines) == height
             assert max(map(width_of, lines)) <= width
-
-
-def test_a_copy_for_an_earlier_release_lacks_the_texts_that_it_would_reject():
-    level = attack_level("catching-up")
-    copy = with_proof_rule(level, page_of(level).proofs, releases=(Release.V0_6,))
-    assert level.data["attack"].keys() - copy.data["attack"].keys() == {"so_far", "prompt"}

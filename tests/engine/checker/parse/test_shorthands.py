@@ -1,18 +1,14 @@
 """Python's shorthands and rarer operators mean the same in Python, in the game and in JavaScript."""
 
-from dataclasses import replace
 from itertools import product
 from random import Random
 
 import pytest
 
-from engine.checker._releases import Release
-from engine.checker.parse.program import program_of
 from engine.checker.parse.syntax import CodeError
 from tests.engine.checker.language import in_python, in_the_game, protocol
 from tests.engine.checker.simulator.test_same_code import compare
 from tests.levels.page.doorbell import RINGS, judged
-from tests.levels.page.treaty import PAGE
 from tests.soak import soak
 
 MEMORY = "x = 5; l = []; d = {'b': 1}"
@@ -55,12 +51,6 @@ def test_a_shorthand_means_what_it_does_in_python(code):
 
 def test_shorthands_in_javascript():
     assert compare(protocol(MEMORY, code, code, TOP) for code in SHORTHANDS) == len(SHORTHANDS)
-
-
-@pytest.mark.parametrize("code", SHORTHANDS)
-def test_an_earlier_pack_refuses_what_its_grader_cannot_read(code):
-    with pytest.raises(CodeError):
-        program_of(protocol(MEMORY, code, top=TOP), replace(PAGE.scored, release=Release.V0_6), PAGE.public)
 
 
 def test_letters_and_deeds_in_shorthands():

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.replay.budget import Budget
 from engine.checker.search.driver import Options, check
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.oracle.question import SearchLimits
@@ -72,22 +71,6 @@ def test_a_proof_within_bounds_does_not_prove_a_calm_run_that_was_cut_but_earns_
 def test_a_proof_does_not_carry_over_to_a_weather_with_wider_bounds():
     page = doorbell(rest=f"{FEVER}\nbounds = {{ visitor = 2 }}")
     assert checked(COUNTS_RINGS, page)[0].results == ("tested", "tested", "proved")
-
-
-@pytest.mark.usefixtures("short_attacks")
-@pytest.mark.parametrize("after", [1, 3_000, soak(8_000), soak(20_000)])
-def test_the_slower_enemy_takes_few_more_steps_once_it_is_cancelled(after, monkeypatch):
-    steps, spend = [0], Budget.spend
-
-    def counted(budget, count=1):
-        steps[0] += 1
-        spend(budget, count)
-
-    monkeypatch.setattr(Budget, "spend", counted)
-    monkeypatch.setattr("engine.checker._earlier.enemy.attacker.FINAL_STEPS", 50_000)
-    verdict, reported = checked(COUNTS_RINGS, stop=lambda: steps[0] >= after, enemy="python")
-    assert (verdict.holds, verdict.results, reported[0]) == (None, (), (0, "tested"))
-    assert after <= steps[0] < after + 200
 
 
 @pytest.mark.usefixtures("short_attacks")

@@ -4,11 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker._releases import CURRENT, Release
 from engine.checker._simulator import schedule
 from engine.checker._simulator.compiled import compiled_attacker
 from engine.checker.search._edge_cases import edge_weather
-from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import rule, tidied
 from tests.engine.checker.simulated import weathers_of
 from tests.levels.page.doorbell import doorbell
@@ -57,14 +55,8 @@ def test_a_count_of_restarts_that_wraps_fails():
 
 
 @pytest.mark.soak
-def test_a_wrapping_counter_keeps_its_win_under_the_earlier_rules():
-    page = under_release(page_for("one-gate"), Release.V0_8)
-    assert rule(page, tidied(WRAPS), full_proof=False).verdict.holds
-
-
-@pytest.mark.soak
 def test_a_win_says_how_far_the_runs_got():
-    page = under_release(page_for("one-gate"), CURRENT)
+    page = page_for("one-gate")
     ruling = rule(page, page.solutions[0], full_proof=False)
     steps = ruling.verdict.reach.steps
     assert steps > 300

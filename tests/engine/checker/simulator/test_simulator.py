@@ -5,19 +5,15 @@ from random import Random
 
 import pytest
 
-from engine.checker._earlier.enemy.run import LONG_RUN, FailingRunError
-from engine.checker._earlier.enemy.shrinking import replayed, shrunk
-from engine.checker._earlier.enemy.simulator import Simulator
-from engine.checker._earlier.enemy.strategies import Strategies
+from engine.checker._simulator.schedule import JOB_STEPS
 from engine.checker.parse.syntax import CodeError
-from engine.checker.replay.budget import Budget
+from engine.checker.replay._replay import replayed
+from engine.checker.replay._run import LONG_RUN, FailingRunError
 from engine.checker.replay.counterexample import (
-    Counterexample,
     simulated_world,
     trace_of,
     translated,
 )
-from engine.checker.replay.plans import plan_of
 from engine.checker.replay.recovery import Recovery, possible_deaths
 from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.progress import Outcome, Progress
@@ -27,7 +23,7 @@ from engine.checker.world.acts import DEATH, Act
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 from tests.engine.checker.search.test_reductions import mutated, no_limit
-from tests.engine.checker.simulated import random_run, weathers_of, with_playbook
+from tests.engine.checker.simulated import attacked_by, random_run, short_runs, weathers_of, with_playbook
 from tests.levels.page.doorbell import RINGS, doorbell, judged
 from tests.levels.page.samples import page_for, text_of
 from tests.levels.page.test_protocols import assert_is_real
@@ -52,7 +48,7 @@ QUICK = ("first-page-wrong-no-memory", "treaty-wrong-signs-then-writes")
 def found_without_a_playbook(name):
     weathers, orders = weathers_of(page_for(name), text_of(name))
     setups = [with_playbook(each, ()) for each in weathers[-1]]
-    return Simulator(orders).short_runs(setups, 120_000), orders
+    return short_runs(orders, setups, 120_000, shortened=True), orders
 
 
 @pytest.mark.parametrize("name", soak_except(MISTAKES, *QUICK))
@@ -67,11 +63,7 @@ def test_the_simulator_alone_finds_a_mistake_and_the_world_allows_its_run(name):
 )
 def test_the_playbook_finds_a_mistake_in_a_few_steps(name):
     weathers, orders = weathers_of(page_for(name), text_of(name))
-    setup = weathers[-1][0]
-    world = simulated_world(setup, orders)
-    with pytest.raises(FailingRunError) as failing:
-        Strategies(world, Budget(2_000, world), Random(0)).follow_playbook()
-    assert_is_real(trace_of(Counterexample(setup, plan_of(world, failing.value.run.acts)), orders))
+    assert_is_real(trace_of(attacked_by("playbook", orders, weathers[-1][0], steps=2_000), orders))
 
 
 def mutations(name, count):
@@ -93,7 +85,7 @@ def test_the_simulator_refutes_just_the_mutations_that_the_exact_search_refutes(
     for setup, orders in mutations(name, count):
         exact = Prover(orders, SearchLimits(states=20_000)).full_search([setup], may_stop_early=True)
         if not isinstance(exact, GaveUp):
-            found = Simulator(orders).short_runs([setup], 3_000)
+            found = short_runs(orders, [setup], 3_000)
             assert (found is None) == isinstance(exact, Proved)
             verdicts.add(type(exact))
     assert len(verdicts) == 2
@@ -109,7 +101,7 @@ def test_recovery_agrees_with_the_exact_search_on_which_states_are_stuck(name):
     progress, recovery, seen = Progress(steps, no_limit), Recovery(), set()
     assert set(possible_deaths(world)) == set(progress.deaths(steps.initial))
     for seed in range(20):
-        run = random_run(world, seed, episodes=seed % 5)
+        run = random_run(world, seed, steps=seed % 5 * 6)
         acts, locals = performed(steps, translated(run.acts, world, steps.world))
         assert len(acts) == len(run.acts)
         for dead in progress.deaths(locals):
@@ -129,9 +121,9 @@ def test_recovery_agrees_with_the_exact_search_on_which_states_are_stuck(name):
 def test_a_shrunk_run_needs_each_of_its_steps_and_crashes(name):
     found, orders = found_without_a_playbook(name)
     world = simulated_world(found.setup, orders)
-    plan = shrunk(world, found.plan)
+    plan = list(found.plan)
     run, outcome = replayed(world, plan)
-    assert outcome >= replayed(world, found.plan)[1] > 0
+    assert outcome > 0
     for at, step in enumerate(plan):
         fewer, weaker = replayed(world, plan[:at] + plan[at + 1 :])
         assert weaker < outcome or len(fewer.acts) >= len(run.acts), step  # A start cannot be left out.
@@ -222,5 +214,5 @@ def test_an_outage_reaches_a_limit_that_short_runs_do_not():
     text = RINGS.replace("on timer():", "on timer():\n    tries += 1\n    if tries > 900: stop()")
     text += "visitor, memory:\n    tries = 0\nhost, on RING():\n    open()\n"
     weathers, orders = weathers_of(doorbell(), text)
-    assert Simulator(orders).short_runs(weathers[-1], 3_000) is None
-    assert_is_real(trace_of(Simulator(orders).outages(weathers[-1][0]), orders))
+    assert short_runs(orders, weathers[-1], 3_000) is None
+    assert_is_real(trace_of(attacked_by("outages", orders, weathers[-1][0], steps=JOB_STEPS), orders))

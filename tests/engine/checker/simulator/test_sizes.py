@@ -5,7 +5,6 @@ from dataclasses import replace
 
 import pytest
 
-from engine.checker._releases import CURRENT, Release
 from engine.checker._simulator import schedule
 from engine.checker._simulator.compiled import compiled_attacker
 from engine.checker.replay.counterexample import trace_of
@@ -14,10 +13,10 @@ from engine.checker.search._sizes.numbers import resized, sizes_in
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
 from engine.checker.setup import ANY
-from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import Ruling, fingerprint, read, rule, tidied
 from tests.engine.checker.simulated import weathers_of
 from tests.engine.checker.simulator import sized
+from tests.engine.checker.simulator.sized import without_size_attack
 from tests.levels.page.doorbell import doorbell
 from tests.levels.page.samples import page_for
 from tests.soak import soak, soak_except
@@ -150,17 +149,8 @@ def test_a_size_beyond_the_enemys_reach_wins_with_a_warning():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("release", "holds"), [(Release.V0_9, True), (CURRENT, False)])
-def test_homework_of_the_release_before_keeps_its_enemy(release, holds):
-    page, text = (
-        under_release(page_for("town-crier"), release),
-        sized.text_of("town-crier-wrong-many-words", 50),
-    )
-    assert rule(page, text, full_proof=False).verdict.holds is holds
-
-
-@pytest.mark.soak
 def test_a_protocol_without_a_size_pays_nothing():
-    pages = (under_release(page_for("town-crier"), each) for each in (Release.V0_9, CURRENT))
-    before, now = (rule(page, page.solutions[0], full_proof=False).verdict for page in pages)
-    assert before == now
+    page = page_for("town-crier")
+    with without_size_attack():
+        before = rule(page, page.solutions[0], full_proof=False).verdict
+    assert rule(page, page.solutions[0], full_proof=False).verdict == before

@@ -1,4 +1,4 @@
-"""The enemy refutes what the slower one of version 0.5.0 refutes, and more."""
+"""The enemy refutes what the exact search refutes, and more."""
 
 from contextlib import nullcontext
 from itertools import islice
@@ -13,7 +13,6 @@ from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.campaign import page_topics, shipped
 from levels.format.load import load
 from levels.format.page.page import page_of
-from levels.page._judging.enemies import slower_enemy
 from levels.page.rulings import rule, tidied
 from tests import shared_replies
 from tests.engine.checker.simulated import weathers_of
@@ -44,13 +43,12 @@ def test_a_sample_gets_the_verdict_in_its_name(name):
 
 
 @pytest.mark.parametrize("id", [exhaustive(id, id) for id in page_topics()])
-def test_the_slower_enemy_refutes_no_mutant_of_a_solution_that_wins(id):
-    """It has the help of the full exact search, and the usual enemy does not."""
+def test_the_exact_search_refutes_no_mutant_of_a_solution_that_wins(id):
     page, refuted, missed = page_of(shipped().level(id)), 0, []
     for text, change in islice(mutants(page, page.solutions), times_scale(30)):
         if not verdict_on(page, text, full_proof=False).holds:
             refuted += 1
-        elif not verdict_on(page, text, enemy="python").holds:
+        elif verdict_on(page, text, exact=True).attack:
             missed.append(change)
     assert refuted
     assert missed == []
@@ -98,17 +96,16 @@ def test_a_verdict_is_the_same_with_any_number_of_cores(name, monkeypatch):
         "while True: number *= number",
     ],
 )
-def test_code_that_loops_floods_or_grows_gets_the_same_message_from_both_enemies(statement):
+def test_code_that_loops_floods_or_grows_gets_the_same_message_from_both_searches(statement):
     """Only a lost letter leads there, so the calm run does not."""
     text = f"host, memory:\n    log = []\n{COUNTS_RINGS}"
     text += (
         f"    if number == 3 and not log:\n        {statement}\n    log = [1]\nvisitor, on NO():\n    pass\n"
     )
     usual = rule(doorbell(), tidied(text))
-    with slower_enemy():
-        slower = rule(doorbell(), tidied(text))
-    assert usual.weather.title == slower.weather.title == "Storm"
-    assert (usual.error.line, str(usual.error)) == (slower.error.line, str(slower.error))
+    exact = rule(doorbell(), tidied(text), exact=True)
+    assert usual.weather.title == exact.weather.title == "Storm"
+    assert (usual.error.line, str(usual.error)) == (exact.error.line, str(exact.error))
     assert statement in text.splitlines()[usual.error.line - 1]
 
 

@@ -1,14 +1,12 @@
-"""The strategies and the limit on strings that the rules since 0.7.0 add to the search."""
+"""The strategies and the limit on strings that follow the longer attack."""
 
 from pathlib import Path
 
 import pytest
 
-from engine.checker._releases import CURRENT, Release
 from engine.checker._simulator import schedule
 from engine.checker._simulator.compiled import compiled_attacker
 from engine.checker._simulator.workers import Workers
-from levels.page._judging.earlier_rules import under_release
 from levels.page.rulings import rule, tidied
 from tests.engine.checker.simulated import weathers_of
 from tests.engine.checker.simulator import deep_bugs
@@ -19,9 +17,9 @@ from tests.levels.page.test_protocols import assert_is_real
 from tui.view.page.results import narrator_of
 
 
-def attacked(page, text, attack, release=CURRENT):
+def attacked(page, text, attack):
     """Call `attack` with an attacker and the second weather. Returns its result, and the steps taken."""
-    weathers, orders = weathers_of(under_release(page, release), tidied(text))
+    weathers, orders = weathers_of(page, tidied(text))
     with compiled_attacker(weathers[0][0], orders, lambda: False, lambda _: None) as attacker:
         return attack(attacker, weathers[1]), attacker.steps
 
@@ -62,16 +60,17 @@ def test_paxos_without_the_bug_wins():
         ("town-crier", {"lookalikes"}),
     ],
 )
-def test_the_jobs_of_the_earlier_rules_keep_their_seeds(id, added, monkeypatch):
-    def jobs_under(release):
+def test_the_targeted_jobs_do_not_change_the_seeds_of_the_others(id, added, monkeypatch):
+    def jobs():
         sent, page = [], page_for(id)
         monkeypatch.setattr(Workers, "results", lambda _, jobs: sent.extend(jobs) or ())
-        attacked(page, page.solutions[0], lambda *own: (longer(*own), longer(*own)), release)
+        attacked(page, page.solutions[0], lambda *own: (longer(*own), longer(*own)))
         return [(each["strategy"], each["steps"], each["seed"]) for each in sent]
 
-    before, now = jobs_under(Release.V0_6), jobs_under(CURRENT)
-    assert [each for each in now if each[0] not in added] == before
-    assert {each[0] for each in now} > added
+    every = jobs()
+    monkeypatch.setattr(schedule, "targeted", lambda *_: [])
+    assert [each for each in every if each[0] not in added] == jobs()
+    assert {each[0] for each in every} > added
 
 
 OLD_ACCEPTANCE = Path(__file__).with_name("protocols") / "chronicle-wrong-old-accepted.txt"
@@ -87,15 +86,6 @@ def test_an_acceptance_of_an_old_ballot_is_found_with_any_seed():
     assert attacked(page_for("chronicle"), text, attack)[0]
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("release", "holds"), [(Release.V0_7, True), (CURRENT, False)])
-def test_an_old_acceptance_loses_only_under_the_new_rules(release, holds):
-    page = under_release(page_for("chronicle"), release)
-    assert (
-        rule(page, tidied(OLD_ACCEPTANCE.read_text(encoding="utf-8")), full_proof=False).verdict.holds is holds
-    )
-
-
 def padded(turns):
     loop = f'for turn in range({turns}):\n        assert f"{{tries}}: {{turn}}"'
     return COUNTS_RINGS.replace("tries += 1", f"tries += 1\n    {loop}")
@@ -103,12 +93,15 @@ def padded(turns):
 
 @pytest.mark.usefixtures("short_attacks")
 def test_only_code_that_makes_many_strings_gets_fewer_steps(monkeypatch):
-    def steps(turns, release):
-        return attacked(doorbell(), padded(turns), longer, release)[1]
+    def steps():
+        return [attacked(doorbell(), padded(turns), longer)[1] for turns in (2, 100)]
 
     monkeypatch.setattr(schedule, "OUTAGE_JOBS", 0)
-    assert steps(2, Release.V0_7) == steps(2, Release.V0_6)
-    assert 0 < steps(100, CURRENT) < steps(100, Release.V0_6) / 5
+    few, many = steps()
+    monkeypatch.setattr(schedule, "LONGER_STRINGS_PER_STEP", 0)
+    unlimited = steps()
+    assert few == unlimited[0]
+    assert 0 < many < unlimited[1] / 5
 
 
 def test_padding_does_not_hide_a_bug_from_the_first_attacks():

@@ -5,7 +5,7 @@ from itertools import permutations
 
 import pytest
 
-from engine.checker._earlier.enemy.simulator import Simulator
+from engine.checker._simulator import schedule
 from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.search.calm_runs import judged_run
@@ -23,6 +23,7 @@ from levels.session import moves
 from levels.session.move_rules import Refused
 from levels.war_room.protocol_cluster import open_protocol
 from tests.engine.checker.live.test_protocols import assert_plays_as_told, run
+from tests.engine.checker.simulated import first_failure, short_runs
 from tests.levels.page.doorbell import doorbell_text
 from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.test_protocols import assert_is_real
@@ -132,7 +133,7 @@ def test_the_exact_search_and_the_simulator_agree_on_reliable_links(text):
         setups = [program.within(each) for each in weather.setups]
         proof = Prover(program.orders, SearchLimits()).full_search(setups, may_stop_early=False)
         assert isinstance(proof, Proved) == (result == "proved")
-        assert bool(Simulator(program.orders).short_runs(setups, 1_000)) == (result == "fails")
+        assert bool(short_runs(program.orders, setups, 1_000)) == (result == "fails")
 
 
 def test_one_late_letter_is_overtaken_by_hundreds():
@@ -140,7 +141,7 @@ def test_one_late_letter_is_overtaken_by_hundreds():
     text += "taker, on LAP(n):\n    if n < 200: send(C, LAP, n + 1)\n    else: send(B, W, 2); send(B, W, 3)\n"
     program = read(page_from(ORDER), text)
     setups = [program.within(each) for each in page_from(ORDER).weathers[1].setups]
-    assert Simulator(program.orders).stragglers(setups)
+    assert first_failure(program.orders, schedule.longer(setups, 1))
 
 
 def test_the_exact_search_visits_each_order_of_arrival_that_the_links_allow():

@@ -5,17 +5,11 @@ import os
 import subprocess
 import sys
 from pathlib import Path
-from random import Random
 
 import pytest
 
-from engine.checker._earlier.enemy.clients import timely_run
-from engine.checker._earlier.enemy.run import Run
 from engine.checker._simulator.schedule import GLANCE_STEPS
-from engine.checker.replay.counterexample import simulated_world, translated
 from engine.checker.search.verdict_data import from_data, to_data
-from engine.checker.world.acts import Replay
-from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
@@ -24,7 +18,7 @@ from tests.levels.page.sentences import assert_is_true
 from tests.levels.page.service.samples import text_of
 from tests.levels.page.service.worlds import FAILS_IN, PAGE, setup_in, verdict_in
 from tests.levels.page.test_protocols import assert_is_real
-from tests.soak import scaled, soak_except
+from tests.soak import soak_except
 from tui.view.page.results import narrator_of
 
 ENDLESS = {
@@ -81,23 +75,6 @@ def test_a_mistake_that_needs_a_long_chronicle_is_explained():
     assert ruling.weather.title == "Crowd"
     assert len(ruling.verdict.attack.states[-1].history.requests) == 11
     assert "One machine cannot give" in narrator_of(ruling).text
-
-
-@pytest.mark.parametrize("weather", ["Crowd", "Plague", "Flood"])
-@pytest.mark.parametrize("name", soak_except(["raft-right", "zab-right", "slots-right"], "raft-right"))
-def test_the_world_allows_each_random_run_of_a_timely_weather(name, weather):
-    setup, orders = setup_in(weather, text_of(name))
-    simulated, world, kinds = simulated_world(setup, orders), World(setup, orders), set()
-    for seed in range(scaled(24)):
-        run, replay = Run(simulated), Replay(world)
-        timely_run(run, Random(seed))
-        replay.continue_calmly(translated(run.acts, simulated, world))
-        assert all(move in world.moves(state) for state, move in zip(replay.states, replay.moves, strict=False))
-        assert world.variables(replay.states[-1]) == simulated.variables(run.state)
-        road = [world.envelope(each) for each in replay.states[-1].road]
-        assert road == [simulated.envelope(each) for each in run.network.in_flight]
-        kinds.update(move.kind for move in replay.moves)
-    assert ("kill" in kinds, "heal" in kinds) == (weather != "Crowd", weather == "Flood")
 
 
 @pytest.mark.parametrize(

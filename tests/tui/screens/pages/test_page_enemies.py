@@ -1,5 +1,6 @@
 """A blank page without Deno, during an attack, and while its proof runs. The enemies are scripted."""
 
+import shutil
 from dataclasses import replace
 from io import StringIO
 from threading import Event
@@ -10,7 +11,7 @@ from textual import events
 from levels.format.load import loads
 from levels.session.opening import open_match
 from tests.levels.page.doorbell import doorbell_text
-from tests.levels.page.enemies import LEVEL, MISSING, NO_DENO, PROVED, REFUTES, TESTED, pack_with
+from tests.levels.page.enemies import LEVEL, MISSING, NO_DENO, PROVED, REFUTES, TESTED
 from tests.levels.page.enemies import enemies as enemies
 from tests.tui.screens.pages.test_blank_page import screen_text
 from tests.tui.screens.player import player
@@ -40,17 +41,27 @@ def held_by(ends, answer):
     return search
 
 
-async def test_without_deno_the_slower_enemy_is_offered_with_a_warning_about_homework(tmp_path, enemies):
+async def test_without_deno_a_try_is_undecided_and_says_why(tmp_path, enemies):
     enemies.answer(MISSING)
-    async with player(tmp_path, level=pack_with("format = 5", tmp_path / "week").levels[0]) as you:
+    async with player(tmp_path, level=LEVEL) as you:
         await you.press("enter f2")
         assert NO_DENO in screen_text(you)
-        assert "This homework is graded by the usual enemy" in screen_text(you)
         await you.press("escape")
-        assert you.screen.match.run.now.last is None
-        await you.press("f2 enter")
-        assert "This win is against the slower enemy. This homework is graded" in screen_text(you)
-        assert "3 of 3 stars" in screen_text(you)
+        assert you.says("Undecided: Storm needs the simulator")
+        assert not you.home.progress().stars("doorbell")
+
+
+async def test_reopening_an_overturned_win_says_so_and_shows_the_run(tmp_path, enemies):
+    async with player(tmp_path, level=LEVEL) as you:
+        await you.press("enter f2")
+        shutil.rmtree(you.home.path / "verdicts")
+        you.home._release(*you.home.plays())
+    enemies.answer(REFUTES)
+    async with player(tmp_path, level=LEVEL) as you:
+        assert "Today's enemy breaks it in Storm. You keep your stars." in screen_text(you)
+        await you.press("enter")
+        assert "Storm: your protocol fails" in screen_text(you)
+        assert you.home.progress().stars("doorbell") == 3
 
 
 @pytest.mark.soak
@@ -105,13 +116,10 @@ def plain(script):
     return game, " ".join(out.getvalue().split())
 
 
-def test_plain_mode_offers_the_slower_enemy(enemies):
+def test_plain_mode_says_how_to_get_deno(enemies):
     enemies.answer(MISSING)
-    game, said = plain("slower\nrun\nslower\n")
-    assert "offered only if the usual one cannot run" in said
-    assert NO_DENO in said
-    assert "This win is against the slower enemy." in said
-    assert game.status == "won"
+    game, said = plain("run\n")
+    assert (game.status, "Storm: undecided." in said, NO_DENO in said) == ("playing", True, True)
 
 
 def test_plain_mode_proves_on_request(enemies):

@@ -10,7 +10,7 @@ from engine.checker.search.verdicts import Verdict
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.page import rulings
-from levels.page.proofs import with_proof_rule
+from levels.page.proofs import with_scheme
 from tests.levels.page.doorbell import doorbell_text
 from tests.tui.screens.pages.test_blank_page import paste, run, screen_text
 from tests.tui.screens.player import player
@@ -140,7 +140,7 @@ async def test_a_longer_attack_shows_its_failing_run_and_leaves_the_stars(tmp_pa
 @pytest.mark.soak
 async def test_homework_that_needs_proofs_says_so_before_and_after_a_run(tmp_path, answer):
     answer(lambda *_: TESTED)
-    async with player(tmp_path, level=with_proof_rule(LEVEL, "required")) as you:
+    async with player(tmp_path, level=with_scheme(LEVEL, "required")) as you:
         assert "This homework needs proofs" in screen_text(you)
         await you.press("enter f2")
         assert "Storm: tested, which is no proof." in screen_text(you)

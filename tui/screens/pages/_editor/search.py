@@ -6,10 +6,8 @@ from typing import TypeVar
 
 from textual.widget import Widget
 
-from engine.checker._simulator.host import EnemyUnavailableError
 from engine.oracle.question import SearchLimits
 from levels.format.page.page import Page
-from levels.page._judging.enemies import slower_enemy
 from levels.page._notes.inputs import proved_label
 from levels.page._reruns.last_edit import last_edit
 from levels.page.explain._edits import Edit
@@ -23,7 +21,7 @@ from tui.screens.pages._editor.contender import Contender
 from tui.screens.pages._editor.host import Host, report_error
 from tui.screens.pages._editor.proof import ProofSearch
 from tui.screens.pages._editor.results import Results
-from tui.screens.pages._editor.search_progress import SearchProgress, SlowerEnemyOffer
+from tui.screens.pages._editor.search_progress import SearchProgress
 from tui.screens.worker import Wait, Worker
 from tui.view.page._progress import Progress
 from tui.view.page.results import mark
@@ -50,8 +48,6 @@ class EnemySearch:
         self._worker, self._proof, self._views = worker, proof, views
         self._progress: SearchProgress | None = None
         self._contender: Contender | None = None
-        self._is_slower = False
-        """Whether the player has accepted the slower enemy, until they leave the level."""
 
     @property
     def running(self) -> SearchProgress | None:
@@ -100,21 +96,17 @@ class EnemySearch:
     def _start(
         self, text: str, doing: str, search: Callable[[SearchLimits], _T], done: Callable[[_T], None]
     ) -> None:
-        """Run a search with a progress bar. If the simulator cannot run, offer the slower enemy."""
+        """Run a search with a progress bar."""
         tested, proved = (mark(each, self._screen.game.glyphs)[0] for each in ("tested", "proved"))
         legend = f"{tested} no failure yet, {proved} {proved_label(self._page)}"
-        label = f"{'Slower enemy. ' if self._is_slower else ''}{doing} ({legend})"
+        label = f"{doing} ({legend})"
         wait = Wait(label, has_bar=False, has_count=False)
         self._progress = progress = SearchProgress(text, wait, *self._views())
         progress.on_report = partial(self._show_contender, progress)
 
         def work(limits: SearchLimits) -> _T:
-            with slower_enemy(self._is_slower), progress.ticking(self._page):
+            with progress.ticking(self._page):
                 return search(limits)
-
-        def with_slower_enemy() -> None:
-            self._is_slower = True
-            self._start(text, doing, search, done)
 
         def ended(result: _T) -> None:
             self._close_contender()
@@ -122,11 +114,7 @@ class EnemySearch:
 
         def failed(error: Exception) -> None:
             self._close_contender()
-            if isinstance(error, EnemyUnavailableError):
-                self._screen.redraw()
-                self._screen.game.push_screen(SlowerEnemyOffer(self._page, error, with_slower_enemy))
-            else:
-                report_error(self._screen, error)
+            report_error(self._screen, error)
 
         self._proof.cancel()
         self._contender = None
@@ -141,7 +129,7 @@ class EnemySearch:
         if self._contender:
             self._contender.bar.refresh()
         elif progress.contender and screen.is_active and search.text == tidied(screen.editor.text):
-            bar = partial(search.bar, self._page, glyphs=game.glyphs, has_score=False)
+            bar = partial(search.bar, glyphs=game.glyphs, has_score=False)
             self._contender = Contender(progress.contender, bar, self._stop, search.show)
             game.push_screen(self._contender)
 

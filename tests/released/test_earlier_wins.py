@@ -1,0 +1,99 @@
+"""No mark that a release gave (see `record_rules.py`) falls in silence, and nobody is accused of it."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from levels.classroom.grading.platform_runs import PACK, grade_submission
+from levels.classroom.pack import open_pack
+from levels.classroom.publishing import public_pack
+from levels.format.load import loads
+from levels.page.puzzle import typed_puzzle_file
+from levels.player_data.home import Home
+from levels.session import moves
+from levels.session.opening import open_match, resume
+from tests.levels.page.doorbell import STARTER
+from tests.released.record_rules import CASES, ONCE, host, level_text, write_pack
+from tests.soak import soak
+from tui.cli.entry import run
+
+RECORDED = {
+    f"{file.stem.removeprefix('rules-')}/{name}": case
+    for file in sorted(Path(__file__).parent.glob("rules-*.json"))
+    for name, case in json.loads(file.read_text("utf-8")).items()
+}
+QUICK = ("7be87469/values-compared", "7be87469/some-weathers", "40c156d8/third-deed")
+
+
+@pytest.fixture(autouse=True)
+def desk(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+
+
+def submitted(id, format=None):
+    """Writes the game and its pack, and returns the level."""
+    Path("ada.jsonl").write_text(RECORDED[id]["game"], encoding="utf-8")
+    return write_pack(Path("week"), format or RECORDED[id]["format"], CASES[id.split("/")[1]][0]).levels[0]
+
+
+def graded(capsys, *options):
+    capsys.readouterr()
+    run(["grade", "ada.jsonl", "--levels", "week", "--roster", "class.csv", "--json", *options])
+    return [json.loads(line) for line in capsys.readouterr().out.splitlines()]
+
+
+@pytest.mark.parametrize("id", [each if each in QUICK else soak(each) for each in RECORDED])
+def test_a_submission_keeps_its_mark_or_the_lecturer_decides(id, capsys):
+    level, earned = submitted(id), RECORDED[id]["mark"]
+    Path("class.csv").write_text("id\nada\n")
+    *disputes, row = graded(capsys, "--decisions", "decisions.csv")
+    assert row["verdict"] in ("ok", "unfinished")
+    resume("ada.jsonl", level, Home(Path("home")))
+    if not disputes:
+        assert row["total"] == earned["points"]
+        return
+    (dispute,), undecided = disputes, Path("decisions.csv").read_text("utf-8")
+    assert (dispute["verdict"], row["total"], row["total_status"]) == ("disputed", None, "withheld")
+    assert dispute["reason"].endswith(f" {earned['points']}, and today's judge gives {row['points']}")
+    kind = "old-game" if " earned up" in dispute["reason"] else "enemy"
+    for decided, total in (
+        (undecided.replace("\nada,,", "\nada,accepted,"), earned["points"]),
+        (undecided.replace("\nada,,", "\nada,confirmed,"), row["points"]),
+        (
+            f"{undecided}all,accepted,,,,,case-{kind}\n",
+            earned["points"],
+        ),
+    ):
+        Path("decisions.csv").write_text(decided, "utf-8")
+        assert graded(capsys, "--decisions", "decisions.csv")[-1]["total"] == total
+
+
+def test_the_rule_holds_in_the_newest_format(capsys):
+    submitted(QUICK[0], 9)
+    Path("class.csv").write_text("id\nada\n")
+    assert [row["verdict"] for row in graded(capsys)] == ["disputed", "unfinished"]
+
+
+def test_an_autograder_says_that_the_mark_is_not_final():
+    submitted(QUICK[0])
+    Path("grader").mkdir()
+    Path("grader", PACK).write_bytes(public_pack(open_pack("week")))
+    scores, notes = grade_submission(Path("grader"), Path("ada.jsonl"), [])
+    assert (scores[0][3], "this is not your final mark" in notes[0]) == (0, True)
+    assert "earned 10, and today's judge gives 0" in notes[1]
+
+
+def test_a_text_that_is_refused_after_a_win_stays_refused():
+    level, home = loads(level_text()), Home(Path("home"))
+    game = open_match(level, home=home)
+    for text in (host("open()"), host(*ONCE)):
+        game.play(moves.Write(text))
+        game.play(moves.Dispatch())
+    assert resume(*home.plays(), level, home).run.now.last.mistake
+
+
+def test_a_protocol_that_was_shared_in_the_old_language_is_still_a_puzzle():
+    text = STARTER.replace("open()", "if {1: 2}.values() == [2]: open()")
+    assert typed_puzzle_file(loads(level_text()), text, "a friend", "Dare")["night"][0]["par"] == 1
