@@ -13,7 +13,7 @@ from engine.checker.world.transitions import World
 from levels.format.campaign import shipped
 from levels.format.page.page import Page, page_of
 from levels.page.explain._why.answers import Question
-from levels.page.explain._why.inquiry import Inquiry, inquiry_of
+from levels.page.explain._why.inquiry import Inquiry
 from levels.page.explain._why.questions import AboutStep
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
@@ -33,7 +33,7 @@ def figures() -> Iterator[Figure]:
     narrator, thresholds = Narrator(page, story), gc.get_threshold()
     gc.set_threshold(20_000)  # As in the game.
     began = process_time()
-    inquiry = inquiry_of(narrator)
+    inquiry = narrator.inquiry
     yield Figure(f"recording {run}", (process_time() - began) * 1000, 500, "ms", "CPU time, with compiling")
     times = list(_answer_times(inquiry))
     gc.set_threshold(*thresholds)

@@ -29,13 +29,10 @@ RULES: Final = 5
 """
 
 LEVEL_RULES: Final = 4
-"""The version under which most games are saved, so that older releases read them."""
+"""The version under which most games are saved."""
 
 CARD_RULES: Final = 6
-"""The version of a game of cards with a star for short orders, or of a blank page in a pack from format 4.
-
-Older releases would score these wrongly.
-"""
+"""The version of a game of cards with a star for short orders."""
 
 State = Hashable
 

@@ -481,10 +481,6 @@ def chosen_payloads(configuration: Configuration) -> list[tuple[Slot, Any]]:
     ]
 
 
-def commands_of(commands: tuple[Command, ...], kind: type[Any]) -> list[Any]:
-    return [command for command in commands if isinstance(command, kind)]
-
-
 def changes_nothing(model: Model, now: Configuration, message: Message) -> bool:
     """Whether a message would neither change its receiver's state nor make it act."""
     state = now.states[message.receiver]

@@ -14,10 +14,6 @@ class PackFormat(int):
     """Only attempts at the pack itself count, all are submitted, and each student is dealt their own cases."""
     gives_shares = Since(2)
     """An unfinished level earns a share of its points."""
-    records_all_rules = Since(2)
-    """`pack` writes each stage's rules version. Before, older releases would have rejected that key."""
-    keeps_joiners = Since(2)
-    """A student's name keeps its zero-width joiners."""
     marks_each_night = Since(3)
     accepts_tests = Since(4)
     """A protocol can win without a proof, unless the pack says `needs_proof`."""
@@ -26,12 +22,8 @@ class PackFormat(int):
     """A page's par earns a star."""
     has_edge_cases = Since(6)
     """Its copies of built-in pages have their playbooks and edge cases."""
-    has_display_keys = Since(6)
-    """Its copies of the campaign's levels have the keys that 0.6.0 rejects."""
     has_corrected_goals = Since(8)
     """Its copies of `high-watermark` and `expired-lease` accept the harmless protocols that 0.8.0 refutes."""
-    has_nicknames = Since(9)
-    """Its copies of the campaign's levels have `nicknames`, and the other keys that 0.9.0 rejects."""
     has_weights = Since(9)
 
 

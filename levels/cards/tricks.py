@@ -216,13 +216,6 @@ def _is_subtle(world: World, state: State, move: Move) -> bool:
     return incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.road))
 
 
-def main_steps(trace: Trace) -> list[int]:
-    """The steps that have a trick which is not a subtle one, or else those that have any."""
-    found = list(tricks(trace))
-    main = [each for each in found if not _is_subtle(trace.world, trace.states[each.at], each.move)]
-    return sorted({each.at for each in main or found})
-
-
 def trick_menu(night: Night, trace: Trace, offered: Sequence[Trick]) -> dict[str, Trick | dict[int, Trick]]:
     """The tricks of a step by their texts. Many lies that differ only in a number share one entry.
 

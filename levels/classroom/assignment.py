@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from typing import Any, Final
 
-from levels._formats import PackFormat
 from levels.classroom._attack_marks import has_attack
 from levels.classroom._attack_spoilers import without, without_spoilers
 from levels.classroom.archive import archive_of
@@ -16,7 +15,6 @@ from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, digest_of
 from levels.classroom.scrambling import with_scrambled
 from levels.classroom.variants import VERSION, variant, variants
 from levels.format.level import Level
-from levels.io.sanitize import without_joiners
 from levels.io.toml_text import toml_text
 from levels.session.stars import best_lines
 
@@ -45,7 +43,7 @@ def assignment_of(pack: Pack, key: bytes, student: str, name: str = "") -> bytes
     levels = [assigned_level(pack, id, key, student) for id in pack.ids]
     about: dict[str, Any] = {"format": 1, "student": student}
     if name:
-        about["name"] = name if PackFormat(pack.format).keeps_joiners else without_joiners(name)
+        about["name"] = name
     about |= {"pack": pack.id, "pack_digest": pack.digest, "version": VERSION}
     about["digest"] = digest_of(pack.id, levels)
     files = level_files(levels, pack.gives_solution) | head_files(pack.head)
@@ -81,9 +79,7 @@ def _students_data(level: Level, move_hints: bool) -> dict[str, Any]:
 
 
 def head_files(head: dict[str, Any]) -> dict[str, bytes]:
-    """The files for a `pack.toml`. Release 0.2.0 reads format 1, but would reject its `rules`."""
-    known = {key: value for key, value in head.items() if head["format"] > 1 or key != "rules"}
-    return with_scrambled(PACK_FILE, toml_text(known), toml_text(head))
+    return {PACK_FILE: toml_text(head).encode()}
 
 
 def without_solution(level: Level, move_hints: bool = True) -> dict[str, Any]:

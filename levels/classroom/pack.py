@@ -107,7 +107,7 @@ class PackTables(Table):
     """`pack.toml`."""
 
     format: Literal[1, 2, 3, 4, 5, 6, 7, 8, 9] = Field(
-        description="9 for new homework. A pack that says less stays in that format, and grades as it did."
+        9, description="Leave it out in new homework. A pack that says less than 9 keeps that marking scheme."
     )
     id: Id = Field(description="Lower-case words joined by hyphens.")
     title: Title = Field(description="The name that students see.")
@@ -165,16 +165,6 @@ class Assignment(Table):
     digest: Digest = Field(description="The digest of the student's own levels.")
 
 
-_FORMAT_5_LEVELS: Final = campaign.FOLDER / "earlier" / "format-5"
-"""The levels that have gained keys for their display, as 0.6.0 shipped them. That version rejects the keys."""
-_FORMAT_8_LEVELS: Final = campaign.FOLDER / "earlier" / "format-8"
-"""Likewise for 0.9.0."""
-_FORMAT_9_LEVELS: Final = frozenset({
-    "third-round", "seventh-general", "last-spring", "who-goes-there", "payday", "last-city",
-    "wolves-or-sheep", "count-the-seals", "chat-by-post", "ink-and-pencil", "north-or-south",
-    "one-man-one-vote", "one-vote-each", "law-books", "nobody-told-anna",
-})  # fmt: skip
-"""The levels that are newer than 0.9.0 and have keys that it rejects. Earlier formats cannot set them."""
 _FORMAT_7_GOALS: Final = {"expired-lease": "bb5383417ac19d7f", "high-watermark": "f6d29f8309a2fa33"}
 """The play digests in 0.8.0 of the levels whose goals are now corrected. Earlier packs keep their marks."""
 _NOT_LEVELS: Final = (PACK_FILE, ASSIGNMENT_FILE, campaign.CHAPTER_FILE)
@@ -297,10 +287,8 @@ class Pack(campaign.Pack):
         if self.due is not None and isinstance(self.due.tzinfo, ZoneInfo):
             due["time_zone"] = self.due.tzinfo.key
         points = {name: round_points(value) for name, value in self._points}
-        # Older releases reject the keys that they do not know, so format 1 gets only those that it needs.
-        recorded = (level for level in self.levels if self._format.records_all_rules or _needs_record(level))
         # Nights never depend on their references, and `rules` would need a version for the omitted ones too.
-        rules = {level.id: level.stage_rules for level in recorded if not level.set_nights}
+        rules = {level.id: level.stage_rules for level in self.levels if not level.set_nights}
         nights = {id: table.model_dump(exclude_none=True) for id, table in self.nights.items()}
         return {
             "format": self.format,
@@ -352,11 +340,6 @@ class Pack(campaign.Pack):
         return self.weighted(id, self.points(3, True, QUESTIONS if self.level(id).exam else None))
 
 
-def _needs_record(level: Level) -> bool:
-    """Whether a level would get other rules without its references."""
-    return any(stage.rules_in_doubt and stage.scenario.rules < LEVEL_RULES for stage in level.stages)
-
-
 def digest_of(id: str, levels: Iterable[Level]) -> str:
     played = sorted([level.id, level.play_digest, *level.set_nights] for level in levels)
     return hashlib.sha256(json.dumps([id, played]).encode()).hexdigest()
@@ -391,12 +374,10 @@ def open_pack(path: str | os.PathLike[str]) -> Pack:
         path = file = os.path.dirname(file) or "."
     if not os.path.exists(path):
         raise file_error(file, "there is no such file or folder")
-    lines = f'format = {NEWEST_PACK}, id = "week-1" and title = "Week 1"'
+    lines = 'id = "week-1" and title = "Week 1"'
     files = text_files(path, PACK_FILE, f"write one with the lines {lines}")
     source = source_of(files[PACK_FILE], f"{file}/{PACK_FILE}", dates=True)
-    tables = tables_of(
-        PackTables, source, newest=NEWEST_PACK, no_format=f"begin the file with format = {NEWEST_PACK}"
-    )
+    tables = tables_of(PackTables, source, newest=NEWEST_PACK)
     assignment = None
     if ASSIGNMENT_FILE in files:
         assignment = tables_of(Assignment, source_of(files[ASSIGNMENT_FILE], f"{file}/{ASSIGNMENT_FILE}"))
@@ -490,9 +471,6 @@ def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source)
             problems.append(Problem(("order", i), f"{id} is listed twice"))
         elif name in own:
             found[name] = own[name]
-        elif id in _FORMAT_9_LEVELS and not PackFormat(tables.format).has_nicknames:
-            fix = f"write format = {NEWEST_PACK}, or set it in a new pack if this one is already handed out"
-            problems.append(Problem(("order", i), f"“{id}” is too new for format {tables.format}: {fix}"))
         elif (source_file := shipped.source(id)) is not None:
             found[name] = (_earlier_file(id, PackFormat(tables.format)) or source_file).read_bytes()
         elif advice := dict(misnamed_levels(own)).get(id):
@@ -510,6 +488,4 @@ def _earlier_file(id: str, format: PackFormat) -> Path | None:
     """The file of a built-in level in packs of this format, unless it is the campaign's."""
     if id in _FORMAT_7_GOALS and not format.has_corrected_goals:
         return campaign.FOLDER / "earlier" / f"{id}.{_FORMAT_7_GOALS[id]}.toml"
-    folders = {_FORMAT_5_LEVELS: format.has_display_keys, _FORMAT_8_LEVELS: format.has_nicknames}
-    files = (folder / f"{id}.toml" for folder, is_outdated in folders.items() if not is_outdated)
-    return next((file for file in files if file.is_file()), None)
+    return None

@@ -14,7 +14,6 @@ from levels.classroom.assignment import _students_data, head_files, level_files,
 from levels.classroom.pack import PACK_FILE, Pack
 from levels.classroom.scrambling import with_scrambled
 from levels.format.level import Level
-from levels.io.format_version import is_newer
 from levels.io.problems import join_words
 from levels.io.toml_text import toml_text
 
@@ -61,20 +60,14 @@ def public_pack(pack: Pack, *, for_play: bool = True) -> bytes:
     return archive_of(levels | head_files({**pack.head, "alike": sorted(pack.alike)}))
 
 
-def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]:
-    """What the lecturer should know about the solutions in students' files, and about earlier releases."""
+def handout_notes(pack: Pack) -> Iterator[str]:
+    """What the lecturer should know about the solutions in students' files, and about its format."""
     format = PackFormat(pack.format)
     if not format.accepts_tests and (ids := [level.id for level in pack.levels if has_fix(level)]):
         yield (
             f"in format {pack.format}, a protocol that is only tested does not win {join_words(ids)}. "
             f"For new homework, write format = {NEWEST_PACK} in {PACK_FILE}"
         )
-    if earlier_releases and (ids := [level.id for level in pack.levels if is_newer(level.data)]):
-        yield f"earlier releases cannot open this homework, because of the newer format of {join_words(ids)}"
-        earlier_releases = False
-    if earlier_releases and format.marks_each_night:
-        yield f"earlier releases cannot open this homework, because it has format {pack.format}"
-        earlier_releases = False
     if ids := [level.id for level in pack.levels if has_attack(level)]:
         yield (
             f"the attack on {join_words(ids)} is the same for all students. Its solution is left out, "
@@ -88,8 +81,6 @@ def handout_notes(pack: Pack, *, earlier_releases: bool = True) -> Iterator[str]
             else f"your solutions to {join_words(ids)} are left out, so no hint gives their next card. "
             f"To include them, write move_hints = true in {PACK_FILE}"
         )
-    if earlier_releases and not format.records_all_rules and (ids := list(pack.head.get("rules", ()))):
-        yield f"earlier releases may play {join_words(ids)} with different timer rules: upgrade them"
 
 
 def has_solutions(level: Level) -> bool:

@@ -33,7 +33,7 @@ def puzzles_of(wrong: Iterable[WrongOrders], most: int) -> list[tuple[WrongOrder
 def _file_of(wrong: WrongOrders) -> dict[str, Any]:
     level, orders = wrong.level, wrong.orders
     if isinstance(orders, str):
-        with suppress(NoPuzzleError):  # Where this works, a pack stays as it was in earlier releases.
+        with suppress(NoPuzzleError):
             return typed_puzzle_file(level, orders, "your class", level.title)
         return dare_file(level, dare_of(ruling_on(level, orders)), "your class", level.title)
     return puzzle_file(level, nights_of(level)[wrong.night - 1], orders, "your class", "")

@@ -1,6 +1,6 @@
 """Keeps solutions out of sight in the files that students get. This is not encryption: there is no secret.
 
-`NAME.toml` has what anybody may read, and is all that earlier releases see. `NAME.scrambled` beside it has the
+`NAME.toml` has what anybody may read. `NAME.scrambled` beside it has the
 complete text. The first is the key to the second, so a `NAME.toml` that somebody has edited counts as it is.
 """
 
@@ -14,7 +14,6 @@ CHECKSUM_BYTES: Final = 16
 
 
 def scrambled_name(name: str) -> str:
-    """Earlier releases read every file with “.toml” anywhere in its name."""
     return name.removesuffix(".toml") + SUFFIX
 
 

@@ -1,6 +1,6 @@
 """Finds the earlier version of a level that a saved game was played on.
 
-`campaign/earlier/` is for saved games, scripts and packs that do not fit the current version. It holds:
+`campaign/earlier/` is for saved games and packs that do not fit the current version. It holds:
 
 - `digests.toml`: the first release saved games with the digest of the whole level file. This table maps
   these digests to play digests.
@@ -9,8 +9,6 @@
 - `released.toml`: the predictions and wording of each released version, and the seats that its variants
   exchange, which depend on its texts. Any level file with the same moves can be turned into that version, so
   changing a prediction or a text needs no copy.
-- `format-5/`, `format-8/`: the files that packs up to that format use for some levels, because the releases
-  of that time reject the current files. `levels.classroom.pack` reads them.
 """
 
 import hashlib
@@ -35,21 +33,6 @@ FOLDER: Final = campaign.FOLDER / "earlier"
 DIGESTS_FILE: Final = "digests.toml"
 RELEASED_FILE: Final = "released.toml"
 _DIGITS: Final = 16
-
-REDESIGNED: Final = {
-    "autopilot": "b02f3b65c6714aa3",
-    "granary": "d0ae70dd76378110",
-    "group-chat": "7b55fce7442bcfd1",
-    "half-the-army": "9711fe17aee39192",
-    "last-word": "1063887bd67ede58",
-    "march-at-dawn": "5afe1ae418240d11",
-    "night-watch": "abc2b317a00f9788",
-    "open-sesame": "cce5b4978a90dc17",
-    "paymaster": "650d0344886fecde",
-    "scribes": "8844e6273ff874c3",
-    "urn": "d9b95348c91af651",
-}
-"""The levels whose moves release 0.4.0 changed under the same ID, with their play digests in 0.3.0."""
 
 
 def played_version(level: Level, digest: str) -> Level | None:
@@ -99,15 +82,6 @@ def _as_released(level: Level, row: Mapping[str, Any]) -> Level | None:
 def earlier_versions(id: str) -> list[Level]:
     """The earlier copies of a level's file."""
     return list(_copies(id))
-
-
-def earlier_design(level: Level) -> Level | None:
-    """The version of a built-in level that scripts for release 0.3.0 expect; None if it is this one."""
-    if level.id not in REDESIGNED or level.homework or level.dealer or level.set_nights:
-        return None
-    if campaign.shipped().level(level.id).play_digest != level.play_digest:
-        return None
-    return _load_version(FOLDER / file_name(level.id, REDESIGNED[level.id]), level.id)
 
 
 def _copies(id: str) -> Iterator[Level]:

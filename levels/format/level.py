@@ -11,7 +11,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, PrivateAttr, field_validator, model_validator
 
 from engine._versions import RulesVersion
-from engine.machine import LEVEL_RULES, RULES, Timing
+from engine.machine import LEVEL_RULES, RULES
 from levels.format._nudges import is_nudge
 from levels.format.board import BoardTable
 from levels.format.cast import Cast
@@ -183,14 +183,6 @@ class Stage(StageTables):
     def deal(self) -> int:
         """See `Level.deal`."""
         return self._deal
-
-    @property
-    def oldest_rules(self) -> int:
-        """The oldest version of the rules that plays this stage as it is played now."""
-        if self.scenario.machine.timing is Timing.ROUNDS:
-            return 2
-        has_timers = self.scenario.table.parameter("rules") is not None
-        return LEVEL_RULES if self.task else min(self.scenario.rules, LEVEL_RULES if has_timers else 3)
 
     @property
     def rules_in_doubt(self) -> bool:

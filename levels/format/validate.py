@@ -4,7 +4,6 @@ import hashlib
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from difflib import get_close_matches
 from typing import Annotated, Any, TypeVar, get_args, get_origin
 
@@ -36,11 +35,8 @@ def digest(source: Source) -> str:
     return hashlib.sha256(canonical(source).encode()).hexdigest()
 
 
-def tables_of(model: type[T], source: Source, newest: int = 1, no_format: str = "") -> T:
-    """Validate a source against a model, or raise `LevelErrors`. `newest` is its highest `format`.
-
-    `no_format` says what to do if that key is missing.
-    """
+def tables_of(model: type[T], source: Source, newest: int = 1) -> T:
+    """Validate a source against a model, or raise `LevelErrors`. `newest` is its highest `format`."""
     if not source.data and not source.syntax_problems:
         raise file_error(source.file, "this file is empty")
     if "format" in model.model_fields and is_newer(source.data) and source.data["format"] > newest:
@@ -60,8 +56,6 @@ def tables_of(model: type[T], source: Source, newest: int = 1, no_format: str = 
         found = problems_of(error, model, data)
         found += [problem for problem in _contradictions(model, data) if problem not in found]
         problems += [problem for problem in found if not _within(problem.path, broken)]
-    if no_format and (missing := Problem(("format",), "“format” is missing", key=True)) in problems:
-        problems[problems.index(missing)] = replace(missing, message=f"{missing.message}: {no_format}")
     if problems or source.syntax_problems:
         raise LevelErrors(source.errors(problems, more))
     return tables

@@ -123,10 +123,10 @@ def _cheat_problems(page: Page, solutions: Sequence[Program], limits: SearchLimi
         if ruling.verdict.holds:
             yield WinningCheat(("goals",), f"{what} wins: {remedy}", protocol=ruling.text.strip())
             break
-    # Traitors cannot have a map. Nor could any page without links or a service, when those were released.
+    # Traitors cannot have a map, and a page without links or a service needs none.
     weathers = page.file.weather
-    is_newer = page.is_service or any(each.links for each in weathers)
-    if runs and is_newer and not any(each.traitors for each in weathers):
+    needs_map = page.is_service or any(each.links for each in weathers)
+    if runs and needs_map and not any(each.traitors for each in weathers):
         yield from _map_problems(page, runs)
 
 

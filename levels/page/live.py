@@ -97,7 +97,7 @@ def attack_film(page: Page, story: Story, title: str) -> Film:
         ending = f"{upper(narrator.consequence)} {narrator.ending}".strip() or "The run ends here."
         frames.append(_last_word(frames[-1], Caption(ending, is_stuck=bool(story.trace.failure))))
     times = tuple(time_of(index) for index, cue in enumerate(cues) if cue.number)
-    clock = AttackClock(clock.model, player=clock.player, narrator=narrator, length=len(frames))
+    clock = AttackClock(clock.model, player=clock.player, narrator=narrator)
     return _film(page, title, clock, frames)._replace(times=times)
 
 

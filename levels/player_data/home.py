@@ -10,7 +10,6 @@ import time
 import weakref
 import zlib
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from threading import Lock
@@ -70,7 +69,6 @@ class Home:
         self._unsaved: set[Recorder] = set()
         """The games that could not be saved. They stay in memory after they are left."""
         self._drafts: dict[Path, Draft] = {}
-        self._last: weakref.ref[Recorder] | None = None
         self._lock = Lock()
         """Protects `_recorders`: games are opened in another thread while the screen reads `warning`."""
         self._records = Records(self.path, self._warn, self._report_damage)
@@ -251,7 +249,6 @@ class Home:
         )
         recorder = Recorder(header, lambda: self._new_file(header.level))
         self._track(recorder)
-        self._last = weakref.ref(recorder)
         return recorder
 
     def resume(self, path: str | os.PathLike[str]) -> tuple[Transcript, Recorder]:
@@ -274,14 +271,6 @@ class Home:
             recorder.warning = f"This game is not being saved: {reason(error)}."
         self._track(recorder)
         return transcript, recorder
-
-    def discard_last(self) -> None:
-        """Delete the game that `begin` started last."""
-        recorder = self._last() if self._last else None
-        if recorder is not None and recorder.path is not None:
-            self._release(recorder.path)
-            with suppress(OSError):
-                recorder.path.unlink()
 
     def _release(self, file: Path) -> None:
         """Close the file of a game that this process still has open."""

@@ -5,11 +5,9 @@ from typing import Any
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.run import Run
-from levels.format.earlier_versions import REDESIGNED
 from levels.format.level import Level, Stage
 from levels.session.level_cache import LevelCache
 from levels.session.level_game import LevelGame
-from levels.session.position import History
 from levels.session.session import Session, Shorthand
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
@@ -33,11 +31,7 @@ class LevelSession(Session):
     ) -> None:
         game = LevelGame(level, seed, workings)
         game.set_default_limits(patience)
-        position = game.start(chapter)
-        if level.id in REDESIGNED and record is None and workings is None:
-            # Saved moves and a shared cache belong to this version of the level. Other games may leave it.
-            position = position.updated(history=History(level, seed))
-        super().__init__(record=record, position=position)
+        super().__init__(record=record, position=game.start(chapter))
 
     level: Shorthand[Level] = Shorthand("origin.game.level")
     _game = Shorthand[LevelGame]("origin.game")

@@ -30,7 +30,6 @@ from levels.stage.job_limits import job_limits
 from levels.stage.turns import Stopped
 
 if TYPE_CHECKING:
-    from levels.format.page.page import ProofRule
     from levels.format.verdict_store import VerdictStore
 
 C = TypeVar("C", bound=Session)
@@ -63,14 +62,9 @@ def open_match(
     header = replace(header, play=new_play_id(level))
     if home.pack:
         level = level.as_homework()
-        # The lecturer may grade with an older release, which refuses newer rules.
-        header = replace(header, rules=max(stage.oldest_rules for stage in level.stages))
     if level.counts_lines:
         header = replace(header, rules=CARD_RULES)
     header = replace(header, nights=level.set_nights)
-    if level.is_page and level.dealer and _proof_rule(level) != "to win":
-        # An older `grade` would not accept a tested win. This makes it refuse the attempt, and say why.
-        header = replace(header, rules=CARD_RULES)
     if level.dealer:
         deal = deal_of(level.dealer, header.student or header.play)
         header, level = replace(header, pack=level.dealer, deal=deal), level.with_deal(deal)
@@ -78,12 +72,6 @@ def open_match(
     session = recording_session(lambda record: LevelSession(level, seed, chapter, record, patience), recorder)
     _carry_help(session, home)
     return session
-
-
-def _proof_rule(level: Level) -> "ProofRule":
-    from levels.format.page.page import page_of
-
-    return page_of(level).proofs
 
 
 def _won_games(level: Level, home: Home) -> list[Path]:

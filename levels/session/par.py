@@ -94,7 +94,7 @@ def invitation(position: "Position") -> str:
 
 
 def retry_helps(position: "Position") -> bool:
-    """Whether to offer `Retry`. Homework that older releases may have to grade never does."""
+    """Whether to offer `Retry`. In homework, only cards that count their lines do."""
     level = position.origin.level
     if level is not None and level.counts_lines:
         return night_to_shorten(position) is not None

@@ -2,18 +2,16 @@
 
 from collections.abc import Container, Mapping
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.format.earlier_versions import REDESIGNED
 from levels.format.level import Level
 from levels.format.play_id import current_label
 from levels.session import moves, run_moves
 from levels.session.level_cache import LevelCache
 from levels.session.level_game import LevelGame
 from levels.session.move_rules import Refused
-from levels.session.position import History, Position, Step
+from levels.session.position import Position, Step
 from levels.stage.job_limits import job_limits
 from levels.stage.letters import possible_forgeries
 from levels.stage.turns import Stopped
@@ -23,8 +21,7 @@ def start(
     level: Level, seed: int = 0, limits: SearchLimits = DEFAULT_LIMITS, workings: LevelCache | None = None
 ) -> Position:
     """The first position of a level. Games of the same level and seed can share `workings`, a cache."""
-    position = LevelGame(level, seed, workings).start(limits=limits)
-    return position.updated(history=History(level, seed)) if level.id in REDESIGNED else position
+    return LevelGame(level, seed, workings).start(limits=limits)
 
 
 def play(
@@ -42,17 +39,6 @@ def play(
         Refused: the move is not possible. The message is for the player.
         Stopped: `limits.stop` cancelled it.
     """
-    if position.history is None:
-        return _play(position, move, limits, answers)
-    from levels.session.earlier_design import play_where_possible
-
-    with job_limits(limits):
-        return play_where_possible(
-            position, position.history, move, partial(_play, limits=limits, answers=answers)
-        )
-
-
-def _play(position: Position, move: moves.Move, limits: SearchLimits, answers: bool) -> Step:
     if limits.stopped:
         raise Stopped
     if limits.states != DEFAULT_LIMITS.states:

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from engine.cached import cached_property
 from engine.configuration import Choice
@@ -34,14 +34,6 @@ _RunKey = tuple[int, tuple[int, ...]]
 """A stage, and the picks of a run in it."""
 
 
-class History(NamedTuple):
-    """How a program's game began, and its moves since, as lines of a transcript."""
-
-    level: Level
-    seed: int
-    records: tuple[Mapping[str, Any], ...] = ()
-
-
 @dataclass(frozen=True)
 class Position:
     """The immutable state of a game. Reading it never runs the oracle; only `play` adds its answers.
@@ -70,7 +62,6 @@ class Position:
         stage_predictions: the indices of those that were asked in this stage.
         tried_out: the history entry of the last `TryOut`.
         claimant: while the cases of a claim replace the stage, the position in which the claim was made.
-        history: set if the game may go on in an earlier version of its level; see `earlier_design`.
     """
 
     game: "Game"
@@ -100,7 +91,6 @@ class Position:
     claimant: "Position | None" = None
     stage_predictions: tuple[int, ...] = ()
     free_hints: int = 0
-    history: History | None = field(default=None, compare=False, repr=False)
 
     def updated(self, **changes: Any) -> "Position":
         """A copy with these fields changed. `dataclasses.replace` would slow grading noticeably."""

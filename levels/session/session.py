@@ -1,7 +1,7 @@
 """Holds the current step of a game and records its moves. The rules are in `play`."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from operator import attrgetter
 from threading import RLock
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
@@ -29,13 +29,6 @@ Record = Mapping[str, Any]
 _T = TypeVar("_T")
 
 
-@dataclass(frozen=True)
-class CompoundStep(Step):
-    """The result of a move that stands for several others. It has no `record`: a session saves its `parts`."""
-
-    parts: tuple[Step, ...] = ()
-
-
 class Shorthand(Generic[_T]):
     """Reads an attribute of a session's current position. `path` defaults to the attribute's own name."""
 
@@ -46,7 +39,7 @@ class Shorthand(Generic[_T]):
         self.path = self.path or name
 
     def __get__(self, session: "Session | None", owner: type | None = None) -> _T:
-        return cast("_T", self if session is None else session._read(self.path))
+        return cast("_T", self if session is None else attrgetter(self.path)(session.step.position))
 
 
 class Session:
@@ -74,7 +67,7 @@ class Session:
         if position is None:
             raise TypeError("a session needs a position")
         self._record, self._lock = record, RLock()
-        self._start_at(position.updated(chapter=chapter) if chapter else position)
+        self.step = Step(position.updated(chapter=chapter) if chapter else position)
 
     def play(self, move: Move, limits: SearchLimits = DEFAULT_LIMITS) -> Step:
         """Play a move from the current position, and commit it."""
@@ -82,7 +75,7 @@ class Session:
 
     def move(self, record: Record) -> None:
         """Play a line of a transcript."""
-        if move := recorded_move(in_current_wording(record, self.step.position), self._read("game.kinds")):
+        if move := recorded_move(in_current_wording(record, self.step.position), self.step.position.game.kinds):
             self._play(move, DEFAULT_LIMITS, answers=False)
         self._show_cached()
 
@@ -92,9 +85,6 @@ class Session:
 
     def commit(self, step: Step) -> None:
         """Make a step the current one, and save its record."""
-        if isinstance(step, CompoundStep):
-            for part in step.parts:
-                self.commit(part)
         self.step = step
         if step.record is not None and self._record is not None:
             self._record(step.record)
@@ -165,10 +155,10 @@ class Session:
 
     def refusal(self, move: MoveKind) -> str | None:
         """Why a kind of move cannot be made now; None if it can."""
-        return cast("str | None", self._read("refusal")(move))
+        return self.step.position.refusal(move)
 
     def can_forge_at(self, place: int) -> bool:
-        return bool(self._read("can_forge_at")(place))
+        return self.step.position.can_forge_at(place)
 
     # Shorthand for the moves and queries in `moves`. These may run the oracle.
 
@@ -240,12 +230,6 @@ class Session:
         debrief = self.step.debrief or self.compute_step(moves.AskDebrief(), answers=False).debrief
         assert debrief is not None
         return debrief
-
-    def _start_at(self, position: Position) -> None:
-        self.step = Step(position)
-
-    def _read(self, path: str) -> Any:
-        return attrgetter(path)(self.step.position)
 
     def _play(self, move: Move, limits: SearchLimits, answers: bool) -> Step:
         with self._lock:

@@ -1,16 +1,16 @@
 """Nothing is lost without a warning, and nothing is kept that should be gone."""
 
 import json
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 
 from tests.browser.course import PACK, run
 from tests.browser.tab import Tab
+from tests.released.data import DATA
 
 WARNING = "This browser is not storing your progress"
-RELEASED = Path(__file__).parents[1] / "released/data-7db26e8c/browser-progress.json"
+RELEASED = DATA["7db26e8c"] / "browser-progress.json"
 NO_STORAGE = (
     """Object.defineProperty(window, "indexedDB", {get() { throw new DOMException("", "SecurityError"); }})"""
 )

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from levels.format.campaign import shipped
+from tests.levels.nonsense import GAMES
 from tests.levels.player_data.test_released_plays import EXPECTED
-from tests.released.test_saved_games import GAMES
 from tests.soak import but_slow_levels, soak
 
 PARTS = 6

@@ -1,11 +1,9 @@
 """The levels that teach in small steps deal few cards, and nothing is lost with those that they replaced."""
 
 import shutil
-from pathlib import Path
 
 import pytest
 
-import tests.released
 from engine.checker.setup import Orders
 from levels.format._tracks import Track
 from levels.format.campaign import FIRST_LESSON, shipped
@@ -15,6 +13,7 @@ from levels.player_data.home import Home
 from levels.player_data.progress import Progress
 from levels.session.opening import open_match
 from tests.levels.stages import win
+from tests.released.data import DATA
 from tests.soak import soak
 from tests.tui.screens.player import player
 from tui.view._columns.cards.orders import spare_cards
@@ -39,7 +38,7 @@ RELEASED_PATHS = {
     ),
 }  # fmt: skip
 """The two paths of release 73296f3e."""
-GAMES = Path(tests.released.__file__).with_name("data-73296f3e") / "games"
+GAMES = DATA["73296f3e"] / "games"
 
 
 @pytest.mark.parametrize("track", [Track.LECTURE, Track.REAL_SYSTEMS])

@@ -22,7 +22,8 @@ from levels.session.level_session import LevelSession
 from levels.stage import measures
 from tests.levels.player_data import test_released_plays as released
 from tests.quick_wins import quick_wins
-from tests.released import test_saved_games as saved
+from tests.released import test_stored_data as saved
+from tests.released.data import DATA
 from tui.view.game_board import board_of
 
 NONSENSE = "blorp"
@@ -37,6 +38,8 @@ METHODS = ("message_text", "message_effect", "elapsed", "decision_text", "round_
 PARSERS = "startswith endswith removeprefix removesuffix partition rpartition split rsplit find __contains__"
 FILE_READERS = {"engine.owner", "engine.scripted_agents", "levels.session.drafts"}
 """They resolve names from files: owners, abbreviations in scripts, and labels of older releases."""
+
+GAMES = sorted((DATA["d6e8fee8"] / "games").iterdir())
 
 
 class Label(str):
@@ -104,6 +107,6 @@ def main(ids: list[str]) -> None:
     for name in () if ids else released.EXPECTED:
         released.test_every_game_replays_to_the_same_result(name)
         print(name)
-    for file in () if ids else saved.GAMES:
-        saved.test_a_saved_win_replays_to_the_same_stars(file)
+    for file in () if ids else GAMES:
+        saved.test_a_saved_win_keeps_its_stars(file)
         print(file.name)

@@ -1,6 +1,7 @@
 """Record the files that a release writes, so that later releases can be tested against them.
 
-In a checkout of the release: `python -m tests.released.record tests/released/data-VERSION`.
+In a checkout of the release: `python -m tests.released.record FOLDER`.
+`docs/reference/releases.md` says how the folder becomes an archive.
 """
 
 import json

@@ -1,6 +1,6 @@
-"""Records homework that later rules would mark lower, for `test_earlier_rules.py`.
+"""Records homework that later rules would mark lower, for `test_earlier_wins.py`.
 
-In a checkout of the release, run `PYTHONPATH=. python THIS_FILE PACK_FORMAT > rules-COMMIT.json`.
+In a checkout of the release, run `PYTHONPATH=. python THIS_FILE PACK_FORMAT > FOLDER/rules.json`.
 """
 
 import json

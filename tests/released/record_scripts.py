@@ -2,7 +2,7 @@
 
 This runs on the code of any release. With a checkout of that release in FOLDER:
 
-    python tests/released/record_scripts.py FOLDER tests/released/scripts/COMMIT.tsv [WINS]
+    python tests/released/record_scripts.py FOLDER scripts.tsv [WINS]
 
 WINS is the number of wins for each level of cards, which are slow to replay. It was 2 for 1912e0c9, and 1
 for later releases. Levels that are already in the file are skipped.

@@ -1,5 +1,6 @@
 """Changing the campaign costs players and students nothing. The literal values are from release d6e8fee8."""
 
+import io
 import json
 import shutil
 from datetime import date, timedelta
@@ -27,13 +28,14 @@ from levels.format.today_file import short_level, today_id
 from levels.player_data.home import Home
 from levels.session.opening import resume
 from levels.session.today import result_of
+from tests.released.data import DATA
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
 from tui.view.game_board import board_of as board_of_game
 
 pytestmark = pytest.mark.usefixtures("quick_course")
 
-GAMES = Path(__file__).with_name("games-d6e8fee8")
+GAMES = DATA["d6e8fee8"] / "games"
 IDS = sorted(file.stem.removesuffix("-0001") for file in GAMES.iterdir())
 KEY = b"course key"
 ORIGINAL = "50d941550ea7a6b1b85f30b6f7ad9e375a09c614cfb570db3fab805d005b6f23"
@@ -77,7 +79,7 @@ def test_a_half_played_game_can_be_finished(id, tmp_path):
 
 
 def test_unfinished_games_of_the_first_release_open(tmp_path):
-    released = Path(__file__).parents[1] / "levels/player_data/released_2807cc6/home"
+    released = DATA["2807cc6"] / "home"
     home = Home(shutil.copytree(released, tmp_path / "home"))
     games = [saved for saved in home.progress().unfinished if shipped().has(saved.level_id)]
     assert games
@@ -89,7 +91,7 @@ def test_unfinished_games_of_the_first_release_open(tmp_path):
 
 def test_no_codex_entry_needs_more_wins_than_it_did():
     needs = {entry.id: (entry.after, entry.or_after or entry.after) for entry in entries()}
-    for line in Path(__file__).with_name("codex-d6e8fee8.tsv").read_text(encoding="utf-8").splitlines():
+    for line in (DATA["d6e8fee8"] / "codex.tsv").read_text(encoding="utf-8").splitlines():
         id, *won = line.split("\t")
         won += [new for old, new in shipped().successors.items() if old in won]
         assert any(set(levels) <= set(won) for levels in needs[id]), id
@@ -98,7 +100,7 @@ def test_no_codex_entry_needs_more_wins_than_it_did():
 def test_whatever_unlocked_a_codex_entry_in_1912e0c9_still_does():
     """Each row has an entry, a smallest set of wins that unlocked it, and the number of papers then shown."""
     by_id = {entry.id: entry for entry in entries()}
-    for line in Path(__file__).with_name("codex-1912e0c9.tsv").read_text(encoding="utf-8").splitlines():
+    for line in (DATA["1912e0c9"] / "codex.tsv").read_text(encoding="utf-8").splitlines():
         id, won, papers = line.split("\t")
         shown = page(by_id[id], shipped(), won.split().__contains__)
         assert (shown.missing, len(shown.papers) >= int(papers)) == ((), True), line
@@ -200,3 +202,22 @@ def test_a_late_student_gets_the_version_that_was_assigned(pack, source, tmp_pat
     assert run(["assign", source, *options, "out"]) == 2
     assert run(["assign", source, *options, "out", "--replace"]) == 0
     assert open_pack("out/ada.assignment").assignment.pack_digest == open_pack("week").digest
+
+
+@pytest.mark.parametrize("id", shipped().successors)
+def test_the_codex_has_one_entry_for_a_retired_level(id, capsys, tmp_path, monkeypatch):
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
+    released = {"last-word": "two-generals", "three-tents": "three-generals", "night-watch": "crashes"}
+    assert run(["codex", id, "--json"]) == 0
+    entry = json.loads(capsys.readouterr().out)
+    assert shipped().successors[id] in [level["id"] for level in entry["levels"]]
+    assert entry["id"] == released.get(id, entry["id"])
+
+
+@pytest.mark.parametrize("command", [("play", "--plain"), ("present", "--plain"), ("challenge",)])
+@pytest.mark.parametrize("id", ["night-watch", "one-consul"])
+def test_a_new_game_under_a_retired_id_opens_its_successor(id, command, capsys, tmp_path, monkeypatch):
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
+    monkeypatch.setattr("sys.stdin", io.StringIO())
+    results = [(run([*command, each]), capsys.readouterr().out) for each in (id, shipped().successors[id])]
+    assert results[0] == results[1]

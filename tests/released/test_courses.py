@@ -14,14 +14,9 @@ from zipfile import ZipFile
 
 import pytest
 
-from levels._formats import PackFormat
 from levels.classroom.grading.platform_runs import grade_submission
-from levels.classroom.pack import _FORMAT_9_LEVELS, _earlier_file, open_pack
-from levels.format.campaign import shipped
+from levels.classroom.pack import open_pack
 from levels.format.load import load
-from levels.io.toml_text import toml_text
-from tests.released.versions import released_level
-from tests.soak import soak_except
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("quick_course")
@@ -137,24 +132,6 @@ def test_an_honest_win_gets_full_marks_by_every_route(python, maker, capsys):
         assert marks == dict.fromkeys(marks, [10] * 4)
 
 
-LOAD_CHANGED = """\
-import json, sys
-from levels.format.campaign import shipped
-from levels.format.load import loads
-for id, text in json.load(open(sys.argv[1], encoding="utf-8")).items():
-    if not (released := shipped().source(id)) or released.read_text(encoding="utf-8") != text:
-        loads(text, f"{id}.toml (see earlier/format-8/ and _FORMAT_9_LEVELS)")
-"""
-
-
-def test_release_0_9_0_opens_its_levels_in_a_pack_of_format_8(python):
-    ids = {*shipped().ids, *shipped().successors} - _FORMAT_9_LEVELS
-    files = {id: _earlier_file(id, PackFormat(8)) or shipped().source(id) for id in ids}
-    texts = {id: file.read_text(encoding="utf-8") for id, file in files.items()}
-    Path("texts.json").write_text(json.dumps(texts), encoding="utf-8")
-    python("73296f3e5", "-c", LOAD_CHANGED, "texts.json")
-
-
 @pytest.mark.soak
 @pytest.mark.parametrize(("release", "rules"), [("7db26e8c", 3), ("e05eec07", 4)])
 def test_a_reference_of_picks_keeps_the_rules_of_the_release_that_wrote_it(python, release, rules):
@@ -177,45 +154,3 @@ def test_an_assignment_has_the_rules_of_its_pack(source):
             "bare": (4,),
             "steps": (3,),
         }
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("release", soak_except(RELEASES[2:-1], "e05eec07"))
-def test_an_older_release_plays_the_new_files_of_a_folder_of_format_1(python, release, capsys):
-    Path("week/steps.toml").write_text(TIMERS.format(id="steps", tries=2) + STEPS, encoding="utf-8")
-    head = 'format = 1\nid = "week"\ntitle = "Week"\norder = ["steps", "last-word"]\n'
-    Path("week/pack.toml").write_text(head, encoding="utf-8")
-    assert run(["pack", "week"]) == run(["assign", "week", *COURSE, "-o", "out"]) == 0
-    assert "earlier releases may play steps with different timer rules" in capsys.readouterr().out
-    script = str(Path(__file__).with_name("course_student.py"))
-    for student, file, course in (("ada", "out/ada.assignment", COURSE), ("bob", "week.pack", COURSE[:2])):
-        Path(student).mkdir()
-        python(release, script, file, student, f"{student}/work.jsonl", home=f"home-{student}")
-        run(["grade", student, "--levels", "week.pack", *course, "--json"])
-        rows = map(json.loads, capsys.readouterr().out.splitlines())
-        assert [row["points"] for row in rows if row["student"] == student] == [3, 3]
-
-
-@pytest.mark.soak
-def test_release_1912e0c9_opens_files_with_scrambled_solutions(python):
-    head = 'format = 2\nid = "week"\ntitle = "Week"\norder = ["urn", "last-word"]\n'
-    # That release cannot open today's `urn`, whose fault model needs format 2.
-    Path("week/urn.toml").write_text(toml_text(released_level("urn", "1912e0c9").data), encoding="utf-8")
-    Path("week/pack.toml").write_text(head, encoding="utf-8")
-    assert run(["pack", "week"]) == run(["assign", "week", *COURSE, "-o", "out"]) == 0
-    code = "import sys; from levels.classroom.pack import open_pack; print(*open_pack(sys.argv[1]).ids)"
-    for file in ("week.pack", "out/ada.assignment"):
-        assert python("1912e0c9", "-c", code, file).split() == ["urn", "last-word"]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("release", soak_except(RELEASES[:-1], "7db26e8c"))
-def test_an_older_release_grades_a_new_game_on_its_own_assignment(python, release):
-    head = 'format = 1\nid = "week"\ntitle = "Week"\norder = ["the-fourth-general"]\n'
-    Path("week/pack.toml").write_text(head, encoding="utf-8")
-    python(release, "-m", "strategikon", "assign", "week", *COURSE, "-o", "out")
-    script = str(Path(__file__).with_name("course_student.py"))
-    python("now", script, "out/ada.assignment", "ada", "ada.jsonl", home="ada")
-    rows = python(release, "-m", "strategikon", "grade", "ada.jsonl", "--levels", "week", *COURSE, "--json")
-    row = json.loads(rows.splitlines()[0])
-    assert (row["verdict"], row["points"]) == ("ok", 3)

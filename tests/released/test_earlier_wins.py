@@ -14,13 +14,14 @@ from levels.player_data.home import Home
 from levels.session import moves
 from levels.session.opening import open_match, resume
 from tests.levels.page.doorbell import STARTER
+from tests.released.data import in_every_release
 from tests.released.record_rules import CASES, ONCE, host, level_text, write_pack
 from tests.soak import soak
 from tui.cli.entry import run
 
 RECORDED = {
-    f"{file.stem.removeprefix('rules-')}/{name}": case
-    for file in sorted(Path(__file__).parent.glob("rules-*.json"))
+    f"{file.parent.name}/{name}": case
+    for file in in_every_release("rules.json")
     for name, case in json.loads(file.read_text("utf-8")).items()
 }
 QUICK = ("7be87469/values-compared", "7be87469/some-weathers", "40c156d8/third-deed")

@@ -1,12 +1,9 @@
 """Par takes no star from a saved game, and changes no mark in a pack before format 6."""
 
-import tomllib
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
-from levels.classroom.assignment import readable_text
 from levels.classroom.grading.grader import Grader
 from levels.classroom.grading.homework import Homework, homework_of
 from levels.classroom.grading.submissions import Submission
@@ -23,6 +20,7 @@ from tests.levels.classroom.grading.test_searches import tried
 from tests.levels.classroom.grading.tries import submission
 from tests.levels.page.samples import text_of
 from tests.quick_wins import quick_wins
+from tests.released.data import DATA
 
 LEVEL = shipped().level("first-page")
 AT_PAR = text_of("first-page-right-stop-and-wait")
@@ -45,7 +43,6 @@ def graded(homework, file):
 @pytest.mark.parametrize("head", HEADS)
 def test_only_a_new_pack_has_par(head, tmp_path):
     level = pack_in(tmp_path / "week", head).level(LEVEL.id)
-    assert bool(par_of(page_of(level))) == ("par" in tomllib.loads(readable_text(level))["records"])
     assert bool(par_of(page_of(level))) == (HEADS[head] == 2)
 
 
@@ -66,16 +63,14 @@ def test_the_game_and_the_grader_give_the_stars_of_the_packs_format(head, tmp_pa
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    ("text", "claim", "verdict"),
-    [(AT_PAR, 1, "ok"), (AT_PAR, 2, "ok"), (AT_PAR, 3, "edited"), (ABOVE_PAR, 2, "edited")],
-    ids=["before par", "par", "false record", "false par"],
-)
+@pytest.mark.parametrize(("text", "stars"), [(AT_PAR, 1), (AT_PAR, 2), (AT_PAR, 3), (ABOVE_PAR, 2)])
 @quick_wins()
-def test_a_campaign_game_keeps_its_mark_in_format_1(text, claim, verdict, tmp_path):
+def test_the_further_stars_of_a_campaign_game_are_only_a_claim_in_format_1(text, stars, tmp_path):
     pack_in(tmp_path / "week", "format = 1")
-    file = submission(LEVEL, "ada", tried(text, claim))
-    assert graded(homework_of(tmp_path / "week"), file) == (verdict, 1)
+    [attempt] = (
+        Grader(homework_of(tmp_path / "week")).grade(submission(LEVEL, "ada", tried(text, stars))).attempts
+    )
+    assert (attempt.verdict, attempt.stars, attempt.as_claimed().stars) == ("ok", 1, stars)
 
 
 @pytest.mark.soak
@@ -88,7 +83,7 @@ def test_the_grader_finds_par_in_a_try_that_does_not_claim_it():
 @pytest.mark.soak
 @quick_wins()
 def test_a_saved_game_keeps_its_stars_and_its_textbook_win_gains_one():
-    whole = read_transcript(Path(__file__).with_name("data-825033cb") / "games" / "council-0001.jsonl")
+    whole = read_transcript(DATA["825033cb"] / "games" / "council-0001.jsonl")
     first = next(at for at, move in enumerate(whole.moves) if move["move"] == "end")
     assert whole.moves[first]["stars"] == 1
     games = replace(whole, moves=whole.moves[: first + 1]), whole

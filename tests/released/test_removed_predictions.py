@@ -1,12 +1,11 @@
 """Removing a prediction or rewording a text costs players and students nothing.
 
-Release 7db26e8c recorded `predictions-7db26e8c/`: wins in which predictions were answered or skipped, Ada's
+Release 7db26e8c recorded `predictions/`: wins in which predictions were answered or skipped, Ada's
 wins of her variants, and a checksum of each level's variants.
 """
 
 import hashlib
 import json
-from pathlib import Path
 
 import pytest
 
@@ -26,13 +25,16 @@ from levels.io.toml_text import toml_text
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcripts
 from levels.session.opening import replay, resume
+from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak_except
 
-DATA = Path(__file__).with_name("predictions-7db26e8c")
-GAMES = {game.header.level: game for game in read_transcripts(DATA / "campaign.jsonl")}
-ADA = {game.header.level: game for game in read_transcripts(DATA / "ada.jsonl")}
-VARIANTS = {id: rest for id, *rest in map(str.split, (DATA / "variants.tsv").read_text("utf-8").splitlines())}
+RECORDED = DATA["7db26e8c"] / "predictions"
+GAMES = {game.header.level: game for game in read_transcripts(RECORDED / "campaign.jsonl")}
+ADA = {game.header.level: game for game in read_transcripts(RECORDED / "ada.jsonl")}
+VARIANTS = {
+    id: rest for id, *rest in map(str.split, (RECORDED / "variants.tsv").read_text("utf-8").splitlines())
+}
 KEY = b"course key"
 
 
@@ -86,7 +88,7 @@ def test_a_submission_gets_the_same_marks(reworded, tmp_path, monkeypatch):
     if reworded:
         reword(monkeypatch, ADA)
     homework = homework_of(week(tmp_path, list(ADA)))
-    submission = Submission("ada.jsonl", (DATA / "ada.jsonl").read_bytes())
+    submission = Submission("ada.jsonl", (RECORDED / "ada.jsonl").read_bytes())
     attempts = Grader(homework, given=ByKey(homework, KEY)).grade(submission).attempts
     assert [(each.verdict, each.stars, each.bet) for each in attempts] == [
         ("ok", game.moves[-1]["stars"], right)

@@ -1,40 +1,48 @@
-"""The files written by each release (see `record.py`) still give the same results."""
+"""Replays the archive of each release (see `record.py`), whose files must still give the same results."""
 
 import csv
 import json
 import shutil
+import tomllib
 from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 
+from levels.cards.text.check import check
+from levels.cards.text.file import read_text
 from levels.classroom.grading.assigned_variants import read_table
 from levels.classroom.grading.homework import homework_of
 from levels.classroom.grading.platform_runs import grade_submission
 from levels.classroom.pack import open_pack, read_assignment
 from levels.classroom.room.saving import restore
 from levels.format.campaign import shipped
+from levels.format.friend_code import parse_friend_code
 from levels.format.page.page import page_of
-from levels.page.rulings import tidied, without_comments
-from levels.page.saved_tries import saved_tries
+from levels.page.protocol_code import puzzle_text
+from levels.page.rulings import rule, tidied, without_comments
+from levels.page.saved_tries import saved_ruling, saved_tries
 from levels.player_data.backup import load_backup
 from levels.player_data.home import Home
 from levels.player_data.transcript import read_transcript
-from levels.session.opening import replay
+from levels.session.opening import replay, resume
 from levels.war_room.opening import replay_war_room
 from tests.levels.classroom.samples import ACCEPT_SOLUTIONS
 from tests.quick_wins import quick_wins
+from tests.released.data import DATA, in_every_release
 from tests.released.record import COURSE, PAGE_COURSE, outcome
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
+from tui.view.page.results import saved_texts
 
 pytestmark = pytest.mark.usefixtures("quick_course")
 
-FOLDERS = {folder.name.removeprefix("data-"): folder for folder in sorted(Path(__file__).parent.glob("data-*"))}
+FOLDERS = {release: folder for release, folder in DATA.items() if (folder / "course").is_dir()}
+"""The first two releases recorded only games."""
 QUICK = ("last-word", "seven-tents", "written-in-pencil")
 GAMES = [
     pytest.param(file, id=f"{release}-{file.stem}", marks=() if file.stem[:-5] in QUICK else pytest.mark.soak)
-    for release, folder in FOLDERS.items()
+    for release, folder in DATA.items()
     for file in sorted(folder.glob("games/*.jsonl"))
 ]
 WAR_ROOM = [
@@ -242,3 +250,101 @@ def test_the_autograders_table_still_knows_the_students_and_their_variants(data)
         assert given == [
             level.play_digest for level in open_pack(data / f"course/out/{student}.assignment").levels
         ]
+
+
+# Drafts, saved protocols, saved results and BREAKIT codes.
+
+DRAFTS = in_every_release("pages/drafts/*.txt")
+WITH_RESULTS = [each for each in DRAFTS if (each.parents[1] / "verdicts").is_dir()]
+
+
+def codes(draft):
+    return json.loads((draft.parents[1] / "codes.json").read_text(encoding="utf-8"))
+
+
+WITH_CODES = [each for each in DRAFTS if each.stem in codes(each)]
+
+
+def for_each(drafts, quick):
+    """Run a test on each of these drafts. All but those of the level `quick` are left to `make soak`."""
+    cases = [each if each.stem == quick else soak(each) for each in drafts]
+    return pytest.mark.parametrize("draft", cases, ids=lambda draft: f"{draft.parents[2].name}-{draft.stem}")
+
+
+def weathers_passed(draft):
+    """The number of weathers that each try survived. Release 40c156d8 recorded only the starter."""
+    table = draft.parents[1] / "weathers-passed.json"
+    return json.loads(table.read_text(encoding="utf-8"))[draft.stem] if table.exists() else [1]
+
+
+@for_each(DRAFTS, "first-page")
+def test_a_draft_and_its_game_open_whole(draft, tmp_path):
+    folder = Path(shutil.copytree(draft.parents[1], tmp_path / "home"))
+    home, level = Home(folder), shipped().level(draft.stem)
+    assert home.draft(level.id).changed() == draft.read_text(encoding="utf-8")
+    game = resume(folder / f"transcripts/{level.id}-0001.jsonl", level, home)
+    assert (game.run.now.passed, game.run.now.last.verdict.holds) == (max(weathers_passed(draft)), False)
+    assert any(text.startswith("# Not run yet\n") for text in saved_texts(page_of(level), game.step.position))
+
+
+@for_each([each for each in DRAFTS if "attack" in shipped().level(each.stem).data], "expired-lease")
+def test_an_unfinished_attack_by_hand_resumes_at_its_last_move(draft, tmp_path):
+    folder, level = Path(shutil.copytree(draft.parents[1], tmp_path / "home")), shipped().level(draft.stem)
+    game = resume(folder / f"transcripts/{level.id}-0001.jsonl", level, Home(folder))
+    assert game.run.now.attack.decisions == page_of(level).target.solution[:-1]
+
+
+@for_each(WITH_RESULTS, "one-gate")
+def test_the_saved_runs_of_failed_tries_still_fail(draft):
+    page = page_of(shipped().level(draft.stem))
+    game = read_transcript(draft.parents[1] / f"transcripts/{draft.stem}-0001.jsonl")
+    rulings = [saved_ruling(page, each) for each in saved_tries(page, game.moves)]
+    assert [ruling and ruling.passed for ruling in rulings] == weathers_passed(draft)
+
+
+@for_each(WITH_RESULTS, "first-page")
+def test_the_cached_verdicts_of_a_release_do_not_change_a_result(draft, tmp_path):
+    home = Home(Path(shutil.copytree(draft.parents[1], tmp_path / "home")))
+    page = page_of(shipped().level(draft.stem))
+    ruling = rule(page, tidied(page.file.page.starter), store=home.verdicts)
+    assert (ruling.passed, ruling.verdict.holds) == (weathers_passed(draft)[0], False)
+
+
+@for_each(WITH_CODES, "first-page")
+def test_a_breakit_code_gives_the_same_puzzle(draft):
+    code, puzzle = codes(draft)[draft.stem]
+    if isinstance(puzzle.get("solution"), str):  # Since 825033cb, a code opens an attack by hand.
+        file = tomllib.loads(puzzle_text(parse_friend_code(code)))
+        assert file["attack"] == puzzle | {"goal": f"Break “{file['page']['goal']}”"}, "only the wording is new"
+        return
+    if draft.stem == "treaty":  # A code has no inputs, and since 40c156d8 this one is broken with others.
+        puzzle["situation"] = 1
+    assert tomllib.loads(puzzle_text(parse_friend_code(code)))["night"] == [puzzle]
+
+
+# Files of orders.
+
+CORRECTED = {
+    DATA["1912e0c9"] / f"orders/{night}-right.txt"
+    for night in ("open-sesame-3", "open-sesame-4", "half-the-army-2", "half-the-army-3")
+}
+"""Wrong wins. Two accept a YES for the empty word, and two count seals instead of different signers."""
+
+
+def recorded_orders():
+    """Most files are the same in several releases. Keep the first with each name, text and expected result."""
+    first = {}
+    for table in in_every_release("orders/verdicts.json"):
+        for name, (level, holds) in json.loads(table.read_text(encoding="utf-8")).items():
+            file = table.with_name(name)
+            holds = holds and file not in CORRECTED
+            case = pytest.param(file, level, holds, id=f"{file.parents[1].name}-{name}")
+            first.setdefault((name, file.read_bytes(), level, holds), case)
+    return list(first.values())
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(("file", "level", "holds"), recorded_orders())
+@pytest.mark.usefixtures("shared_verdicts")
+def test_a_file_of_orders_keeps_its_verdict(file, level, holds):
+    assert check(shipped().level(level), read_text(str(file))).verdict.holds is holds

@@ -1,16 +1,15 @@
 """Campaign levels as an earlier release shipped them."""
 
-from pathlib import Path
-
 from levels.format.campaign import shipped
 from levels.format.earlier_versions import played_version
 from levels.format.level import Level
 from levels.player_data.transcript import read_transcript
+from tests.released.data import DATA
 
 
 def released_level(id: str, release: str) -> Level:
     """The version of a level that a release's recorded game was played on."""
-    game = read_transcript(Path(__file__).with_name(f"data-{release}") / f"games/{id}-0001.jsonl")
+    game = read_transcript(DATA[release] / f"games/{id}-0001.jsonl")
     level = played_version(shipped().level(id), game.header.digest)
     assert level is not None
     return level

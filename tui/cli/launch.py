@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from tui.cli._progress import status
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app, save_on_leaving
+from tui.cli.retired import current_id
 
 if TYPE_CHECKING:
     from levels.classroom.pack import Pack as Homework
@@ -92,7 +93,9 @@ def open_game(
     elif name is not None and name != "lesson" and not pack.has(name):
         setting, name = _situation(name, pack), None
     elif name is not None and name != "lesson":
-        level = _level(name, pack)
+        # A page that has been won is resumed, so that is no new game.
+        is_resumed = name in pack.successors and pack.level(name).is_page and home.progress().won(name)
+        level = pack.level(name) if is_resumed else _level(name, pack)
     if plain or no_terminal():
         return _play_plain(name, level, home, pack, student, setting)
 
@@ -329,7 +332,7 @@ def _homework(file: str, student: str) -> "Homework":
 
 
 def _level(id: str, pack: "Pack") -> "Level":
-    """Load a built-in level, unless it is a future day's question."""
+    """Load a built-in level for a new game, unless it is a future day's question."""
     from levels.format.today_file import day_in_words, today_day
 
     if not pack.has(id):
@@ -340,7 +343,7 @@ def _level(id: str, pack: "Pack") -> "Level":
 
         if not has_begun(day):
             raise CommandError(f"the question for {day_in_words(day)} cannot be played before that day")
-    return pack.level(id)
+    return pack.level(current_id(id))
 
 
 def _situation(id: str, pack: "Pack") -> "Setting":

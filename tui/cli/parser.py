@@ -27,6 +27,7 @@ from tui.cli._progress import show_progress, with_status
 from tui.cli.common import NAME, CommandError
 from tui.cli.launch import _watch_challenge, _watch_page, play_exam, play_game, play_today, replay_on_screen
 from tui.cli.launch import present as present_level
+from tui.cli.retired import current_id
 
 _plain = flag("--plain", help="Use line-by-line text mode, for pipes and screen readers.")
 _address = click.option("--address", metavar="HOST", help="The address that phones connect to. [detected]")
@@ -275,7 +276,7 @@ def _challenge_orders(
 ) -> int:
     from tui.cli.commands.challenge_orders import check_file, orders_level, print_task, write_starter
 
-    level = orders_level(name)
+    level = orders_level(current_id(name))
     if files[1:]:
         raise click.UsageError("give one file of orders: strategikon challenge LEVEL FILE")
     if level.is_page and night not in (None, 1):

@@ -23,7 +23,6 @@ from levels.session.move_rules import Refused
 from levels.session.position import Step
 from levels.session.session import Session
 from tui.plain._dead_ends import QUIT, WatchfulPrompt
-from tui.plain._earlier_dares import switch_if_earlier
 from tui.plain._screenful import Rank
 from tui.plain._why import WHY_HELP, PlainWhy
 from tui.plain.console import Console, Ended
@@ -75,8 +74,6 @@ class PlainAttack:
                 raise Ended
             if typed.lower() in back:
                 return
-            if self._console.scripted and not self._now.previous:
-                switch_if_earlier(self._level, typed)
             try:
                 if command := commands.get(typed.lower() or "list"):
                     command()

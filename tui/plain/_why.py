@@ -4,7 +4,6 @@ from typing import Final
 
 from engine.grammar import upper
 from levels.io.sanitize import clean
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.session.move_rules import Refused
 from tui.plain.console import Console, parse_number
@@ -20,7 +19,7 @@ class PlainWhy:
     """Remembers the answers that the player has followed. The first is the summary, or that about `step`."""
 
     def __init__(self, console: Console, narrator: Narrator, step: int = 0) -> None:
-        self._console, self._inquiry, self._steps = console, inquiry_of(narrator), len(narrator.story.steps)
+        self._console, self._inquiry, self._steps = console, narrator.inquiry, len(narrator.story.steps)
         self._answers = [self._inquiry.about(step) if step else promise_answer(narrator)]
 
     def ask(self, words: str) -> None:

@@ -11,7 +11,6 @@ from levels.classroom._numbers import out_of
 from levels.format import campaign as packs
 from levels.format._tracks import Track
 from levels.format.campaign import Card, Pack
-from levels.format.earlier_versions import REDESIGNED
 from levels.format.exam_file import EXAM, exam_seed
 from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
@@ -69,15 +68,11 @@ def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, studen
 
 
 def _play_new(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
-    """Play a level from its start. A script that does not win may be for an earlier version of it."""
+    """Play a level from its start."""
     open_match = partial(matches.open_match, student=student, home=home, chapter=chapter_name(pack, level.id))
     if not game.scripted:
         return _play(game, matches, home, pack, open_match(before_encore(pack, level)))
-    if level.id not in REDESIGNED or home.pack:
-        return game.play(open_match(level))
-    from tui.plain._earlier_scripts import play_script
-
-    return play_script(game, home, level, open_match)
+    return game.play(open_match(level))
 
 
 def _play(
@@ -129,7 +124,7 @@ def campaign(
     else:
         game.say(" · ".join((homework.title, *heading(homework, home.student))))
     stale: set[Path] = set()
-    # Scripts get the released wording, in which no level is marked as optional.
+    # In a script's menu, no level is marked as optional.
     main = (*pack.ids, *pack.successors) if game.scripted else main_path(pack)
     while True:
         progress = _marked_progress(game, home) if home in SELECTED else home.progress()
@@ -165,7 +160,7 @@ def campaign(
             question += " To find a level, type search and a topic."
         browse = partial(_browse, game, matches, home, pack, student)
         other = partial(_handle_code, game, home, pack, sent, browse)
-        # A script's menu begins with retired levels, which keep their numbers.
+        # A script's menu keeps the numbers of retired levels, which open their successors.
         path = main_path(pack) if game.scripted and pack.exams else ()
         listed = (*enumerate(every), *enumerate(newer, last + 1))
         first = {*range(before, last + 1), *(at for at, level in listed if level.id in path)}
@@ -189,8 +184,7 @@ def campaign(
             wanted = read_codex(game, home, pack)
             if not wanted:
                 continue
-            wanted = pack.versions(wanted)[-1 if game.scripted else 0]  # A script is written for the oldest.
-        if wanted:
+        if wanted := pack.successors.get(wanted, wanted):
             if _play_new(game, matches, home, pack, student, pack.level(wanted)) == "won":
                 _print_summaries(game, home, pack, wanted)
             continue

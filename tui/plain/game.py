@@ -103,17 +103,9 @@ class PlainGame(Narrator):
         return ended
 
     def _play_page(self, match: Session) -> str:
-        from levels.session.opening import open_match
-        from tui.plain._earlier_dares import NOTICE, EarlierDare
         from tui.plain.page import PlainPage
 
-        first = len(self.script)
-        try:
-            PlainPage(self, match, self._home, partial(self._play_move, match)).play()
-        except EarlierDare as earlier:
-            self.say(NOTICE)
-            self.rewind(first)
-            return self.play(open_match(earlier.puzzle, home=self._home))
+        PlainPage(self, match, self._home, partial(self._play_move, match)).play()
         self.begun = False
         return "won"
 

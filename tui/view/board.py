@@ -55,7 +55,6 @@ class KeyAction:
         by_row: whether to look up the label in `Row.keys` of the selected row.
         move: a move to make instead of selecting an option.
         completes: whether it moves on to the next open choice. Plain mode dispatches after the last one.
-        formerly: the key that did this in an earlier release. It still works if nothing else uses it.
         help: its sentence in the key help, if its meaning depends on the level.
     """
 
@@ -67,7 +66,6 @@ class KeyAction:
     by_row: bool = False
     move: Literal["", "empty", "finish"] = ""
     completes: bool = False
-    formerly: str = ""
     help: str = ""
 
 

@@ -8,7 +8,7 @@ import ast
 import re
 import warnings
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, NoReturn
 
@@ -115,13 +115,6 @@ class Code:
     def tells_true_from_one(self) -> bool:
         tests = (node for node in self.nodes if isinstance(node, IsInstance))
         return self.makes_text or any("bool" in each.types for each in tests)
-
-    @property
-    def is_check(self) -> bool:
-        """Whether the last statement is an `if` that contains a `stop()` and has no `else`."""
-        last = self.body[-1:]
-        asks = any(isinstance(each, ast.If) and not each.orelse for each in last)
-        return asks and replace(self, body=last).calls("stop")
 
     @property
     def attributes(self) -> frozenset[str]:

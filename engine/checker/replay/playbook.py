@@ -46,7 +46,3 @@ def parse_play(text: str, names: Sequence[str], service: Service | None = None) 
     if not play:
         raise CodeError(f"this play is empty: write instructions, such as timeout {names[0]}")
     return tuple(play)
-
-
-def text_of_play(play: Play, names: Sequence[str]) -> str:
-    return "; ".join(" ".join((verb, *(names[each] for each in processes))) for verb, processes in play)

@@ -1,18 +1,15 @@
 """Checks a player's file against one night of a level."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search.verdicts import Verdict
-from engine.checker.world.trace import Trace
 from engine.oracle.question import MAX_STATES, SearchLimits
 from levels.cards.text.file import OrdersText
 from levels.cards.text.nights import night_of
 from levels.cards.text.program import IN_FILE, Program, program_of
-from levels.format.earlier_versions import earlier_design
 from levels.format.level import Level
-from levels.format.orders.stages import nights_of
 from levels.io.errors import LevelErrors
 from levels.io.file_errors import file_error
 
@@ -25,15 +22,11 @@ Cards reset the variables that they no longer need. Free code rarely does, so it
 
 @dataclass(frozen=True)
 class Checked:
-    """The verdict on a player's file.
-
-    With `drops_own_letters`, the orders hold only if letters to oneself are dropped, as they once were.
-    """
+    """The verdict on a player's file."""
 
     level: Level
     program: Program
     verdict: Verdict
-    drops_own_letters: bool = False
 
 
 def check(level: Level, text: OrdersText, number: int | None = None, limits: SearchLimits = LIMITS) -> Checked:
@@ -48,30 +41,9 @@ def check(level: Level, text: OrdersText, number: int | None = None, limits: Sea
         raise text.error(line, error.errors[0].message) if number is None else error from None
     program = program_of(text, night)
     verdict = program.night.verdict(program.orders, limits)
-    if not limits.stopped and _may_rely_on_dropping(level, program, verdict):
-        setups = tuple(replace(setup, loopback=False) for setup in program.night.setups)
-        dropping = replace(program, night=replace(program.night, setups=setups))
-        second = dropping.night.verdict(dropping.orders, limits)
-        if second.holds:
-            return Checked(level, dropping, second, drops_own_letters=True)
     if verdict.error:
         raise _located(program, verdict.error)
     return Checked(level, program, verdict)
-
-
-def _may_rely_on_dropping(level: Level, program: Program, verdict: Verdict) -> bool:
-    """Whether orders that do not hold may be written for a version that dropped letters to oneself."""
-    if verdict.holds or not program.night.setups[0].loopback:
-        return False
-    if verdict.attack and not _has_letter_to_self(verdict.attack):
-        return False
-    earlier = earlier_design(level)
-    return earlier is not None and not nights_of(earlier)[0].setups[0].loopback
-
-
-def _has_letter_to_self(trace: Trace) -> bool:
-    numbers = {number for state in trace.states for number in (*state.road, *state.later)}
-    return any(each.sender == each.receiver for each in map(trace.world.envelope, numbers))
 
 
 def _located(program: Program, error: CodeError) -> LevelErrors:

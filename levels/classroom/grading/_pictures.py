@@ -17,14 +17,13 @@ PICTURE_STYLE: Final = """\
 """
 
 
-class Illustrated:
-    """Each line of `picture` is a row of texts, each with the names of its styles."""
+Picture = Sequence[Sequence[tuple[str, str]]]
+"""Each line is a row of texts, each with the names of its styles."""
 
-    picture: Sequence[Sequence[tuple[str, str]]] = ()
 
-    def html(self) -> str:
-        lines = "\n".join("".join(_span(*each) for each in line if each[0]) for line in self.picture)
-        return f'<pre class="board">{lines}</pre>'
+def picture_html(picture: Picture) -> str:
+    lines = "\n".join("".join(_span(*each) for each in line if each[0]) for line in picture)
+    return f'<pre class="board">{lines}</pre>'
 
 
 def _span(text: str, style: str) -> str:

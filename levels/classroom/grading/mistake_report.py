@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from html import escape
 from typing import Final, NamedTuple
 
-from levels.classroom.grading._pictures import PICTURE_STYLE, Illustrated
+from levels.classroom.grading._pictures import PICTURE_STYLE, Picture, picture_html
 from levels.classroom.grading.graded import Graded
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes, most_common
 from levels.classroom.grading.publishing import _first_few
@@ -49,6 +49,7 @@ class ExampleText(NamedTuple):
     orders: Sequence[str]
     run: Sequence[str]
     conclusion: str
+    picture: Picture = ()
 
 
 Describe = Callable[[NightMistakes, Mistake], ExampleText | None]
@@ -126,8 +127,8 @@ def _mistake(night: NightMistakes, each: Mistake, example: ExampleText | None, i
     if example:
         orders, run = ("\n".join(map(_text, lines)) for lines in (example.orders, example.run))
         yield f"<p>For example: {escape(clean(example.conclusion))}</p>"
-        if isinstance(example, Illustrated):
-            yield example.html()
+        if example.picture:
+            yield picture_html(example.picture)
         summary = "A typical protocol, and its run" if night.level.is_page else "Typical orders, and their run"
         yield f"<details{' open' if is_open else ''}><summary>{summary}</summary>"
         yield f'<div class="example"><pre>{orders}</pre><pre>{run}</pre></div></details>'

@@ -1,4 +1,4 @@
-"""The clock of a film that the enemy has made. A `Film` is a released named tuple, so its fields are fixed."""
+"""The clocks of films that replay an attack."""
 
 from dataclasses import dataclass, field
 
@@ -14,12 +14,6 @@ class AttackClock(ProtocolClock):
     """
 
     narrator: Narrator = field(kw_only=True)
-    length: int = field(kw_only=True)
-
-    @property
-    def is_whole(self) -> bool:
-        """Whether the clock still has all its frames. A program may have cut some."""
-        return len(self.frames) == self.length
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,7 +7,6 @@ from engine.cached import cache_by_identity
 from engine.checker.parse.syntax import CodeError
 from engine.checker.run.interpreter import Record
 from engine.checker.seals import words_in
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain._why.questions import Value
 from levels.page.explain.facts import deeds
 from levels.page.explain.narrator import Narrator
@@ -32,7 +31,7 @@ def highlights(narrator: Narrator) -> Highlights:
     story, step = narrator.story, narrator.decisive
     if story.trace.failure is None:
         return Highlights()
-    inquiry = inquiry_of(narrator)
+    inquiry = narrator.inquiry
     values = (each.question for each in inquiry.summary.links if isinstance(each.question, Value))
     names = [each.name for each in values if inquiry.record.is_variable(each.process, each.name)]
     names += (*story.erased(step), *story.changes(step))
@@ -41,7 +40,7 @@ def highlights(narrator: Narrator) -> Highlights:
 
 def summary_without_code(narrator: Narrator) -> list[str]:
     """What the first screen says about its step, for people who should not see the protocol."""
-    summary = inquiry_of(narrator).summary
+    summary = narrator.inquiry.summary
     own = (each for each in summary.findings if each.step == summary.step)
     return [each.text for each in own if not any(part.is_code for part in each.parts)]
 
@@ -57,4 +56,4 @@ def _victims(narrator: Narrator) -> frozenset[int]:
             items += story.machine.failing_items(goal, view)
     names = {each.name if isinstance(each, Record) else each for each in words_in(tuple(items))}
     named = frozenset(at for at, name in enumerate(story.names) if name in names) - story.trace.states[-1].down
-    return named or frozenset(inquiry_of(narrator).overview.waiting)
+    return named or frozenset(narrator.inquiry.overview.waiting)

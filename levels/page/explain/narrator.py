@@ -51,7 +51,7 @@ class Narrator:
         """Which replies of a service cannot all be true, and why."""
 
     @cached_property
-    def _inquiry(self) -> Inquiry:
+    def inquiry(self) -> Inquiry:
         failure = self.story.trace.failure
         says = self._page.consequences.get(failure.goal, ()) if failure else ()
         return Inquiry(self.story, Telling(says, self.clients, self.words.crashes, self.crash, self.ending))
@@ -60,7 +60,7 @@ class Narrator:
     def folds(self) -> list[range]:
         """The numbers of the steps that are left out of a long run."""
         if self.story.trace.failure:
-            return hidden_steps(self._inquiry, self._mentioned)
+            return hidden_steps(self.inquiry, self._mentioned)
         return folds(self.story, self._mentioned) if len(self._steps) > LONG_RUN else []
 
     @cached_property
@@ -206,7 +206,7 @@ class Narrator:
         block = Block(self.story.machine.role_ids[scene.process], scene.event)
         if scene.crashed or (self.story.mistake and scene is self._steps[-1]):
             return ""
-        if is_lie(scene) and not scene.lines and (error := self._inquiry.record.discarded.get(scene)):
+        if is_lie(scene) and not scene.lines and (error := self.inquiry.record.discarded.get(scene)):
             return f"the letter is thrown away, as line {error} raises an error"
         names = self.story.role(scene.process).variables
         before, after = (dict(zip(names, each, strict=True)) for each in (scene.before, scene.after))
@@ -214,7 +214,7 @@ class Narrator:
             return "no value changes, only which variables share one"
         if block not in self.story.program.headings:
             return f"nothing, as {with_article(block.role)} has no such handler"
-        reason = self._inquiry.idleness(scene)
+        reason = self.inquiry.idleness(scene)
         return f"nothing changes ({reason})" if reason else "nothing changes"
 
     def _letter(self, letter: Sent) -> str:
@@ -315,7 +315,7 @@ class Narrator:
     @property
     def details(self) -> str:
         """The `cause` without the `conflict`."""
-        return " ".join(each.text for each in self._inquiry.summary.findings)
+        return " ".join(each.text for each in self.inquiry.summary.findings)
 
     @property
     def text(self) -> str:
@@ -324,7 +324,7 @@ class Narrator:
     @property
     def holdings(self) -> list[Holding]:
         """Each process's variables whenever they change, and in the steps that the summary describes."""
-        return holdings(self.story, {each.step for each in self._inquiry.summary.findings})
+        return holdings(self.story, {each.step for each in self.inquiry.summary.findings})
 
     @property
     def _relapse(self) -> list[Scene]:
@@ -341,12 +341,12 @@ class Narrator:
         if self.story.trace.failure is None:
             return {self.decisive.number}
         replies = self.clients.culprits if self.clients else []
-        return cited_steps(self._inquiry) | {each.number for each in (*replies, *self._relapse)}
+        return cited_steps(self.inquiry) | {each.number for each in (*replies, *self._relapse)}
 
     @property
     def decisive(self) -> Scene:
         """The step to look at first: the enemy's move that the failure depends on, or where it shows."""
-        return self._inquiry.overview.step if self.story.trace.failure else self._steps[0]
+        return self.inquiry.overview.step if self.story.trace.failure else self._steps[0]
 
     def line_of(self, scene: Scene) -> int | None:
         """The line to highlight for a step.

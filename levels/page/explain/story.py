@@ -126,9 +126,6 @@ class Story:
     def role(self, process: int) -> Role:
         return self.program.roles[self.machine.role_ids[process]]
 
-    def has_peers(self, process: int) -> bool:
-        return self.machine.role_ids.count(self.machine.role_ids[process]) > 1
-
     def earlier(self, step: Scene) -> list[Scene]:
         """The steps of the same process before this one."""
         return [each for each in self.steps[: step.number - 1] if each.process == step.process]

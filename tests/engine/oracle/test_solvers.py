@@ -1,14 +1,18 @@
 """The table of solvers, which is keyed by protocol."""
 
+from pathlib import Path
+
 from engine.oracle.solvers import _SOLVERS, solver_modules, solvers
 from engine.protocols import machine
 from engine.protocols.paxos.machine import Paxos
-from tools.core import ROOT, modules
 
 
 def test_every_solver_is_listed():
-    files = modules(ROOT / "engine/oracle").items()
-    defined = {name for name, file in files if "\ndef answer(" in file.read_text("utf-8")}
+    root = Path(__file__).parents[3]
+    files = (
+        each for each in (root / "engine/oracle").rglob("*.py") if "\ndef answer(" in each.read_text("utf-8")
+    )
+    defined = {".".join(each.relative_to(root).with_suffix("").parts) for each in files}
     listed = {f"engine.oracle.{name}" for names in _SOLVERS.values() for name in names}
     assert defined - listed == {"engine.oracle.search"}
 

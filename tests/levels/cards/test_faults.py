@@ -1,12 +1,13 @@
 """A fault model's keys, the rule that is made from them, and the powers that they give to the player."""
 
 import re
+from dataclasses import replace
 from itertools import pairwise
-from pathlib import Path
 
 import pytest
 
-import tests.released
+from engine.checker.search.verdicts import verdict
+from engine.checker.setup import Block, Enemy, Line
 from engine.checker.world.state import Cut
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
@@ -21,6 +22,7 @@ from levels.format.orders.stages import nights_of
 from levels.io.errors import LevelErrors
 from tests.levels.cards.examples import TEXTS
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
+from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak, soak_except
 from tui.view.orders_file.report import Report
@@ -326,7 +328,7 @@ server, on timer():
     )
 
 
-GAMES = Path(tests.released.__file__).with_name("data-1912e0c9") / "games"
+GAMES = DATA["1912e0c9"] / "games"
 RELEASED = {id for id in ("march-at-dawn", *shipped().successors) if (GAMES / f"{id}-0001.jsonl").exists()}
 ATTACKS = [name for name, night in NIGHTS.items() if night.attack and name.rpartition("-")[0] in RELEASED]
 
@@ -362,3 +364,22 @@ def test_the_attacker_chooses_where_a_held_letter_lands(faults):
     run = next(each for each in tricks(run) if each.move.kind == "hold").applied_to(run)
     landings = [each.at for each in tricks(run) if each.move.kind == "release"]
     assert {len(run.states[at].road) for at in landings} == {1, 2}
+
+
+def test_a_setup_with_another_enemy_faces_only_that_enemy():
+    night = nights_of(shipped().level("half-the-army"))[0]
+    assert night.verdict(night.solution).holds is False
+    assert verdict([replace(night.setups[0], enemy=Enemy(traitors=("Caesar",), lies=2))], night.solution).holds
+
+
+def test_a_stronger_enemy_is_not_held_to_the_bounds_of_the_old_one():
+    setup = nights_of(shipped().level("granary"))[-1].setups[0]
+    assert replace(setup, road=9).searched is setup.searched is not None
+    assert replace(setup, enemy=Enemy(delays=20)).searched is None
+
+
+@pytest.mark.soak
+def test_a_refused_captain_may_still_send_his_key_back():
+    night = nights_of(shipped().level("granary"))[-1]
+    polite = {Block("captain", "REFUSED"): (Line("back", 0), Line("ask", 0))}
+    assert night.verdict(night.solution | polite).holds

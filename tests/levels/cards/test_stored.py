@@ -34,10 +34,11 @@ from levels.session.opening import open_match, replay, resume, with_verdicts
 from levels.stage.turns import Stopped
 from tests.levels.cards.examples import nights, supper
 from tests.levels.classroom.hall.test_show import WITH_NIGHTS
+from tests.released.data import DATA
 from tests.soak import soak_except
 from tui.plain import Ended, PlainGame
 
-SCRIPT = Path(__file__).parents[2] / "released/data-1912e0c9/orders/paymaster.script"
+SCRIPT = DATA["034dd25c"] / "orders/paymaster.script"
 forks = pytest.mark.skipif(multiprocessing.get_start_method() != "fork", reason="workers must inherit a patch")
 
 

@@ -156,9 +156,7 @@ def test_an_invalid_pack_is_refused_with_a_message(folder, tmp_path):
         "PACK: there is no pack.toml in it, but there is pack.toml.txt: rename it to pack.toml"
     ]
     (folder / "pack.toml.txt").unlink()
-    assert _errors(folder)[0].startswith(
-        "PACK: there is no pack.toml in it: write one with the lines format = 9,"
-    )
+    assert _errors(folder)[0].startswith("PACK: there is no pack.toml in it: write one with the lines id =")
     torn = tmp_path / "torn.pack"
     torn.write_bytes(archive_of({"pack.toml": PACK})[:-40])
     assert _errors(torn) == ["PACK: this zip file is damaged: copy or download it again"]

@@ -8,7 +8,7 @@ import pytest
 
 from levels.classroom.assignment import readable_text
 from levels.classroom.pack import open_pack
-from levels.classroom.publishing import handout_notes, public_pack
+from levels.classroom.publishing import public_pack
 from levels.classroom.scrambling import unscrambled, with_scrambled
 from levels.format.campaign import shipped
 from levels.format.load import loads
@@ -84,13 +84,6 @@ def test_without_move_hints_no_file_has_the_orders_and_the_pack_still_checks(han
     assert not any(map(has_solution, FILES))
     assert run(["check", "week.pack"]) == run(["pack", "week.pack", "-o", "again.pack"]) == 0
     assert Path("again.pack").read_bytes() == Path("week.pack").read_bytes()
-
-
-@pytest.mark.usefixtures("hand_out")
-def test_the_lecturer_is_told_if_earlier_releases_cannot_open_a_level():
-    Path("week/supper.toml").write_text(re.sub("format = .", "format = 2", SUPPER, count=1), "utf-8")
-    Path("week/pack.toml").write_text('format = 1\nid = "week"\ntitle = "Week"\n', "utf-8")
-    assert "cannot open this homework" in next(handout_notes(open_pack("week")))
 
 
 @pytest.mark.soak

@@ -4,7 +4,6 @@ import json
 from copy import deepcopy
 from dataclasses import replace
 from functools import cache
-from pathlib import Path
 
 import pytest
 
@@ -32,11 +31,12 @@ from tests.levels import samples
 from tests.levels.classroom.grading.plays import play
 from tests.levels.format.text_fields import CODE, NAMES, REPEATS, WORDING, places, reworded, string_fields
 from tests.quick_wins import quick_wins
+from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak_except, without_slow_levels
 
 KEY = b"0123456789abcdef"
-RELEASED_GAMES = Path(__file__).parents[2] / "released/data-1912e0c9/games"
+RELEASED_GAMES = DATA["1912e0c9"] / "games"
 OLD_URN = "old-urn"
 """The sample in format 1, whose nights have a `rule` of their own."""
 

@@ -2,8 +2,6 @@
 
 import re
 
-from levels.page.explain._why.inquiry import inquiry_of
-
 
 def assert_tells(narrator, path):
     """Check that a fact is at the end of a path, such as "yes = 2 => VOTE => line 7".
@@ -12,7 +10,7 @@ def assert_tells(narrator, path):
     screen on. The last must occur in an answer.
     """
     *links, fact = path.split(" => ")
-    inquiry = inquiry_of(narrator)
+    inquiry = narrator.inquiry
     answers, texts = [inquiry.summary], [narrator.text]
     for pattern in links:
         questions = {link.question for each in answers for link in each.links if re.match(pattern, link.text)}

@@ -15,7 +15,6 @@ from engine.checker._readable import readable
 from engine.checker.parse.program import calls_in
 from engine.checker.setup import CLIENT
 from engine.events import Send
-from levels.page.explain._why.inquiry import inquiry_of
 from tests.levels.page.first_screen import FirstScreen, call, listed, same
 from tests.levels.page.why.truth import Checker
 
@@ -253,7 +252,7 @@ def _falsified(finding, swaps):
 
 def assert_rejects_changes(narrator, swaps):
     """Test the checker: the first screen is found to be false after any one change."""
-    run, summary = Run(narrator), inquiry_of(narrator).summary
+    run, summary = Run(narrator), narrator.inquiry.summary
     findings = summary.findings
     screens = [(*findings[:at], e) for at, each in enumerate(findings) for e in _falsified(each, swaps)]
     assert screens
@@ -271,7 +270,7 @@ def assert_is_true(narrator, sentences=None):
             run.check(sentence)
         except AssertionError as error:
             raise AssertionError(f"not true of the run: {sentence}") from error
-    _check_summary(run, narrator.story, inquiry_of(narrator).summary)
+    _check_summary(run, narrator.story, narrator.inquiry.summary)
     assert_steps_explain_every_change(narrator)
     assert_is_focused(narrator)
     first = run.trace.world.variables(run.trace.states[0])

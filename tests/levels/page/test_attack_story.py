@@ -10,7 +10,6 @@ from levels.page._attack import words
 from levels.page._attack.progress import position_after
 from levels.page._attack.random_play import random_attack
 from levels.page.explain._attack_story import WAIT, AttackStory
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import CALM
 from tests.levels.page.attacks import after
@@ -52,6 +51,6 @@ def test_steps_keep_their_numbers_and_every_link_has_an_answer(id):
     assert Narrator(page, whole).consequence.lower() == words.consequence(page, program, won).lower()
     for now in won, *(random_attack(page, won.path[0], 8, Random(seed)) for seed in range(3)):
         story = AttackStory(program, now)
-        inquiry = inquiry_of(Narrator(page, story))
+        inquiry = Narrator(page, story).inquiry
         for answer in inquiry.summary, *(inquiry.about(each.number) for each in story.steps):
             assert all(inquiry.answer(each.question).findings for each in answer.links)

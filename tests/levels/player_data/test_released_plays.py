@@ -1,6 +1,6 @@
 """Games saved by the first release keep their results.
 
-`released_2807cc6/` was recorded with the code of that commit: a data folder of won, lost and unfinished
+Its archive was recorded with the code of that commit: a data folder of won, lost and unfinished
 games, including two from the war room and one from a custom level, and their final states in `expected.json`.
 """
 
@@ -27,12 +27,13 @@ from levels.session.move_rules import Refused
 from levels.session.opening import EARLIER, Replayed, open_match, replay, resume
 from levels.war_room import replay_war_room, resume_war_room
 from tests.quick_wins import quick_wins
+from tests.released.data import DATA
 from tui.cli.commands.export import export_levels, judge
 from tui.cli.commands.replay import replay_files
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-RELEASED = Path(__file__).with_name("released_2807cc6")
+RELEASED = DATA["2807cc6"]
 EXPECTED: dict[str, dict[str, Any]] = json.loads((RELEASED / "expected.json").read_text(encoding="utf-8"))
 LESSON = (
     "last-word", "the-order", "three-tents", "retreat-to-be-safe", "rule-forge", "count-the-notes",

@@ -12,11 +12,12 @@ from levels.player_data.home import Home
 from levels.player_data.recorder import Recorder
 from levels.player_data.students import Students
 from levels.player_data.transcript import Header, read_transcript, transcript_of
+from tests.released.data import DATA
 
 DIGEST = "0" * 64
 GO = {"move": "dispatch"}
 WON = {"move": "end", "won": True, "stars": 2}
-RELEASED = Path(__file__).with_name("released_2807cc6") / "home"
+RELEASED = DATA["2807cc6"] / "home"
 
 
 def home_of(folder: Path, student: str = "") -> Home:

@@ -5,7 +5,6 @@ import json
 import pytest
 
 from levels.page import rulings
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.rulings import rule, tidied
 from tests.levels.page import treaty
 from tests.tui.screens.test_plain import typed
@@ -22,7 +21,7 @@ def file(tmp_path):
 
 @pytest.fixture(scope="module")
 def inquiry():
-    return inquiry_of(narrator_of(rule(treaty.PAGE, tidied(treaty.NO_DISK))))
+    return narrator_of(rule(treaty.PAGE, tidied(treaty.NO_DISK))).inquiry
 
 
 @pytest.mark.usefixtures("first_failure")

@@ -17,7 +17,7 @@ from levels.session.move_rules import Refused
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.levels.page.ids import ATTACKS, ON_A_BOARD, PAGES
 from tests.paths import BOTH_PATHS
-from tests.released.test_random_scripts import WINS
+from tests.released.test_scripts import WINS
 from tests.soak import soak_except
 from tests.tui.readable.moments import steps
 from tests.tui.readable.prompts import words
@@ -160,7 +160,7 @@ def test_the_choices_and_the_goal_come_before_the_board():
 
 @pytest.mark.parametrize("asks_for_rest", [True, False])
 def test_a_released_script_wins_whether_or_not_it_asks_for_the_rest(asks_for_rest, monkeypatch):
-    lines = [line.removeprefix("?") for line in WINS["73296f3e", "own-medicine"][0].lines]
+    lines = [line.removeprefix("?") for line in WINS["own-medicine"][0].lines]
     replies = Reader(lines, False, asks_for_rest).run(monkeypatch, "play", "own-medicine")
     assert "\nWon. " in replies[-1][0]
 
@@ -227,7 +227,7 @@ def test_the_first_prompt_is_printed_before_the_script_is_read():
 
 
 def test_each_stage_says_once_who_is_who(monkeypatch):
-    lines = [line.removeprefix("?") for line in WINS["73296f3e", "own-medicine"][0].lines]
+    lines = [line.removeprefix("?") for line in WINS["own-medicine"][0].lines]
     replies = Reader(lines, False, False).run(monkeypatch, "play", "own-medicine")
     out = words(" ".join(screens[0] for screens in replies))
     assert out.count("C is Caesar, L1 Geta, L2 Numa") == len(shipped().level("own-medicine").stages)

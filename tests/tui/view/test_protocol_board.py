@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from levels.classroom.grading._pictures import Illustrated
+from levels.classroom.grading._pictures import picture_html
 from levels.page._notes.quorums import quorums
 from levels.page.explain._highlights import highlights
 from levels.page.explain.narrator import Narrator
@@ -221,12 +221,11 @@ def test_the_readme_shows_todays_figure_8():
 
 
 def test_a_students_values_stay_text_in_the_class_report():
-    example = Illustrated()
     told = calm(
         "city, memory:\n    log = []\ncity, on start():\n    log.append('<b>')\n    sign(); refuse()", "treaty"
     )
-    example.picture = turning_point_picture(told, 60, UNICODE)
-    assert 'ink-solid">&#x27;&lt;b&gt;&#x27;</span>' in example.html()
-    assert re.sub("<.*?>", "", example.html()).count(" ") == sum(
-        plain(each).count(" ") for each in example.picture
+    picture = turning_point_picture(told, 60, UNICODE)
+    assert 'ink-solid">&#x27;&lt;b&gt;&#x27;</span>' in picture_html(picture)
+    assert re.sub("<.*?>", "", picture_html(picture)).count(" ") == sum(
+        plain(each).count(" ") for each in picture
     )

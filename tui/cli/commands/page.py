@@ -27,7 +27,7 @@ def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out:
         if f"{pack.id}.pack" in homework:
             raise file_error(path, f"another pack also has the id “{pack.id}”; change it in pack.toml")
         homework[f"{pack.id}.pack"] = public_pack(pack)
-        notes += (f"{clean(path)}: {note}" for note in handout_notes(pack, earlier_releases=False))
+        notes += (f"{clean(path)}: {note}" for note in handout_notes(pack))
     folder = Path(output)
     replaceable(folder)  # Fail before downloading anything.
     pins = read_pins()

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 
 from levels.page.explain._why.answers import Answer
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene
 from tui.screens.base import GameScreen
@@ -16,7 +15,7 @@ class Asking:
     """Holds a screen's open answer. `show` redraws the board at a step, with a line marked (or 0)."""
 
     def __init__(self, screen: GameScreen, narrator: Narrator, show: Callable[[int, int], None]) -> None:
-        self._screen, self._narrator, self._inquiry, self._show = screen, narrator, inquiry_of(narrator), show
+        self._screen, self._narrator, self._inquiry, self._show = screen, narrator, narrator.inquiry, show
         self._fails = narrator.story.trace.failure is not None
         self.reading: Reading | None = None
         self._origin = 0

@@ -159,7 +159,7 @@ class Victory(Reading[Next]):
     Above them, the protocol runs in a storm, or the player's fix is shown. A key swaps it all for the details.
 
     Returns what the player wants next. Enter leads to the finale if that is due, and then to the next level.
-    Only the first key of a binding is shown. The others are from earlier releases.
+    Only the first key of a binding is shown.
     """
 
     BINDINGS = [

@@ -14,7 +14,6 @@ HELP = (
     "How many messages are sent, counting each order and each note as one. Each chart has its own scale and "
     "marks the current setting."
 )
-VARIANT = KING_VARIANT
 """The default number of rounds per phase in Phase King."""
 NEARBY_SIZES = 2
 """How many army sizes are charted on each side of the current one."""

@@ -26,9 +26,7 @@ KEY_HELP = {
 
 
 def letter_for(key: str, letters: Sequence[KeyAction]) -> KeyAction | None:
-    """The action that a key has now, or else the one that it used to have."""
-    found = [each for each in letters if each.key == key] or [each for each in letters if each.formerly == key]
-    return found[0] if found else None
+    return next((each for each in letters if each.key == key), None)
 
 
 def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
@@ -48,7 +46,7 @@ def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
         found += _schedule(batch[0])
     crashes = [choice for choice in batch if choice.subject.kind == "crash" and len(choice.options) > 1]
     if crashes and all(choice.options[1].label == crashes[0].options[1].label for choice in crashes):
-        found.append(KeyAction(FAULT_KEYS["crash"], crashes[0].options[1].label, "crash", formerly="x"))
+        found.append(KeyAction(FAULT_KEYS["crash"], crashes[0].options[1].label, "crash"))
         found.append(KeyAction("c", crashes[0].options[0].label, "stays up"))
     fates = [choice for choice in batch if choice.subject.kind == "fate"]
     if fates:
@@ -58,11 +56,9 @@ def letters(batch: Sequence[Choice]) -> tuple[KeyAction, ...]:
 
 def _schedule(choice: Choice) -> list[KeyAction]:
     """The keys for the scheduler's choice. They apply to the row under the cursor."""
-    keys = ((FAULT_KEYS["crash"], "crash", Crash, "x"), ("o", "timeout", Expiry, ""))
+    keys = ((FAULT_KEYS["crash"], "crash", Crash), ("o", "timeout", Expiry))
     return [
-        KeyAction(key, "", text, immediate=True, by_row=True, formerly=old)
-        for key, text, kind, old in keys
-        if choice.offers(kind)
+        KeyAction(key, "", text, immediate=True, by_row=True) for key, text, kind in keys if choice.offers(kind)
     ]
 
 
@@ -78,9 +74,7 @@ def _gate(fates: Sequence[Choice]) -> list[KeyAction]:
             copies = len(fates[0].subject.path)
             words = kind + (" all" if copies > 1 and takes[0][0].action == Capture(copies) else "")
             label = takes[0][0].label
-            keys.append(
-                KeyAction(FAULT_KEYS[kind], label, words, immediate=at_once, completes=True, formerly="x")
-            )
+            keys.append(KeyAction(FAULT_KEYS[kind], label, words, immediate=at_once, completes=True))
         elif kind == "capture" and all(takes) and not any(choice.offers(Delay) for choice in fates):
             # Bundles of different sizes have no label in common, so each press captures one more.
             keys.append(KeyAction(FAULT_KEYS[kind], "", kind))

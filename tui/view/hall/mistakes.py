@@ -9,7 +9,6 @@ from textwrap import wrap
 from engine.checker.parse.syntax import CodeError
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data
-from levels.classroom.grading._pictures import Illustrated
 from levels.classroom.grading.failed_tries import FailedTry
 from levels.classroom.grading.last_try import LastTry
 from levels.classroom.grading.misconceptions import Mistake, NightMistakes
@@ -38,10 +37,6 @@ from tui.view.scenes.orders.scene import OrdersScene
 from tui.view.tasks.orders import step_lines
 
 _REPORT_WIDTH = 100
-
-
-class _Example(ExampleText, Illustrated):
-    """A released named tuple can gain a picture only in a subclass."""
 
 
 @dataclass(frozen=True)
@@ -75,8 +70,8 @@ def _replayed(where: NightMistakes, mistake: Mistake) -> tuple[ExampleText, Anim
                 narrator = Narrator(page, Story(program, found.attack))
                 code = [f"{number:>3} {line}" for number, line in enumerate(orders.split("\n"), 1) if line]
                 scene = _PageRun(narrator)
-                example = _Example(code, list(steps(narrator, folded=True)), narrator.text)
-                example.picture = turning_point_picture(narrator, _REPORT_WIDTH, UNICODE)
+                picture = turning_point_picture(narrator, _REPORT_WIDTH, UNICODE)
+                example = ExampleText(code, list(steps(narrator, folded=True)), narrator.text, picture)
                 return example, Animation(scene, scene)
         night = next((each for each in nights_of(level) if each.number == where.night), None)
         if night and not isinstance(orders, str):

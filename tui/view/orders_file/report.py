@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Final
 
 from engine.cached import cached_property
 from engine.grammar import join_names, upper
@@ -14,11 +13,6 @@ from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from tui.view.orders_file.run_text import effects, run_text
 from tui.view.scenes.orders.run import Run
-
-_DROPPED: Final = (
-    "Letters to oneself were dropped for this check, as in version 0.3.0, because your orders rely on that. "
-    "The level now delivers them, so stop sending them."
-)
 
 
 @dataclass(frozen=True)
@@ -48,8 +42,7 @@ class Report:
 
     @property
     def _assumptions(self) -> str:
-        rule = assumptions(self.night)
-        return f"{_DROPPED} {rule}" if self.checked.drops_own_letters else rule
+        return assumptions(self.night)
 
     def notes(self) -> Iterator[str]:
         """What to say if there is no failing run."""

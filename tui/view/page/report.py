@@ -9,7 +9,6 @@ from levels.page._notes.inputs import proved_inputs
 from levels.page._notes.warnings import warning_texts
 from levels.page.briefing import proof
 from levels.page.caveats import caveats
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import Ruling
@@ -111,7 +110,7 @@ def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
 
 
 def _answer(narrator: Narrator, why: Sequence[int]) -> Iterator[str]:
-    answer = follow(inquiry_of(narrator), promise_answer(narrator), why)
+    answer = follow(narrator.inquiry, promise_answer(narrator), why)
     yield answer.title
     yield from map("".join, finding_lines(answer))
     if answer.links:
@@ -119,7 +118,7 @@ def _answer(narrator: Narrator, why: Sequence[int]) -> Iterator[str]:
 
 
 def _answers(narrator: Narrator, why: Sequence[int]) -> list[dict[str, object]]:
-    inquiry = inquiry_of(narrator)
+    inquiry = narrator.inquiry
     return answer_objects(inquiry, follow(inquiry, inquiry.summary, why))
 
 

@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from tui.view.boards.visibility import Visibility
     from tui.view.cluster.details import Details
     from tui.view.panels.scene import Scene
-    from tui.view.scenes.schedule.chart import Chart
 
 NOTHING = frozenset(("", "-", "none", "nobody"))
 """The values of a fact that is not worth showing."""
@@ -100,11 +99,11 @@ class Presenter:
         """Why a run missed the goal, and the round, sender and receiver of the messages to mark."""
         return "", set()
 
-    def chart(self, sight: "Visibility") -> "Chart | None":
+    def chart(self, sight: "Visibility") -> "Scene | None":
         """A chart to show instead of the ring."""
         return None
 
-    def day_scene(self, task: Any, day: Any, chart: "Chart", revealed: bool) -> "Scene | None":
+    def day_scene(self, task: Any, day: Any, chart: Any, revealed: bool) -> "Scene | None":
         """A scene to show instead of a day's chart, given the `FaultInjectionTask` and its `FaultSchedule`."""
         return None
 

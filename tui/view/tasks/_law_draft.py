@@ -63,10 +63,6 @@ class Draft:
         """Whether the player can change anything."""
         return bool(self.scene.batch) and not self.scene.over
 
-    def decision_of(self, general: int) -> Order:
-        """A lieutenant's decision in this world, under this law."""
-        return self.law[self.world.seen(general)]
-
 
 def draft(scene: Snapshot, task: LawDesign) -> Draft:
     now: LawState = scene.run.now

@@ -38,8 +38,6 @@ TOO_MANY = 20
 """The number of messages at which the list becomes a table with a column for each receiver."""
 MAX_COLUMNS = 5
 """The maximum number of columns that leaves room for the message texts on a small screen."""
-KEYS = ("x", "o", "c")
-"""The keys that earlier releases gave to the kinds of fault that a stage allows, in order."""
 AGAIN = "The same can follow again and again."
 ENDLESS = KeyText("Everyone is back where they were, so this can repeat. {Act} ends the day.")
 STATUS = KeyText("Choose where things go wrong. {Act} plays out the day.")
@@ -85,7 +83,7 @@ def _sight(scene: Snapshot, seen: VisibleDay, day: FaultSchedule) -> Visibility:
 
 
 def letter_keys(now: DayState, task: FaultInjectionTask) -> tuple[KeyAction, ...]:
-    old_keys, left = dict(zip(task.allowed, KEYS, strict=False)), task.left(now)
+    left = task.left(now)
     return tuple(
         KeyAction(
             FAULT_KEYS[kind],
@@ -93,7 +91,6 @@ def letter_keys(now: DayState, task: FaultInjectionTask) -> tuple[KeyAction, ...
             WORDS[kind],
             immediate=True,
             by_row=True,
-            formerly=old_keys[kind],
             help=KEY_HELP[kind],
         )
         for kind in task.allowed

@@ -1,8 +1,7 @@
 """Shortens a failing list of acts, and turns it into a run of the `World`."""
 
-from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator, Sequence
-from itertools import chain, combinations, pairwise, product
+from collections.abc import Callable, Collection, Sequence
+from itertools import pairwise
 from typing import Final
 
 from engine.checker.search.asynchronous.progress import SHOWN_TIMEOUTS, Outcome, Progress
@@ -14,8 +13,6 @@ from engine.checker.world.transitions import World
 
 MAX_WORK: Final = 300_000
 """The most acts to perform while shrinking a run."""
-MAX_RENUMBERED: Final = 20_000
-"""The most acts to renumber. They lead to new states, so the code must run for each."""
 
 
 def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
@@ -55,41 +52,6 @@ def shrunk(
                 acts, locals = calmer, end
         size = size // 2 or int(len(acts) < before)
     return acts, locals
-
-
-def with_fewer_timeouts(steps: Steps, acts: list[Act], fails: Callable[[Locals], object]) -> list[Act]:
-    """Remove the timeouts that a failing run does not need.
-
-    That renumbers the later ballots, so each message is replaced by the one that is now sent in its place.
-    """
-    work = 0
-    while True:
-        for left_out in _timeouts_to_leave_out(acts):
-            if (work := work + len(acts)) > MAX_RENUMBERED:
-                return acts
-            fewer, end = performed(steps, _renumbered(steps, acts, left_out))
-            if fails(end):
-                acts = fewer
-                break
-        else:
-            return acts
-
-
-def _timeouts_to_leave_out(acts: Sequence[Act]) -> Iterator[list[int]]:
-    """Yield the indexes of timeouts to try removing together, in large groups first.
-
-    Rivals may have to lose equally many, so that their ballots stay in the same order.
-    """
-    timeouts = defaultdict[int, list[int]](list)
-    for at, act in enumerate(acts):
-        if act.event == TIMER:
-            timeouts[act.process].append(at)
-    size = max(map(len, timeouts.values()), default=0)
-    while size:
-        chunks = [[own[at : at + size] for at in range(0, len(own), size)] for own in timeouts.values()]
-        yield from chain(*chunks)
-        yield from (one + other for pair in combinations(chunks, 2) for one, other in product(*pair))
-        size //= 2
 
 
 def _renumbered(steps: Steps, acts: Sequence[Act], left_out: Collection[int]) -> list[Act]:

@@ -8,12 +8,11 @@
 """
 
 from dataclasses import dataclass
-from typing import Final, Literal
+from typing import Literal
 
 from engine.events import Command, Send, SetTimer
 from engine.fast_replace import replace
 
-QOS_LEVELS: Final = (0, 1, 2)
 MessageId = tuple[int, int]
 """A message's publisher (its process number) and number, from 1."""
 

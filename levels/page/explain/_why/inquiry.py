@@ -1,7 +1,7 @@
 """The entry point: all that can be asked about one run, and the answers."""
 
 from collections.abc import Callable, Iterator
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
 from engine.cached import cached_property
 from engine.checker.parse.syntax import Template
@@ -141,13 +141,3 @@ class Inquiry:
         if names := record.story.variables(step.process, step.after):
             values = [say.value(Value(step.process, name, step.number)) for name in names]
             yield finding(f"Afterwards, {who} has ", joined(values), ".")
-
-
-class _Narrated(Protocol):
-    @property
-    def _inquiry(self) -> Inquiry: ...
-
-
-def inquiry_of(narrator: _Narrated) -> Inquiry:
-    """A `Narrator`'s inquiry. That class is released, so it has no public member for this."""
-    return narrator._inquiry

@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from engine.checker.search.verdict_data import from_data, to_data
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain._why.questions import Value
 from levels.page.rulings import rule, tidied
 from tests.levels.page import samples
@@ -50,14 +49,14 @@ def test_two_computers_differ_in_what_they_fly_on():
 
 
 def test_a_stall_begins_with_the_process_that_stopped_and_names_no_idle_death():
-    first, second, *_ = inquiry_of(narrator_of(ruling_on("expired-lease"))).summary.findings
+    first, second, *_ = narrator_of(ruling_on("expired-lease")).inquiry.summary.findings
     assert first.text.startswith("Lock sends its last GRANT")
     assert second.text.endswith("line 50 removes A from queue.")
     assert "stops for good" not in summary_of("expired-lease")
 
 
 def test_a_line_in_a_loop_is_asked_about_in_the_pass_that_gave_the_bad_reply():
-    inquiry = inquiry_of(narrator := narrator_of(ruling_on("stale-read")))
+    inquiry = (narrator := narrator_of(ruling_on("stale-read"))).inquiry
     last = len(narrator.story.steps)
     for question in inquiry.line(last, 24), inquiry.output(last, 0):
         assert "pending = [47, 83] and committed = 0 (pass 1 of" in text_of(inquiry.answer(question).findings)
@@ -67,7 +66,7 @@ def test_a_line_in_a_loop_is_asked_about_in_the_pass_that_gave_the_bad_reply():
 
 
 def test_a_condition_in_a_loop_comes_with_the_values_of_its_own_pass():
-    inquiry = inquiry_of(narrator := narrator_of(ruling_on("signed-update")))
+    inquiry = (narrator := narrator_of(ruling_on("signed-update"))).inquiry
     text = text_of(inquiry.answer(inquiry.output(len(narrator.story.steps), 0)).findings)
     assert "sealer(each, build) = Anna (pass 2 of line 3).\nLine 5: `who in AUTHORS` is true" in text
     assert "sealer(each, build) = None (pass 3 of line 3).\nLine 5: `who in AUTHORS` is false" in text
@@ -95,7 +94,7 @@ def test_a_fault_free_failure_has_only_the_clients_that_it_needs():
 
 
 def test_a_value_that_a_crash_reset_names_the_restart_that_could_have_set_it():
-    inquiry = inquiry_of(narrator := narrator_of(ruling_on("ticket-office")))
+    inquiry = (narrator := narrator_of(ruling_on("ticket-office"))).inquiry
     last = narrator.story.steps[-1]
     text = text_of(inquiry.answer(Value(last.process, "n", last.number, 0)).findings)
     assert "The restart leaves it so, despite line 6: `n = limit`." in text

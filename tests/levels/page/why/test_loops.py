@@ -8,7 +8,6 @@ from random import Random
 
 import pytest
 
-from levels.page.explain._why.inquiry import inquiry_of
 from tests.levels.page.why.handlers import with_handler
 from tests.levels.page.why.runs import Run
 from tests.soak import soak, times_scale
@@ -67,7 +66,7 @@ def test_the_values_of_a_line_are_those_of_the_pass_that_it_names(batch):
     for seed in range(8 * batch, 8 * batch + 8):
         lines = [*random_loops(Random(seed)), "count = found + item"]
         seen, narrator = seen_by_python(lines), Run(with_handler("\n".join(lines))).finished()
-        inquiry, step = inquiry_of(narrator), next(each.number for each in narrator.story.steps if each.letter)
+        inquiry, step = narrator.inquiry, next(each.number for each in narrator.story.steps if each.letter)
         questions = [inquiry.line(step, FIRST_LINE + at) for at in range(len(lines))]
         for answer in (inquiry.about(step), *map(inquiry.answer, filter(None, questions))):
             for finding in answer.findings:

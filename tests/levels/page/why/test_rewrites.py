@@ -6,7 +6,6 @@ from random import Random
 import pytest
 
 from levels.page.explain._why.dataflow import backward_slice
-from levels.page.explain._why.inquiry import inquiry_of
 from tests.levels.page.why.runs import Run
 from tests.soak import scaled
 
@@ -51,7 +50,7 @@ REWRITES = {
 
 def facts(narrator):
     """The first screen's steps, lines and results, and the variables' values that lie behind its lines."""
-    inquiry, names = inquiry_of(narrator), {new: old for old, new in NAMES.items()}
+    inquiry, names = narrator.inquiry, {new: old for old, new in NAMES.items()}
     record, summary = inquiry.record, inquiry.summary
     cited = [(each.step, each.line) for each in summary.findings if each.step and each.line]
     lines = [e for step, line in cited for e in record.executions(record.step(step)) if e.line == line]

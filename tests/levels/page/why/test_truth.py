@@ -9,7 +9,6 @@ import pytest
 from engine.checker.parse.syntax import CodeError
 from engine.checker.seals import seals_in
 from levels.page.explain._why.answers import Answer, Finding, Part
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Story
 from levels.page.rulings import rule, tidied
@@ -35,7 +34,7 @@ def questions_on_the_board(inquiry, story):
 
 def answers(narrator):
     """The first screen, the steps, and samples of what the board can ask and of the links, three deep."""
-    inquiry, story, random = inquiry_of(narrator), narrator.story, Random(0)
+    inquiry, story, random = narrator.inquiry, narrator.story, Random(0)
     yield inquiry.summary
     yield from (inquiry.about(each.number) for each in story.steps[: scaled(120)])
     asked = {None}
@@ -132,7 +131,7 @@ def text_of(findings):
     ],
 )
 def test_a_check_that_rejects_a_lie_is_not_said_to_pass_it(check, said):
-    inquiry = inquiry_of(narrator := with_lie(check))
+    inquiry = (narrator := with_lie(check)).inquiry
     [lie] = [each.number for each in narrator.story.steps if each.letter and not each.letter.scene]
     text = text_of(inquiry.answer(inquiry.message(lie)).findings)
     assert said in text
@@ -152,7 +151,7 @@ def test_a_check_that_rejects_a_lie_is_not_said_to_pass_it(check, said):
     ],
 )
 def test_a_line_in_a_loop_is_not_simply_called_skipped(code, said):
-    inquiry = inquiry_of(narrator := Run(with_handler(code)).finished())
+    inquiry = (narrator := Run(with_handler(code)).finished()).inquiry
     step = next(each for each in narrator.story.steps if each.letter)
     text = text_of(inquiry.answer(inquiry.value(step.process, "term", step.number)).findings)
     assert said.replace("step 4", f"step {step.number}") in text
@@ -160,23 +159,23 @@ def test_a_line_in_a_loop_is_not_simply_called_skipped(code, said):
 
 def test_a_line_does_not_finish_if_its_helper_raises_an_error():
     narrator = Run(with_handler("term = larger(log, 1)")).finished()
-    text = text_of(inquiry_of(narrator).about(len(narrator.story.steps)).findings)
+    text = text_of(narrator.inquiry.about(len(narrator.story.steps)).findings)
     assert "`term = larger(log, 1)` does not finish" in text
 
 
 def test_a_value_that_has_changed_since_it_was_read_says_so():
     run = Run(with_handler("old = term\nterm += 1\nif old > 50:\n    sign()")).finished()
-    assert " before line 14)" in text_of(inquiry_of(run).summary.findings)
+    assert " before line 14)" in text_of(run.inquiry.summary.findings)
 
 
 def test_the_line_that_names_a_collection_is_shown():
     narrator = Run(with_handler("rows = [log, []]\nrow = rows[0]\nterm = len(row)")).finished()
-    inquiry, step = inquiry_of(narrator), next(each for each in narrator.story.steps if each.letter)
+    inquiry, step = narrator.inquiry, next(each for each in narrator.story.steps if each.letter)
     assert "Line 14: `row = rows[0]`" in text_of(inquiry.answer(inquiry.line(step.number, 15)).findings)
 
 
 def test_only_the_skipped_call_of_a_conditional_expression_is_quoted():
-    summary = inquiry_of(Run(with_handler("sign() if number > 5 else log.append(1)")).finished()).summary
+    summary = Run(with_handler("sign() if number > 5 else log.append(1)")).finished().inquiry.summary
     assert "Line 13, `sign()`, is skipped" in text_of(summary.findings)
 
 

@@ -2,7 +2,6 @@
 
 import io
 import shutil
-from pathlib import Path
 
 import pytest
 
@@ -16,6 +15,7 @@ from levels.session.best_scores import Best, best_scores
 from levels.session.move_rules import Refused
 from tests.levels.page.ids import PAGES
 from tests.paths import BOTH_PATHS
+from tests.released.data import DATA
 from tests.tui.keyboard_input import Typed
 from tests.tui.screens.pages.test_blank_page import run
 from tests.tui.screens.player import player
@@ -29,7 +29,7 @@ from tui.view.campaign.tracks import level_after_win
 PACK = shipped()
 MAIN = main_path(PACK)
 BUGS, PROTOCOLS = track_ids(PACK, Track.REAL_BUGS), track_ids(PACK, Track.WRITE_PROTOCOLS)
-RELEASED = Path(__file__).parents[3] / "released" / "data-40c156d8" / "games"
+RELEASED = DATA["40c156d8"] / "games"
 
 
 def solution(id):

@@ -12,6 +12,7 @@ from levels.io.toml_text import toml_text
 from levels.page.puzzle import typed_puzzle_file
 from levels.session.fooled import open_sent
 from tests.levels.page.samples import NAMES, text_of
+from tests.released.data import DATA
 from tests.soak import soak_except
 from tests.tui.screens.orders_keys import attack
 from tests.tui.screens.player import player
@@ -75,7 +76,7 @@ def test_both_friends_play_in_plain_mode(tmp_path: Path) -> None:
 
 
 def test_a_code_of_an_earlier_release_is_played_as_before(tmp_path: Path) -> None:
-    codes = Path(__file__).parents[3] / "released/data-7be87469/pages/codes.json"
+    codes = DATA["7be87469"] / "pages/codes.json"
     line = json.loads(codes.read_text("utf-8"))["first-page"][0]
     told = typed(tmp_path / "bob", line, lines="story\nattack\nlive\ncapture 2\nquit\n")
     for text in ("on PAY(shop, amount):", "BILLS = ", "cannot run in the live", "attack works with 1 trick"):

@@ -4,7 +4,6 @@ from engine.checker.search.verdicts import Verdict
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.page.explain._edits import Edit
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.rulings import Ruling
 from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
 from tests.tui.screens.pages.test_blank_page import screen_text
@@ -21,7 +20,7 @@ async def open_failure(you, text=USURPERS, edit=None, effort=1):
     ruling = Ruling(page_of(level), text, story.program, passed=1, verdict=verdict, effort=effort)
     await you.app.push_screen(FailureScreen(level, ruling, story.trace, edit))
     await you.settled()
-    return inquiry_of(you.screen.narrator)
+    return you.screen.narrator.inquiry
 
 
 def answer(you):

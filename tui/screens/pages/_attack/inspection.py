@@ -7,7 +7,6 @@ from engine.checker._by_hand.position import Position
 from engine.checker.parse.program import Program
 from levels.format.page.page import Page
 from levels.page.explain._attack_story import AttackStory
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from tui.screens.base import GameScreen
 from tui.screens.pages._asking import Asking
@@ -29,7 +28,7 @@ class Inspection:
         self.now, self._story, self._redraw = now, AttackStory(program, now), redraw
         self.narrator = Narrator(page, self._story)
         self.asking = Asking(screen, self.narrator, self.show_step)
-        self._present = self._story.latest(inquiry_of(self.narrator).overview.waiting)
+        self._present = self._story.latest(self.narrator.inquiry.overview.waiting)
         self.step, self.code, self.line = self._present, CodePane(), 0
 
     @property

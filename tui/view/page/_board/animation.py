@@ -55,7 +55,7 @@ class Shot(NamedTuple):
 def shots(film: Film, max_frames: int, pins: Pins | None = None) -> list[Shot]:
     """Turn a recorded run into the frames of an animation, which lasts at most `MAX_SECONDS`."""
     board = replace(clock_board(film.clock), pins=pins or {})
-    if isinstance(film.clock, AttackClock) and film.clock.is_whole:
+    if isinstance(film.clock, AttackClock):
         return list(_of_steps(Debugger(film.clock.narrator, board), max_frames))
     timed = pacing(film, max_frames)
     return [

@@ -13,7 +13,6 @@ from engine.checker.parse.outline import HEADING
 from engine.checker.parse.spelling import straightened
 from engine.checker.setup import ERROR, Block
 from levels.page.explain._long_values import changed_part
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import DEATH, Scene
 from tui.view.page._board.targets import CodeLine, CodeWindow, target
@@ -103,7 +102,7 @@ class CodePane:
         if not notes and self.marked not in lines:
             return Drawing(_paragraph([(f" {narrator.sentence(scene)}", "muted")], width))
         rows = self._listing(lines, notes, width, height, glyphs)
-        findings = inquiry_of(narrator).summary.findings
+        findings = narrator.inquiry.summary.findings
         described = next((e.line for e in findings if e.step == scene.number and e.line and not e.depth), 0)
         window = self._window(rows, notes, described, height if len(rows) <= height else max(1, height - 1))
         shown = rows[window.top : window.top + window.height]
@@ -193,7 +192,7 @@ def _notes(narrator: Narrator, scene: Scene, heading: int) -> dict[int, list[Spa
         notes.setdefault(effect.line, []).extend((each, "gold") for each in _actions(narrator, scene, at))
         if error := effect.assigned.get(ERROR):
             notes[effect.line].append((error[1], "lie bold"))
-    record = inquiry_of(narrator).record
+    record = narrator.inquiry.record
     # Jumps have no effect, and neither has the call of a helper that is cut short.
     begun = [e.line for e in record.executions(scene) if e is not e.recording.interrupted]
     notes |= {each: [] for each in begun if each not in notes}

@@ -9,7 +9,6 @@ from typing import Final
 from engine.checker._abbreviations import shortened_together
 from engine.grammar import upper
 from levels.page.explain._highlights import highlights
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene
 from tui.view.page._board.board import WIDE, Parts, ProtocolBoard
@@ -92,7 +91,7 @@ class Debugger:
     def label(self, step: Scene) -> str:
         story = self.narrator.story
         is_opening = story.trace.failure is not None and step is self.narrator.decisive
-        what = f"{inquiry_of(self.narrator).opening}," if is_opening else "after"
+        what = f"{self.narrator.inquiry.opening}," if is_opening else "after"
         return f"{what} step {step.number} of {len(story.steps)}"
 
     def _outcome(self, caption: Sequence[Span], glyphs: Glyphs, width: int, height: int) -> Box:
@@ -100,7 +99,7 @@ class Debugger:
             title = spell(self.reading.answer.title, glyphs)
             return Box(title, width, open_answer(self.reading, width, height, glyphs))
         explains = self.explains and not self.favours_code and self.narrator.story.trace.failure
-        findings = inquiry_of(self.narrator).summary.findings if explains else ()
+        findings = self.narrator.inquiry.summary.findings if explains else ()
         note = self.edit_key and f"{self.edit_key} shows what your edit changed in the previous attack"
         return Box("Outcome", width, outcome(caption, findings, self.why_key, width, height, glyphs), note)
 

@@ -3,7 +3,6 @@
 from engine.checker.setup import TIMER
 from engine.grammar import upper
 from levels.page.explain._why.answers import Answer, Finding, Part, Question
-from levels.page.explain._why.inquiry import inquiry_of
 from levels.page.explain._why.questions import Awaited
 from levels.page.explain.narrator import Narrator
 from levels.page.explain.story import Scene, Story
@@ -13,19 +12,19 @@ from tui.view.page._board.targets import Cell, ChartRow, CodeLine
 
 def promise_answer(narrator: Narrator) -> Answer:
     """The summary of a failure, headed by what went wrong, for views that do not show Outcome."""
-    summary = inquiry_of(narrator).summary
+    summary = narrator.inquiry.summary
     heading = (Finding((Part(text),)) for text in (upper(narrator.consequence), narrator.conflict) if text)
     return summary._replace(findings=(*heading, *summary.findings))
 
 
 def answer_about(narrator: Narrator, step: Scene, subject: Cell | ChartRow | CodeLine) -> Answer:
     """Explain a part of the board at a step. A part without a question of its own gets those of the step."""
-    inquiry, question = inquiry_of(narrator), _question(narrator, step, subject)
+    inquiry, question = narrator.inquiry, _question(narrator, step, subject)
     return inquiry.answer(question) if question else inquiry.about(step.number)
 
 
 def _question(narrator: Narrator, step: Scene, subject: Cell | ChartRow | CodeLine) -> Question | None:
-    inquiry, story = inquiry_of(narrator), narrator.story
+    inquiry, story = narrator.inquiry, narrator.story
     match subject:
         case CodeLine(number):
             return inquiry.line(step.number, number)

@@ -244,8 +244,3 @@ class Animated:
 
     def frame(self, before: Scene, tick: int) -> Self:
         return replace(self, progress=tick / (self.TICKS - 1))
-
-    def adjacent_choice(self, cursor: Place, by: int) -> Place | None:
-        """The next or previous choice, wrapping around; None if there is only one."""
-        places = list(self.rows)
-        return places[(places.index(cursor) + by) % len(places)] if places[1:] else None

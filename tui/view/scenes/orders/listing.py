@@ -35,8 +35,7 @@ class Progress(NamedTuple):
 class Listing:
     """Blocks of orders (handlers), with what is marked in them.
 
-    `blamed` is the decisive block, with its line if that is known. Only released programs use `shown`, the
-    lines that are not folded, and `shut`, the blocks of which only the heading is drawn.
+    `blamed` is the decisive block, with its line if that is known.
     """
 
     night: Night
@@ -44,5 +43,3 @@ class Listing:
     editable: bool = False
     progress: Progress | None = None
     blamed: tuple[Block, int | None] | None = None
-    shown: range = range(MAX_LINES)
-    shut: frozenset[Block] = frozenset()

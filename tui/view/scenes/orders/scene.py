@@ -131,11 +131,6 @@ class OrdersScene(InColumns, Scene):
         block, line = blamed if blamed and blamed[0] in self.night.open else (first, 0)
         return place_of(self.night, block, line or 0)
 
-    @property
-    def steps_in_rows(self) -> bool:
-        """Whether a row has several letters, so that left and right go by steps."""
-        return any(len(each.stops) > 1 for each in self._describe(None).worlds[-1].messages)
-
     def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
         if self._is_watched:
             return (cursor[0] + dy, LETTERS) if 0 <= cursor[0] + dy < len(self._board.entries) else None

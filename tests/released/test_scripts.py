@@ -1,0 +1,61 @@
+"""The last release's random wins (see `record_scripts.py`) still win, in plain mode and through the API."""
+
+import io
+import json
+from collections import defaultdict
+from typing import NamedTuple
+
+import pytest
+
+from levels.player_data.home import Home
+from strategikon import moves, play, shipped, start
+from tests.released.data import DATA
+from tests.soak import exhaustive, soak
+from tui.cli.entry import run
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+QUICK = ("march-at-dawn", "the-order")
+SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "autopilot", "flight-computers", "three-scribes")
+
+
+class Win(NamedTuple):
+    seed: int
+    lines: tuple[str, ...]
+    moves: tuple[str, ...]
+
+
+WINS = defaultdict(list)
+for row in (DATA["034dd25c"] / "scripts.tsv").read_text(encoding="utf-8").splitlines():
+    id, seed, lines, words = row.split("\t")
+    WINS[id].append(Win(int(seed), tuple(lines.split("|")), tuple(words.split("|"))))
+
+CASES = [exhaustive(id, id) if id in SLOW else id if id in QUICK else soak(id) for id in WINS]
+
+
+def move_of(word):
+    if word == "!":
+        return moves.Dispatch()
+    if word.startswith("{"):
+        record = json.loads(word)
+        # A program's number is translated into a played proof, but that of a transcript is not.
+        return moves.Argue(record["number"]) if record["move"] == "argue" else moves.from_record(record)
+    place, is_draft, label = word.partition("=")
+    return moves.Draft(int(place), label) if is_draft else moves.from_record({"move": word})
+
+
+@pytest.mark.parametrize("id", CASES)
+def test_random_wins_still_win(id, tmp_path, monkeypatch):
+    """Only the API still starts a retired level."""
+    for win in WINS[id]:
+        position = start(shipped().level(id))
+        for move in map(move_of, win.moves):
+            position = play(position, move).position
+        assert position.status == "won"
+        if id not in shipped().successors:
+            monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / str(win.seed)))
+            monkeypatch.setattr(
+                "sys.stdin", io.StringIO("".join(f"{e.removeprefix('?')}\n" for e in win.lines))
+            )
+            assert run(["play", id, "--plain"]) == 0
+            assert Home.default().progress().won(id)
