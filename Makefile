@@ -51,7 +51,7 @@ attack: STAMP = test
 attack: ready
 	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --timeout 7200 $(ARGS)
 
-ENEMY := engine/checker/_simulator/js
+ENEMY := engine/simulator/js
 DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno
 lint: STAMP = test
 lint: ready

@@ -12,7 +12,7 @@ _WRONG = {"nine-towns": "# One acknowledgement", "five-scribes": "# Raft that co
 _PLAY = """
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.player_data.home import Home
+from levels.store.home import Home
 import sys
 from tui.cli.entry import main
 texts = (each.text for each in page_of(shipped().level({level!r})).file.protocol)
@@ -25,7 +25,7 @@ _ATTACKS = ("catching-up", "hung-vote", "forked-chain")
 _ATTACK = """
 import sys
 from tui.cli.entry import main
-from tui.screens.pages._attack.attack import AttackScreen
+from tui.app.screens.pages.attack.attack import AttackScreen
 def next_move(screen):
     screen._play.go(screen.now, screen.page.target.solution[len(screen.now.decisions)])
 AttackScreen.do_redo = next_move

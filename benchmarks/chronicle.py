@@ -10,8 +10,8 @@ from typing import Final
 
 from benchmarks.report import Figure, percentile_90
 from benchmarks.verdict_cost import Cost, measured
-from levels.page.rulings import LONGER
-from tests.levels.page.service.samples import NAMES, RIGHT, text_of
+from levels.typed.rulings import LONGER
+from tests.levels.typed.service.samples import NAMES, RIGHT, text_of
 
 FLAT: Final = 1.2
 """The most memory at a higher effort, as a ratio, that still counts as flat."""

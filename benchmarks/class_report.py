@@ -15,8 +15,8 @@ from time import perf_counter
 from typing import Final, NamedTuple
 
 from benchmarks.report import Figure
-from tests.levels.classroom.grading.tries import typed
-from tests.levels.page.samples import NAMES, text_of
+from tests.levels.course.grading.tries import typed
+from tests.levels.typed.samples import NAMES, text_of
 
 TRIES: Final = 20
 CLASS: Final = 180

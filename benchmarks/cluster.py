@@ -8,8 +8,8 @@ from time import perf_counter, process_time
 from benchmarks.report import Figure
 from benchmarks.screens import SMALLEST
 from benchmarks.terminal import ROOT, Terminal
-from levels.session import moves
-from levels.session.position import Position
+from levels.game import moves
+from levels.game.position import Position
 from levels.war_room import Sandbox
 from levels.war_room.cluster import MARK, moment_of
 from levels.war_room.ready_made import situation
@@ -28,7 +28,7 @@ print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / (2**20 if sys.platfor
 _TYPED_RAFT = """
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.player_data.home import Home
+from levels.store.home import Home
 from tui.cli.entry import run
 Home.default().draft("chronicle").save(page_of(shipped().level("chronicle")).solutions[0])
 run(["play", "chronicle"])

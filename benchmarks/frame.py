@@ -26,7 +26,7 @@ _PLAY = """
 import sys
 from time import monotonic
 from tui.cli.entry import main
-from tui.screens.animator import Animator
+from tui.app.screens.animator import Animator
 play = Animator.play
 def logged(self, ticks, show, done, **options):
     def note(tick):

@@ -18,12 +18,12 @@ from typing import Any, Final
 from engine.standing_orders.search._enemy.deno_host import cpu_seconds
 
 from benchmarks.report import Figure
-from levels.classroom.grading.graded import Graded
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import Homework
-from levels.classroom.grading.marks import Marks
-from levels.classroom.grading.submissions import Submission
-from levels.classroom.grading.workers import grade_all
+from levels.course.grading.graded import Graded
+from levels.course.grading.homework import Homework
+from levels.course.grading.marking.marks import Marks
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying.grader import Grader
+from levels.course.grading.replaying.workers import grade_all
 from levels.format import campaign
 from levels.format.verdict_store import VerdictStore
 
@@ -122,7 +122,7 @@ def _peak_memory() -> float:
 
 
 def _record() -> None:
-    from tests.levels.session.test_workings import drawn, won
+    from tests.levels.game.test_workings import drawn, won
 
     plays = {
         level.id: [

@@ -18,14 +18,14 @@ from textual.pilot import Pilot
 
 from benchmarks.report import Figure
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
-from levels.session import opening
-from levels.session.move_rules import Refused
-from levels.session.session import Session
+from levels.game import opening
+from levels.game.move_rules import Refused
+from levels.game.session import Session
+from levels.store.home import Home
 from levels.war_room import open_war_room
 from levels.war_room.ready_made import IDS, situation
 from levels.war_room.setting import Setting, setting_of_file
-from tui.app import StrategikonApp
+from tui.app.main import StrategikonApp
 from tui.plain import Ended, PlainGame
 
 WINDOW = 5

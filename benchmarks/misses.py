@@ -13,15 +13,15 @@ from pathlib import Path
 from typing import Final, Literal, NamedTuple
 
 from benchmarks.report import Figure
-from engine.checker.search.driver import Options, check
 from engine.checker.search.rounds.forgery import situations
+from engine.judge.driver import Options, check
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.campaign import page_topics, shipped
 from levels.format.page.page import Page, page_of
-from levels.page.rulings import LONGER, read, tidied
-from tests.engine.checker.simulator import deep_bugs
-from tests.engine.checker.simulator.mutants import mutants
-from tests.levels.page.service import samples as chronicle
+from levels.typed.rulings import LONGER, read, tidied
+from tests.engine.simulator import deep_bugs
+from tests.engine.simulator.mutants import mutants
+from tests.levels.typed.service import samples as chronicle
 
 DRAWS: Final = 5
 """So many mutants of a protocol are drawn to find one that works in calm weather. The others need no enemy."""

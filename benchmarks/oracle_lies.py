@@ -6,12 +6,12 @@ from statistics import median
 from time import perf_counter
 
 from benchmarks.report import Figure, timed
-from engine.configuration import Configuration
-from engine.model import Model
+from engine.model.configuration import Configuration
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.oral.count_before_start import OralInstance, costs
 from engine.oracle.oral.knapsack import majority_costs, uniform_majority_costs
 from engine.oracle.oral.solver import answer
-from engine.run import Run
 from tests.engine.oracle.armies import Setting, army, asked, seated, settings_of
 from tests.engine.oracle.maxsat import Clauses
 

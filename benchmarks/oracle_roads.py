@@ -5,16 +5,16 @@ from random import Random
 from typing import Any
 
 from benchmarks.report import Figure, timed
-from engine.model import Faults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.epistemic.knowledge import ladder
 from engine.oracle.flood_set import solver as crashes
 from engine.oracle.question import Question
 from engine.oracle.two_generals import solver
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 
 
 def figures() -> Iterator[Figure]:

@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 
 from benchmarks.report import Figure, timed
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.question import Question
 from engine.oracle.signed.solver import answer
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 
 
 def figures() -> Iterator[Figure]:

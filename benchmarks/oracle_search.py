@@ -3,19 +3,19 @@
 from collections.abc import Iterator
 
 from benchmarks.report import Figure, timed
-from engine.agents import Seeded
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.minimize.shrink import shortest
 from engine.oracle.question import Question, SearchLimits
 from engine.oracle.theorems import paxos_search
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 
 
 def figures() -> Iterator[Figure]:

@@ -6,15 +6,15 @@ from statistics import quantiles
 from time import perf_counter
 
 from benchmarks.report import Figure, timed
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.ben_or.phase_graph import Graph
 from engine.oracle.ben_or.phase_votes import Rules
 from engine.oracle.possible_decisions import valences
-from engine.orders import ATTACK, RETREAT
 from engine.protocols.asynchronous.ben_or import ben_or
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 
 
 def figures() -> Iterator[Figure]:

@@ -15,7 +15,7 @@ from typing import Final, NamedTuple
 import engine
 from benchmarks.page import FLAGS, build, find_chromium, serving
 from benchmarks.report import Figure, percentile_90
-from tests.levels.page.service.samples import WRONG, text_of
+from tests.levels.typed.service.samples import WRONG, text_of
 
 BASELINE_AIM: Final = 0.5
 _RUN_PYTHON: Final = "\nself.runPython = (code) => python.runPythonAsync(code);"
@@ -23,7 +23,7 @@ _JUDGE: Final = """
 import asyncio, json
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.rulings import rule, tidied
+from levels.typed.rulings import rule, tidied
 
 page = page_of(shipped().level("chronicle"))
 

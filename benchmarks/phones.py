@@ -13,9 +13,9 @@ from time import perf_counter
 
 from benchmarks.report import Figure
 from benchmarks.terminal import Terminal
-from levels.classroom.room.lecture import SHORTEST_PHASE_SECONDS
-from levels.classroom.room.room import Room
-from levels.classroom.room.saving import save
+from levels.lecture.room.lecture import SHORTEST_PHASE_SECONDS
+from levels.lecture.room.room import Room
+from levels.lecture.room.saving import save
 from tui.web.phones.address import LOOPBACK, Address, listen
 from tui.web.phones.bots import Bot
 from tui.web.phones.limits import reserve_connections

@@ -17,8 +17,8 @@ import engine
 from benchmarks.report import Figure
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.session.moves import Dispatch, Write
-from tests.levels.classroom.grading.tries import submission
+from levels.game.moves import Dispatch, Write
+from tests.levels.course.grading.tries import submission
 
 BASELINE_AIM: Final = 0.5
 AIM: Final = 5

@@ -7,8 +7,8 @@ from tempfile import TemporaryDirectory
 
 from benchmarks.report import Figure
 from benchmarks.terminal import Terminal, typical
-from levels.format.earlier_versions import FOLDER
-from tui.screens.campaign.banner import MOTTO
+from levels.format.upgrade.archived_levels import FOLDER
+from tui.app.screens.campaign.banner import MOTTO
 
 SMALLEST = """
 from textual.app import App
@@ -115,8 +115,8 @@ def _measured() -> Iterator[Figure]:
 def _fill_history(folder: Path) -> None:
     """Fill a player's folder with saved games of all levels."""
     from levels.format.campaign import shipped
-    from levels.player_data.home import Home
-    from levels.player_data.transcript import Header, move_line
+    from levels.store.home import Home
+    from levels.store.transcript import Header, move_line
 
     home, ids = Home(folder), shipped().ids
     home.transcripts.mkdir()

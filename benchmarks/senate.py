@@ -10,7 +10,7 @@ from fnmatch import fnmatch
 from benchmarks.chronicle import largest
 from benchmarks.report import Figure, percentile_90
 from benchmarks.verdict_cost import measured
-from tests.levels.page.senate.samples import NAMES, RIGHT, text_of
+from tests.levels.typed.senate.samples import NAMES, RIGHT, text_of
 
 
 def figures() -> Iterator[Figure]:

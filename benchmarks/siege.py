@@ -16,10 +16,10 @@ _PLAY = """
 from dataclasses import replace
 from levels.format.load import load
 from levels.format.orders.stages import nights_of, stage_of
-from levels.session.level_session import LevelSession
-from tui.app import StrategikonApp
+from levels.game.level_session import LevelSession
+from tui.app.main import StrategikonApp
 from tui.cli.entry import main
-from tui.screens.animator import Animator
+from tui.app.screens.animator import Animator
 from time import monotonic
 import sys
 level = load({level!r})

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from contextlib import nullcontext
 
 from benchmarks.report import Figure
-from engine.checker.search._sizes.numbers import sizes_in
 from engine.checker.search.verdicts import Verdict
+from engine.judge.sizes.numbers import sizes_in
 from levels.format.campaign import page_topics
-from levels.page.rulings import read, rule, tidied
-from tests.engine.checker.simulator import sized
-from tests.levels.page.samples import page_for
+from levels.typed.rulings import read, rule, tidied
+from tests.engine.simulator import sized
+from tests.levels.typed.samples import page_for
 
 
 def figures() -> Iterator[Figure]:

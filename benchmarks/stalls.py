@@ -10,11 +10,11 @@ from engine.checker.replay.counterexample import simulated_world
 from engine.checker.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS
 from engine.checker.search.calm_runs import calm_run_from
 from engine.checker.search.verdicts import gc_paused
-from engine.checker.setup import Orders, Setup
+from engine.language.setup import Orders, Setup
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.rulings import tidied
-from tests.engine.checker.simulated import weathers_of
+from levels.typed.rulings import tidied
+from tests.engine.simulator.simulated import weathers_of
 
 FACTOR: Final = 10
 _NEVER_DECIDES: Final = """

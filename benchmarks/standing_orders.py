@@ -10,8 +10,8 @@ from typing import Final
 from benchmarks.report import Figure
 from engine.checker.search.asynchronous.safety import Safety
 from engine.checker.search.asynchronous.steps import Steps
-from engine.checker.setup import Orders
 from engine.checker.world.transitions import World
+from engine.language.setup import Orders
 from levels.cards.edits import edits
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night

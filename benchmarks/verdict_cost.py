@@ -13,11 +13,11 @@ from pathlib import Path
 from time import perf_counter
 from typing import Final, NamedTuple
 
+from levels.explain.story import Story
 from levels.format.campaign import shipped
 from levels.format.load import load
 from levels.format.page.page import page_of
-from levels.page.explain.story import Story
-from levels.page.rulings import rule, tidied
+from levels.typed.rulings import rule, tidied
 
 
 class Cost(NamedTuple):

@@ -17,11 +17,11 @@ from benchmarks.report import Figure
 from engine.oracle.question import SearchLimits
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.rulings import rule, tidied
 from levels.stage.turns import Stopped
-from tests.levels.page.senate.samples import text_of
-from tui.view.page._progress import Progress, following
-from tui.view.page.film import win_film
+from levels.typed.rulings import rule, tidied
+from tests.levels.typed.senate.samples import text_of
+from tui.view.debugger.film import win_film
+from tui.view.debugger.progress import Progress, following
 
 BASELINE_AIM = {
     "strategikon levels": 1 / 10,

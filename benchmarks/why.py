@@ -10,14 +10,14 @@ from typing import Final
 from benchmarks.report import Figure
 from engine.checker.world.trace import Trace, calm_move
 from engine.checker.world.transitions import World
+from levels.explain.narrator import Narrator
+from levels.explain.story import Story
+from levels.explain.why.answers import Question
+from levels.explain.why.inquiry import Inquiry
+from levels.explain.why.questions import AboutStep
 from levels.format.campaign import shipped
 from levels.format.page.page import Page, page_of
-from levels.page.explain._why.answers import Question
-from levels.page.explain._why.inquiry import Inquiry
-from levels.page.explain._why.questions import AboutStep
-from levels.page.explain.narrator import Narrator
-from levels.page.explain.story import Story
-from levels.page.rulings import read, tidied
+from levels.typed.rulings import read, tidied
 
 _EVENTS: Final = 232
 """A story leaves out ignored retries, and that leaves 200 steps."""

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Any
 
-from engine import actions
-from engine.configuration import Choice, Subject
-from engine.machine import Machine
-from engine.model import Model, Transitions
+from engine.model import actions
+from engine.model.configuration import Choice, Subject
+from engine.model.machine import Machine
+from engine.model.transitions import Model, Transitions
 from levels.phrases import shown
 
 _PASS = {"fate": "let through", "replay": "bring nothing", "crash": "stays up", "utterance": "wait"}

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import fields, is_dataclass
 from typing import Any
 
-from engine.grammar import join_names as join_names
-from engine.grammar import quantity
-from engine.grammar import upper as upper
-from engine.model import Model
-from engine.orders import ATTACK, ORDERS, RETREAT
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.transitions import Model
 from engine.protocols.two_generals.messengers import BundleMessage
-from levels._rounds import round_label
+from engine.util.grammar import join_names as join_names
+from engine.util.grammar import quantity
+from engine.util.grammar import upper as upper
+from levels.rounds import round_label
 
 count = quantity
 

@@ -3,52 +3,52 @@
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from engine import agents, events, play_out
-    from engine.machine import Machine, Timing
-    from engine.model import Faults
+    from engine.model import agents, events, play_out
+    from engine.model.machine import Machine, Timing
+    from engine.model.properties import Property, find_property
+    from engine.model.run import Run
+    from engine.model.timing.asynchronous import Asynchronous
+    from engine.model.timing.synchronous import Rounds
+    from engine.model.transitions import Faults
     from engine.oracle.ask import ask
     from engine.oracle.question import Answer, Question, SearchLimits
-    from engine.properties import Property, find_property
     from engine.protocols import PROTOCOLS, machine
-    from engine.run import Run
-    from engine.timing.asynchronous import Asynchronous
-    from engine.timing.synchronous import Rounds
-    from levels.classroom.pack import open_pack
+    from levels.course.pack import open_pack
     from levels.format.campaign import shipped
     from levels.format.level import Level
     from levels.format.load import load, loads
-    from levels.player_data.transcript import read_transcript
-    from levels.session import moves
-    from levels.session.level_session import LevelSession
-    from levels.session.move_rules import Refused
-    from levels.session.opening import replay
-    from levels.session.play import play, start
-    from levels.session.position import Position, Step
+    from levels.game import moves
+    from levels.game.level_session import LevelSession
+    from levels.game.move_rules import Refused
+    from levels.game.opening import replay
+    from levels.game.play import play, start
+    from levels.game.position import Position, Step
     from levels.stage.turns import Stopped
+    from levels.store.transcript import read_transcript
     from tui.view.game_board import board_of
 else:
     _EXPORTS = {
         "engine": "agents events play_out",
-        "engine.machine": "Machine Timing",
-        "engine.model": "Faults",
+        "engine.model.machine": "Machine Timing",
+        "engine.model.transitions": "Faults",
         "engine.oracle.ask": "ask",
         "engine.oracle.question": "Answer Question SearchLimits",
-        "engine.properties": "Property find_property",
+        "engine.model.properties": "Property find_property",
         "engine.protocols": "PROTOCOLS machine",
-        "engine.run": "Run",
-        "engine.timing.asynchronous": "Asynchronous",
-        "engine.timing.synchronous": "Rounds",
-        "levels.classroom.pack": "open_pack",
+        "engine.model.run": "Run",
+        "engine.model.timing.asynchronous": "Asynchronous",
+        "engine.model.timing.synchronous": "Rounds",
+        "levels.course.pack": "open_pack",
         "levels.format.campaign": "shipped",
         "levels.format.level": "Level",
         "levels.format.load": "load loads",
-        "levels.player_data.transcript": "read_transcript",
-        "levels.session": "moves",
-        "levels.session.level_session": "LevelSession",
-        "levels.session.move_rules": "Refused",
-        "levels.session.opening": "replay",
-        "levels.session.play": "play start",
-        "levels.session.position": "Position Step",
+        "levels.store.transcript": "read_transcript",
+        "levels.game": "moves",
+        "levels.game.level_session": "LevelSession",
+        "levels.game.move_rules": "Refused",
+        "levels.game.opening": "replay",
+        "levels.game.play": "play start",
+        "levels.game.position": "Position Step",
         "levels.stage.turns": "Stopped",
         "tui.view.game_board": "board_of",
     }

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
-from engine.checker._simulator.workers import cores
+from engine.simulator.workers import cores
 from tests import shared_replies
 from tests.shared_verdicts import shared_verdict
 from tests.soak import apply_sample, attacked_level, scaled
@@ -135,7 +135,7 @@ def shared_answers(shared_verdicts: None, monkeypatch: pytest.MonkeyPatch) -> No
     """
     from engine.oracle.question import DEFAULT_LIMITS
     from levels.format.orders.night import Night
-    from levels.session.level_cache import LevelCache
+    from levels.game.level_cache import LevelCache
     from levels.tasks.day import FaultInjectionTask
     from levels.tasks.plan import Plan
 
@@ -183,7 +183,7 @@ def few_random_plays(few_shortcuts: None, monkeypatch: pytest.MonkeyPatch) -> No
 
 @pytest.fixture(scope="session")
 def _zipped_game() -> Any:
-    from levels.classroom.grading import autograders
+    from levels.course.grading.platforms import autograders
 
     return cache(autograders._game)
 
@@ -193,8 +193,8 @@ def quick_course(few_random_plays: None, _zipped_game: Any, monkeypatch: pytest.
     """For tests that pack, assign and grade: few random games, cheap hashes, and the game zipped only once."""
     monkeypatch.setattr("tui.view.guessability.GAMES", 2)
     monkeypatch.setattr("tui.view.guessability.SLOW_GAMES", 2)
-    monkeypatch.setattr("levels.classroom.grading.assigned_variants._PUBLIC_COST", 2**9)
-    monkeypatch.setattr("levels.classroom.grading.autograders._game", _zipped_game)
+    monkeypatch.setattr("levels.course.grading.replaying.assigned_variants._PUBLIC_COST", 2**9)
+    monkeypatch.setattr("levels.course.grading.platforms.autograders._game", _zipped_game)
 
 
 @pytest.fixture

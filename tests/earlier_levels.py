@@ -7,11 +7,11 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
-from levels.format import earlier_versions
 from levels.format.campaign import Chapter, Pack, shipped
+from levels.format.io.text_file import TextFile
 from levels.format.level import Level
 from levels.format.load import load
-from levels.io.text_file import TextFile
+from levels.format.upgrade import archived_levels
 
 _DIGESTS = {
     "by-hand": "4d9d",
@@ -33,7 +33,7 @@ _DIGESTS = {
 
 
 def earlier_file(id: str) -> Path:
-    files = list(earlier_versions.FOLDER.glob(f"{id}.{_DIGESTS.get(id, '')}*.toml"))
+    files = list(archived_levels.FOLDER.glob(f"{id}.{_DIGESTS.get(id, '')}*.toml"))
     files = [file for file in files if "[score]" not in file.read_text(encoding="utf-8")] or files
     assert len(files) == 1, f"{id} has {len(files)} earlier versions: choose one in _DIGESTS"
     return files[0]
@@ -66,7 +66,7 @@ def number_claim_pack() -> Pack:
     """The campaign with those versions. Its `retreat-to-be-safe` has only the traitor's stage."""
     old = {}
     for id, digest in _NUMBER_CLAIMS.items():
-        (file,) = earlier_versions.FOLDER.glob(f"{id}.{digest}*.toml")
+        (file,) = archived_levels.FOLDER.glob(f"{id}.{digest}*.toml")
         old[f"{id}.toml"] = TextFile(f"{id}.toml", file.read_text(encoding="utf-8"))
     chapters = shipped().chapters
     return Pack(tuple(replace(c, sources=tuple(old.get(s.name, s) for s in c.sources)) for c in chapters))

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
-from engine.checker._simulator import schedule
-from engine.checker._simulator.workers import cores
-from levels.page import rulings
+from engine.simulator import schedule
+from engine.simulator.workers import cores
+from levels.typed import rulings
 
 _STEPS = {
     "GLANCE_STEPS": 2_400,

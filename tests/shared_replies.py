@@ -9,7 +9,7 @@ from hashlib import sha256
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 
-from engine.checker._simulator import deno_host
+from engine.simulator import deno_host
 
 FOLDER = "SHARED_REPLIES"
 """The environment variable that names the folder of the replies. Without it, nothing is shared."""

@@ -30,29 +30,29 @@ def is_private(name):
 
 BACK_REFERENCES = (
     # A class delegates to helpers in other modules, and passes itself.
-    ("engine._slots", "engine.model"),
-    ("engine.hooks.*", "engine.machine"),
+    ("engine.model.slots", "engine.model.transitions"),
+    ("engine.model.hooks.*", "engine.model.machine"),
     ("engine.protocols.middleware.pubsub.properties", "*.pubsub.machine"),
     ("engine.protocols.pbft.live", "*.pbft.machine"),
-    ("levels.classroom.room.view", "*.room.room"),
+    ("levels.lecture.room.view", "*.room.room"),
     ("levels.format.*", "levels.format.level"),
-    ("levels.session.*", "levels.session.position"),
+    ("levels.game.*", "levels.game.position"),
     ("levels.tasks._day_*", "levels.tasks.day"),
     ("levels.tasks._plan_*", "levels.tasks.plan"),
-    ("tui.keyboard", "tui.preferences"),
-    ("tui.screens.cards._*", "tui.screens.generals.play"),
-    ("tui.screens.generals._*", "tui.screens.generals.board_screen"),
-    ("tui.screens.generals._*", "tui.screens.generals.play"),
-    ("tui.view.panels.row_widths", "*.panels.rows"),
-    ("tui.view.panels.wires", "*.panels.timeline"),
-    ("tui.widgets._board_space", "tui.widgets.board"),
+    ("tui.app.keyboard", "tui.app.preferences"),
+    ("tui.app.screens.cards._*", "tui.app.screens.generals.play"),
+    ("tui.app.screens.generals._*", "tui.app.screens.generals.board_screen"),
+    ("tui.app.screens.generals._*", "tui.app.screens.generals.play"),
+    ("tui.view.draw.row_widths", "*.panels.rows"),
+    ("tui.view.draw.wires", "*.panels.timeline"),
+    ("tui.app.widgets.board_space", "tui.app.widgets.board"),
     # The app opens screens, which know their app.
-    ("tui._startup", "tui.app"),
-    ("tui.screens.*", "tui.app"),
+    ("tui.app.startup", "tui.app.main"),
+    ("tui.app.screens.*", "tui.app.main"),
     # The methods of an interface take the objects that call them.
-    ("engine.machine", "engine.*"),
-    ("levels.session.position", "levels.session.*"),
-    ("tui.view.protocols.base", "tui.view.*"),
+    ("engine.model.machine", "engine.*"),
+    ("levels.game.position", "levels.game.*"),
+    ("tui.view.presenters.base", "tui.view.*"),
 )
 """The only imports that may close a cycle, as (importer, imported). They must be under `TYPE_CHECKING`."""
 
@@ -115,35 +115,35 @@ def test_private_attributes_are_used_only_inside_their_package(sources):
 
 READS_OUTSIDE_TEXT = (
     # What a player or a student types.
-    "engine/checker/_by_hand/decisions.py",
-    "engine/checker/parse/_rewrites/finder.py",
-    "engine/checker/parse/outline.py",
+    "engine/checker/by_hand/decisions.py",
+    "engine/language/parse/rewrites/finder.py",
+    "engine/language/parse/outline.py",
     "levels/cards/text/file.py",
     "levels/format/poke_text.py",
-    "levels/page/_notes/unsupported.py",
-    "levels/page/cheats.py",
-    "levels/page/rulings.py",
-    "levels/session/earlier_orders.py",
+    "levels/typed/notes/unsupported.py",
+    "levels/typed/cheats.py",
+    "levels/typed/rulings.py",
+    "levels/game/earlier_orders.py",
     "levels/tasks/cluster.py",
-    "tui/plain/_attack.py",
-    "tui/plain/_level_lists.py",
-    "tui/view/page/highlight.py",
-    "tui/widgets/code_editor.py",
+    "tui/plain/attack.py",
+    "tui/plain/level_lists.py",
+    "tui/view/debugger/highlight.py",
+    "tui/app/widgets/code_editor.py",
     # What an author writes: names, stories, hints, and the captions of their own protocols.
-    "engine/grammar.py",
-    "levels/format/_nudges.py",
+    "engine/util/grammar.py",
+    "levels/format/nudges.py",
     "levels/phrases.py",
-    "tui/plain/_words.py",
+    "tui/plain/words.py",
     # Lecturers' files, learning platforms' exports, students' programs, and results of earlier releases.
-    "levels/classroom/",
-    "levels/player_data/backup.py",
+    "levels/course/",
+    "levels/store/backup.py",
     "tui/cli/commands/grade.py",
     # The output of other programs.
-    "engine/checker/run/call_frame.py",
+    "engine/language/run/call_frame.py",
     "levels/format/validation_messages.py",
-    "levels/io/toml_syntax.py",
+    "levels/format/io/toml_syntax.py",
     "tui/capture/",
-    "tui/look/glyphs.py",
+    "tui/app/look/glyphs.py",
     "tui/web/",
 )
 NOT_ENGLISH = re.compile(
@@ -229,7 +229,9 @@ def test_the_board_and_the_title_screen_name_no_level(sources):
     found = {
         (str(file), word)
         for file, nodes in sources.items()
-        if file.as_posix().startswith(("tui/view/_columns/", "tui/view/campaign/", "tui/screens/campaign/"))
+        if file.as_posix().startswith(
+            ("tui/view/board/", "tui/view/pages/campaign/", "tui/app/screens/campaign/")
+        )
         for node in nodes
         if isinstance(node, ast.Constant)
         for word in ids.intersection(re.findall(r"[\w-]+", str(node.value)))

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from engine.checker.setup import Enemy
+from engine.language.setup import Enemy
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of

@@ -24,7 +24,7 @@ def test_the_main_path_is_won_and_compared_with_its_snapshots_in_the_quick_suite
 
 
 def test_the_two_suites_divide_the_tests_between_them():
-    folder = TESTS / "engine/cluster"
+    folder = TESTS / "engine/model/cluster"
 
     def collected(suite):
         command = [sys.executable, "-m", "pytest", "--collect-only", f"--suite={suite}", folder]

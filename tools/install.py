@@ -16,7 +16,7 @@ COMPILE_LIBRARIES = (
     sys.executable,
     "-c",
     "import gc; gc.disable()\n"
-    "import click, levels.format.stage_tables, tui.app\n"
+    "import click, levels.format.stage_tables, tui.app.main\n"
     "from textual.widgets import TextArea",
 )
 """Importing compiles the modules that the game needs first. Most of the others are never used."""

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from levels.io.files import reason
+from levels.format.io.files import reason
 
 _DEFAULTS = ("nano", "vim", "vi")
 

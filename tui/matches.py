@@ -1,12 +1,12 @@
-"""The interface for opening games. `levels.session.opening` implements it, and tests can substitute a fake."""
+"""The interface for opening games. `levels.game.opening` implements it, and tests can substitute a fake."""
 
 import os
 from typing import Protocol
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level
-from levels.player_data.home import Home
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
+from levels.store.home import Home
 
 
 class Matches(Protocol):

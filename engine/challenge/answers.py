@@ -5,7 +5,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from engine.challenge.catalog import Challenge, Heard, Letter
-from engine.orders import ORDERS, Order
+from engine.model.orders import ORDERS, Order
 
 
 class Question(NamedTuple):

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import combinations, permutations
 from typing import Any, Final, Literal
 
-from engine.orders import ORDERS, Order
+from engine.model.orders import ORDERS, Order
 
 Chain = tuple[Any, ...]
 """An order followed by its signers, such as ("attack", 0, 2)."""

@@ -5,12 +5,12 @@ from typing import Any
 
 from engine.challenge.answers import Answers, Question
 from engine.challenge.catalog import Heard
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, RoundEnd, Send, Start
-from engine.machine import Machine, State, Timing
-from engine.model import Model
-from engine.orders import Order
-from engine.properties import Property, Verdict, agreement, consistency, validity
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, State, Timing
+from engine.model.orders import Order
+from engine.model.properties import Property, Verdict, agreement, consistency, validity
+from engine.model.transitions import Model
 from engine.protocols.peer_properties import unanimity
 
 

@@ -9,12 +9,12 @@ from typing import NamedTuple
 from engine.challenge.answers import Answers, Question
 from engine.challenge.catalog import Challenge, Letter
 from engine.challenge.machine import UserProtocol
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.orders import Order
-from engine.properties import find_property
-from engine.run import Run
-from engine.timing.synchronous import Rounds
+from engine.model.configuration import Configuration
+from engine.model.orders import Order
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 
 
 class _Outcome(NamedTuple):

@@ -3,13 +3,13 @@
 from collections.abc import Collection, Sequence
 from typing import Any, Final
 
-from engine.agents import Agent, Cast, Loyal, agent_for, owner_matches
-from engine.configuration import Choice
-from engine.machine import Measure, Timing
-from engine.model import Model
+from engine.model.agents import Agent, Cast, Loyal, agent_for, owner_matches
+from engine.model.configuration import Choice
+from engine.model.machine import Measure, Timing
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.ask import ask
 from engine.oracle.question import DEFAULT_LIMITS, Question, SearchLimits
-from engine.run import Run
 
 ENEMIES: Final = frozenset(("traitor", "network", "scheduler"))
 """The owners that make up the adversary."""

@@ -9,13 +9,13 @@ from dataclasses import dataclass
 from graphlib import CycleError, TopologicalSorter
 from typing import Any, Final, Generic, Literal, TypeVar
 
-from engine.agents import Cast, agent_for, owner_matches
-from engine.configuration import Choice
-from engine.machine import Measure
-from engine.model import Transitions
+from engine.model.agents import Cast, agent_for, owner_matches
+from engine.model.configuration import Choice
+from engine.model.machine import Measure
+from engine.model.run import Run
+from engine.model.transitions import Transitions
 from engine.oracle.best_first import BestFirst
 from engine.oracle.question import Limit, SearchLimits
-from engine.run import Run
 
 C = TypeVar("C")
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from engine.run import Run
+from engine.model.run import Run
 
 C = TypeVar("C")
 

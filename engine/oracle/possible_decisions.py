@@ -9,8 +9,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.model import Model
+from engine.model.configuration import Configuration
+from engine.model.transitions import Model
 from engine.oracle.explore import MAX_WEIGHT
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
 from engine.oracle.solvers import solvers

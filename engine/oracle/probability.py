@@ -6,9 +6,9 @@ from fractions import Fraction
 from functools import cache
 from itertools import accumulate, count
 
-from engine.configuration import Configuration, Phase
-from engine.model import Model
-from engine.network_faults import PERFECT
+from engine.model.configuration import Configuration, Phase
+from engine.model.network_faults import PERFECT
+from engine.model.transitions import Model
 from engine.oracle.question import Explanation, Question, SearchLimitExceeded, SearchLimits
 from engine.protocols.asynchronous.longest_chain import ATTACKER, REPLACED, LongestChain, Race
 from engine.protocols.middleware.push_gossip import PushGossip

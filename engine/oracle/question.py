@@ -5,12 +5,12 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final, Literal
 
-from engine.agents import Cast, owner_matches
-from engine.configuration import Choice, Configuration
-from engine.machine import Measure
-from engine.model import Model
-from engine.properties import find_property
-from engine.run import Run
+from engine.model.agents import Cast, owner_matches
+from engine.model.configuration import Choice, Configuration
+from engine.model.machine import Measure
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Model
 
 Verdict = Literal["winnable", "impossible", "vacuous", "unknown"]
 Limit = Literal["time", "states", "memory"]
@@ -27,7 +27,7 @@ class Question:
         start: the run so far; its cost is not counted.
         about: the name of a property of the protocol.
         wanted: the target truth value at the end of the run.
-        owners: whose choices are searched over; see `engine.agents.owner_matches`.
+        owners: whose choices are searched over; see `engine.model.agents.owner_matches`.
         cast: the agents that choose for everyone else.
         measure: the cost measure, or None to ignore costs.
     """

@@ -7,16 +7,16 @@ toss; or a property of final states could fail because some run never ends.
 from collections.abc import Callable
 from typing import Any, Final
 
-from engine._versions import RulesVersion
-from engine.agents import Agent, Loyal, agent_for
-from engine.configuration import Choice, Configuration, Phase
-from engine.machine import Timing
-from engine.oracle._answers import impossible, not_applicable, reported_cost
+from engine.model.agents import Agent, Loyal, agent_for
+from engine.model.configuration import Choice, Configuration, Phase
+from engine.model.machine import Timing
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Script
+from engine.model.versions import RulesVersion
+from engine.oracle.answers import impossible, not_applicable, reported_cost
 from engine.oracle.explore import MAX_PICKS, ExplorationResult, HistoryAccessError, explore
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, stopped_after
-from engine.properties import find_property
-from engine.run import Run
-from engine.scripted_agents import Script
 
 LEAST_COST: Final = "least-cost search"
 EXHAUSTIVE_SEARCH: Final = "every behaviour covered"

@@ -6,8 +6,8 @@ from itertools import chain, combinations, product
 from math import comb
 from typing import Final
 
-from engine.configuration import Configuration, Phase
-from engine.model import Model
+from engine.model.configuration import Configuration, Phase
+from engine.model.transitions import Model
 from engine.oracle.question import Unanswerable
 
 MAX_SETS: Final = 1_000

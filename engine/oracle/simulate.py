@@ -4,16 +4,16 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from engine.agents import Seeded
-from engine.cluster.clock import Clock
-from engine.cluster.simulation import Counterexample, Simulation
-from engine.configuration import Configuration
-from engine.machine import Timing
+from engine.model.agents import Seeded
+from engine.model.cluster.clock import Clock
+from engine.model.cluster.simulation import Counterexample, Simulation
+from engine.model.configuration import Configuration
+from engine.model.machine import Timing
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.oracle.question import Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import cast_is_random
 from engine.oracle.staging import ScriptedRun
-from engine.properties import find_property
-from engine.run import Run
 
 SIMULATION: Final = "simulation"
 

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterator
 from importlib import import_module
 from typing import Any, Final
 
-from engine._versions import RulesVersion
-from engine.machine import Machine
+from engine.model.machine import Machine
+from engine.model.versions import RulesVersion
 
 _SOLVERS: Final = {
     "ben-or": ("ben_or.solver", "theorems.ben_or", "breaks.ben_or", "ben_or.valency"),
@@ -16,7 +16,7 @@ _SOLVERS: Final = {
     "lamport-mutex": ("theorems.mutual_exclusion",),
     "longest-chain": ("probability",),
     "messengers": ("two_generals.solver",),
-    "naming": ("theorems._naming",),
+    "naming": ("theorems.naming",),
     "oral-messages": ("oral.solver",),
     "oral-messages-on-graph": ("theorems.oral_on_graph",),
     "paxos": ("theorems.paxos", "breaks.paxos", "breaks.paxos_duel", "theorems.paxos_search"),

@@ -3,14 +3,14 @@
 from collections.abc import Callable, Collection, Hashable, Iterable
 from typing import Any, Final
 
-from engine.actions import Delivery, SchedulerEvent
-from engine.agents import agent_for
-from engine.configuration import Choice, Configuration, Phase, Slot
-from engine.events import Message
-from engine.oracle._answers import for_each_seating
+from engine.model.actions import Delivery, SchedulerEvent
+from engine.model.agents import agent_for
+from engine.model.configuration import Choice, Configuration, Phase, Slot
+from engine.model.events import Message
+from engine.model.run import Run
+from engine.oracle.answers import for_each_seating
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.search import cast_is_random
-from engine.run import Run
 
 MAX_PICKS: Final = 20_000
 """The maximum length of a scripted run, since it may never end."""

@@ -1,6 +1,6 @@
 """Counting arguments for impossibility: how many rounds, signatures or votes no fault can affect."""
 
-from engine.model import Model
+from engine.model.transitions import Model
 from engine.oracle.question import Unanswerable
 
 

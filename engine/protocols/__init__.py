@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from importlib import import_module
 from typing import Any, Final
 
-from engine.machine import Machine
-from engine.protocol_spec import MAX_VALUES, Protocol, TooLarge
+from engine.model.machine import Machine
+from engine.model.protocol_spec import MAX_VALUES, Protocol, TooLarge
 
 _REGISTRY: Final = {
     "acknowledgements": "two_generals.messengers:ACKNOWLEDGEMENTS",

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.properties import Property, Verdict, describe_decisions
+from engine.model.configuration import Configuration
+from engine.model.properties import Property, Verdict, describe_decisions
+from engine.model.transitions import Model
 
 
 def unanimity(processes: Sequence[int]) -> Property:

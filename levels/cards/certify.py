@@ -4,15 +4,14 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import STATE_FACTOR, Verdict
-from engine.checker.setup import Orders
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.cards._drafts import first_draft
-from levels.cards._sprites import sprites_of
+from levels.cards.drafts import first_draft
 from levels.cards.edits import Edit, edits
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.lint.dead_parts import dead_parts
@@ -20,12 +19,13 @@ from levels.cards.lint.names import Doubt, unknown_names
 from levels.cards.outcome_table import outcome_table
 from levels.cards.par import par_of
 from levels.cards.portraits import portraits
+from levels.cards.sprites import sprites_of
 from levels.cards.tricks import possible_part
 from levels.cards.verdicts import verdicts_of
+from levels.format.io.problems import Problem
+from levels.format.io.toml_positions import Path
 from levels.format.orders.night import Night
 from levels.format.orders.reader import problem_of
-from levels.io.problems import Problem
-from levels.io.toml_positions import Path
 from levels.stage.turns import Stopped
 
 

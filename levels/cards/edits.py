@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from itertools import combinations
 from typing import Literal, NamedTuple
 
-from engine.checker.setup import Block, Line, Orders
+from engine.language.setup import Block, Line, Orders
 from levels.format.orders.night import MAX_LINES, Night
 
 

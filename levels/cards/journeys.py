@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from engine.checker.parse.program import Program
-from engine.checker.run.typed_machine import TypedMachine
 from engine.checker.world.state import ON_ROAD, Envelope, Reaction
 from engine.checker.world.trace import Trace
-from engine.events import Send
+from engine.language.program import Program
+from engine.language.run.typed_machine import TypedMachine
+from engine.model.events import Send
 
 
 @dataclass

@@ -4,11 +4,11 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from engine.checker.setup import SEALS, Letter
-from engine.checker.values import brief, text_of
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
-from engine.grammar import upper
+from engine.language.setup import SEALS, Letter
+from engine.language.values import brief, text_of
+from engine.util.grammar import upper
 from levels.cards.tricks import Trick
 from levels.format.orders.night import Night
 

@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
-from engine.checker.setup import Line, Orders
+from engine.language.setup import Line, Orders
 from levels.cards.puzzle import NoPuzzleError, puzzle_file, puzzle_par
 from levels.format import campaign
-from levels.format.earlier_versions import earlier_versions
 from levels.format.friend_code import FriendCodeError, OrdersCode
+from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
 from levels.format.orders.night import MAX_LINES, Night
 from levels.format.orders.stages import nights_of
-from levels.io.toml_text import toml_text
+from levels.format.upgrade.archived_levels import earlier_versions
 
 OWN_LEVEL = "a code works only for a built-in level, which your friend's game has too"
 

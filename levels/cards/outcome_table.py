@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from engine.checker.parse.syntax import Code
-from engine.checker.run.interpreter import Meter, evaluate, fill, items_of, text_of
-from engine.checker.setup import Letter
-from engine.checker.values import Record
 from engine.checker.world.trace import Trace
+from engine.language.parse.syntax import Code
+from engine.language.run.interpreter import Meter, evaluate, fill, items_of, text_of
+from engine.language.setup import Letter
+from engine.language.values import Record
 from levels.cards.explain.diagnosis import MAX_WORK, names_of
 from levels.cards.lie_switches import Switch, switches
 from levels.format.orders.night import Night, OutcomeRow

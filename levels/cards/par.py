@@ -5,12 +5,12 @@ from functools import partial
 from math import inf
 from typing import Final
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.simplest_attack import SimplestSearch
-from engine.checker.setup import ANY
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import ANY
 from engine.oracle.question import SearchLimits
 from levels.cards.tricks import trick_towards, tricks
 from levels.format.orders.night import Par

@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from engine.checker.parse.program import Program, calls_in
-from engine.checker.run.interpreter import Meter, evaluate, fill, items_of
-from engine.checker.values import brief
-from levels.cards._holding import Holding
+from engine.language.program import Program, calls_in
+from engine.language.run.interpreter import Meter, evaluate, fill, items_of
+from engine.language.values import brief
+from levels.cards.holding import Holding
 from levels.format.orders.night import Figure, Night
 
 

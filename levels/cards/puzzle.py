@@ -5,12 +5,12 @@ from functools import lru_cache
 from math import inf
 from typing import Any, Final
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
-from engine.checker.setup import Orders
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Orders
 from levels.cards.par import par_of
 from levels.cards.verdicts import verdicts_of
 from levels.format.level import Level

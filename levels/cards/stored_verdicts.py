@@ -9,7 +9,7 @@ from functools import lru_cache, partial
 
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.verdicts import verdicts_of
 from levels.format.level import Level, Stage

@@ -5,14 +5,14 @@ from contextlib import suppress
 from itertools import compress
 from typing import Final, NamedTuple
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
-from engine.checker.setup import Block, Enemy, Orders
 from engine.checker.world.replay import planned
 from engine.checker.world.state import ON_ROAD, Cut, Move, State
 from engine.checker.world.trace import Trace, calm_move
 from engine.checker.world.transitions import World
-from engine.grammar import join_names, upper
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Block, Enemy, Orders
+from engine.util.grammar import join_names, upper
 from levels.cards.journeys import statements_of
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night

@@ -4,7 +4,7 @@ from functools import lru_cache, partial
 from typing import Final
 
 from engine.checker.search.verdicts import Verdict
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.orders.night import Night
 from levels.stage.job_limits import run_search

@@ -5,21 +5,21 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
+from engine.model.run import Run
+from engine.model.scripted_agents import ScriptError
 from engine.oracle.question import SearchLimits
-from engine.run import Run
-from engine.scripted_agents import ScriptError
-from levels.advice.solver import solve
-from levels.advice.solver_cache import SolverCache
 from levels.certification.limits import REFERENCE, Limits
 from levels.certification.random_plays import PLAYS, OutOfLimits, RandomPlayout
 from levels.certification.reference_play import NoReference, follow
+from levels.format.io.problems import Problem, join_words
 from levels.format.level import Level, Stage
-from levels.io.problems import Problem, join_words
-from levels.session.carry import Planner, carry_over
-from levels.session.level_cache import LevelCache
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.position import Position
+from levels.game.carry import Planner, carry_over
+from levels.game.level_cache import LevelCache
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.position import Position
+from levels.stage.advice.solver import solve
+from levels.stage.advice.solver_cache import SolverCache
 from levels.stage.measures import measure_problem
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
@@ -137,7 +137,7 @@ def _night_findings(level: Level, limits: Limits) -> Iterator[Finding]:
 
 def _page_findings(level: Level, limits: Limits) -> Iterator[Finding]:
     from levels.format.page.page import page_of
-    from levels.page.certify import WinningCheat, problems_of
+    from levels.typed.certify import WinningCheat, problems_of
 
     try:
         with limits.stage(0) as patience:
@@ -160,7 +160,7 @@ def warnings_of(level: Level) -> list[Finding]:
     """
     if level.is_page:
         from levels.format.page.page import page_of
-        from levels.page._attack.certify import attack_warnings
+        from levels.typed.attack.certify import attack_warnings
 
         return [Finding(each.path, each.message) for each in attack_warnings(page_of(level))]
     if not level.has_nights:

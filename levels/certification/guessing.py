@@ -5,11 +5,11 @@ from random import Random
 from typing import Final
 
 from engine.oracle.question import SearchLimits
-from levels.session import moves
-from levels.session.level_game import LevelGame
-from levels.session.play import play
-from levels.session.position import Position
-from levels.session.stars import Score
+from levels.game import moves
+from levels.game.level_game import LevelGame
+from levels.game.play import play
+from levels.game.position import Position
+from levels.game.stars import Score
 from levels.stage.task import Task
 from levels.tasks.plan import Plan
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from engine.checker._simulator.deno_host import cpu_seconds
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits
+from engine.simulator.deno_host import cpu_seconds
 from levels.stage.solution import Solution
 
 REFERENCE = -1

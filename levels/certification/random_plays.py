@@ -9,14 +9,14 @@ from collections.abc import Hashable, Iterable, Iterator
 from random import Random
 from typing import Any, Final
 
-from engine.cached import cached_property
-from engine.configuration import Choice
+from engine.model.configuration import Choice
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
-from levels.advice import hints
-from levels.advice.hints import HintContext
-from levels.advice.solver import solve
+from engine.util.cached import cached_property
 from levels.format.level import Stage
+from levels.stage.advice import hints
+from levels.stage.advice.hints import HintContext
+from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import picks_of
 from levels.stage.solution import Solution, batch_along

@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 
 from levels.format.stage_tables import Reference
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.play import play
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.play import play
 from levels.stage.agents import reference_script
 from levels.stage.task import Task
 

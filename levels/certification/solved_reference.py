@@ -2,7 +2,7 @@
 
 import json
 
-from levels.advice import claims
+from levels.stage.advice import claims
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.stage.task import Task

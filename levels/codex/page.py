@@ -4,7 +4,7 @@ import textwrap
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from engine.grammar import join_names
+from engine.util.grammar import join_names
 from levels.codex.entries import Entry, Paper
 from levels.format.campaign import Card, Pack, shipped
 from levels.key_text import fill_keys

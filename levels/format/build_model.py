@@ -3,10 +3,10 @@
 from dataclasses import fields
 from typing import Any, Final
 
-from engine.machine import Timing
-from engine.model import Faults, Model
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
+from engine.model.machine import Timing
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from levels.format.cast import Cast
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import Player

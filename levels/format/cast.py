@@ -5,13 +5,19 @@ from typing import Final, Literal
 
 from pydantic import Field, model_validator
 
-from engine.machine import Machine, Timing
-from engine.owner import Owner
+from engine.model.machine import Machine, Timing
+from engine.model.owner import Owner
 from levels.format.field_types import Label, Table
+from levels.format.io.problems import (
+    Problem,
+    join_words,
+    process_list_problems,
+    process_number_problems,
+    report,
+)
 from levels.format.scenario import Scenario
 from levels.format.script_lines import Crash, Late, Replay, Rewrite, Says, Serial, Step, Utter
 from levels.format.stage_tables import PropertyName
-from levels.io.problems import Problem, join_words, process_list_problems, process_number_problems, report
 
 AgentName = Literal["loyal", "silent", "flip", "split", "script", "seeded", "oracle"]
 

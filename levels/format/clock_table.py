@@ -5,13 +5,13 @@ from typing import Annotated, Any, Final
 
 from pydantic import Field, field_validator
 
-from engine.cluster.clock import LATENCY
-from engine.cluster.moment import TimedPoke
-from engine.machine import Timing
+from engine.model.cluster.clock import LATENCY
+from engine.model.cluster.moment import TimedPoke
+from engine.model.machine import Timing
 from levels.format.field_types import Table
+from levels.format.io.problems import Problem
 from levels.format.poke_text import parse_poke
 from levels.format.scenario import Scenario
-from levels.io.problems import Problem
 
 MAX_TIME: Final = 15 * 60 * 1_000
 """The length of the longest run, in simulated milliseconds."""

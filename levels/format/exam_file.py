@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from levels.format._exam_numbers import PATH_EXAMS
+from levels.format.exam_numbers import PATH_EXAMS
 
 EXAM: Final = "exam"
 """The ID for an exam with a random number."""

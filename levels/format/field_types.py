@@ -5,7 +5,7 @@ from typing import Annotated, Any, Final, Literal
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, StringConstraints
 
-from levels.io.problems import Problem
+from levels.format.io.problems import Problem
 
 MAX_WORDS: Final = 100
 MAX_LINES: Final = 16

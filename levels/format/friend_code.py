@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final
 
-from engine.orders import ATTACK, RETREAT, Order
+from engine.model.orders import ATTACK, RETREAT, Order
 
 INBOX: Final = "INBOX"
 REPLY: Final = "REPLY"
@@ -99,7 +99,7 @@ class Reply:
 class OrdersCode:
     """Orders for a night of a built-in level. `levels.cards.orders_code` packs their `lines`.
 
-    For a typed protocol, `night` tells the formats apart; see `levels.page.protocol_code`.
+    For a typed protocol, `night` tells the formats apart; see `levels.typed.protocol_code`.
     """
 
     level: str

@@ -14,9 +14,9 @@ from levels.format.friend_code import (
     Reply,
     parse_friend_code,
 )
-from levels.io.files import Unreadable, read_bytes
-from levels.io.sanitize import clean
-from levels.io.text_encoding import decode
+from levels.format.io.files import Unreadable, read_bytes
+from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import decode
 
 PREFIX: Final = "letters-"
 

@@ -3,10 +3,10 @@
 from collections import Counter
 from typing import Any
 
-from engine.grammar import upper
-from engine.orders import ORDERS
-from engine.protocol_spec import Parameter, Protocol
+from engine.model.orders import ORDERS
+from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
+from engine.util.grammar import upper
 from levels.format.network import KNOBS
 from levels.format.parameter_values import MAX_ROWS
 

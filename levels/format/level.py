@@ -10,15 +10,14 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, PrivateAttr, field_validator, model_validator
 
-from engine._versions import RulesVersion
-from engine.machine import LEVEL_RULES, RULES
-from levels.format._nudges import is_nudge
+from engine.model.machine import LEVEL_RULES, RULES
+from engine.model.versions import RulesVersion
 from levels.format.board import BoardTable
 from levels.format.cast import Cast
-from levels.format.earlier_rules import as_written, leaves_rules_open
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
+from levels.format.io.problems import Problem, report
+from levels.format.nudges import is_nudge
 from levels.format.parameter_values import not_one_of
-from levels.format.reference_rules import as_picked
 from levels.format.repair import Repair
 from levels.format.scenario import Scenario
 from levels.format.stage_checks import YOU, stage_problems
@@ -31,7 +30,8 @@ from levels.format.stage_tables import (
     StageText,
 )
 from levels.format.task_tables import TaskField
-from levels.io.problems import Problem, report
+from levels.format.upgrade.reference_rules import as_picked
+from levels.format.upgrade.timer_rules import as_written, leaves_rules_open
 
 
 def _normalized(option: str) -> str:
@@ -421,7 +421,7 @@ class Level:
         return any(stage.uses_oracle for stage in self.stages)
 
     def with_rules(self, version: int) -> "Level":
-        """The level under an earlier version of the rules (`engine.machine.RULES`), to replay a saved game."""
+        """The level under an earlier version of the rules (`RULES`), to replay a saved game."""
         if version >= LEVEL_RULES:
             return self
         earlier = (

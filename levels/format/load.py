@@ -6,14 +6,14 @@ from importlib.resources.abc import Traversable
 from pathlib import Path
 from typing import Final
 
-from levels.format._nicknames import labelled
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
+from levels.format.io.toml_source import Source, read_source, source_of
 from levels.format.level import Level, SingleFile, StagedFile, level_of
+from levels.format.nicknames import labelled
 from levels.format.play_digest import play_digest
 from levels.format.typed_words import with_plain_words
 from levels.format.validate import digest, tables_of
-from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error
-from levels.io.toml_source import Source, read_source, source_of
 
 LEVEL_ONLY_KEYS: Final = frozenset(("format", "id", "player", "text", "reference", "stage", "night", "page"))
 """Keys that occur in level files but never in scenario files."""

@@ -1,12 +1,13 @@
-"""`[scenario.network]`: the fields of `engine.network_faults.NetworkFaults`, with their types and bounds."""
+"""`[scenario.network]`: the fields of `NetworkFaults`, with their types and bounds."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 from typing import Any, Final, get_args
 
-from engine.machine import Timing
-from engine.network_faults import Cut, NetworkFaults, Overflow, Paid
-from engine.protocol_spec import MAX_GENERALS, Parameter
+from engine.model.machine import Timing
+from engine.model.network_faults import Cut, NetworkFaults, Overflow, Paid
+from engine.model.protocol_spec import MAX_GENERALS, Parameter
+from levels.format.io.problems import Problem, process_list_problems
 from levels.format.parameter_values import (
     engine_value,
     parameter_problems,
@@ -14,7 +15,6 @@ from levels.format.parameter_values import (
     unknown_key,
     value_name,
 )
-from levels.io.problems import Problem, process_list_problems
 
 _LAST: Final = MAX_GENERALS - 1
 _ROUNDS: Final = 31

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from typing import Final
 
-from levels.io.sanitize import clean
+from levels.format.io.sanitize import clean
 
 MAX_ID_LENGTH: Final = 40
 NO_ID: Final = "a name needs letters or digits and no slash, because the file is named after it"

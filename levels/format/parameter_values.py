@@ -1,6 +1,6 @@
 """Checks and converts the values of protocol parameters.
 
-Types and bounds are those of `engine.protocol_spec.Parameter`.
+Types and bounds are those of `engine.model.protocol_spec.Parameter`.
 """
 
 import json
@@ -9,11 +9,11 @@ from collections.abc import Generator, Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from engine._versions import RulesVersion
-from engine.orders import ORDERS
-from engine.protocol_spec import Parameter
-from levels.io.problems import Problem, join_words
-from levels.io.toml_positions import Path
+from engine.model.orders import ORDERS
+from engine.model.protocol_spec import Parameter
+from engine.model.versions import RulesVersion
+from levels.format.io.problems import Problem, join_words
+from levels.format.io.toml_positions import Path
 
 _NAME = re.compile(r"[A-Z][0-9]{0,2}\Z")
 
@@ -189,7 +189,7 @@ def _row(path: Path, parameter: Parameter, row: Any) -> Iterator[Problem]:
 
 
 def current_parameters(parameters: Mapping[str, Any], rules: int) -> dict[str, Any]:
-    """Translate parameters from an earlier version of the rules (`engine.machine.RULES`)."""
+    """Translate parameters from an earlier version of the rules (`engine.model.machine.RULES`)."""
     if not RulesVersion(rules).mutant_keeps_its_promise and parameters.get("mutant") == "promise-below-promise":
         return {**parameters, "mutant": "lower-promise"}
     return dict(parameters)

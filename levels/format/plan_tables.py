@@ -4,10 +4,10 @@ from typing import Any, Final, Literal
 
 from pydantic import Field, model_validator
 
-from levels.format._fixed_world import FixedWorld
 from levels.format.field_types import Label, Order, Prose, Table
+from levels.format.fixed_world import FixedWorld
+from levels.format.io.problems import Problem, report
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem, report
 
 TICK: Final = ("no", "yes")
 

@@ -14,8 +14,8 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from levels.format._nicknames import labelled_data
 from levels.format.level import Bet, Prediction, StageTables
+from levels.format.nicknames import labelled_data
 
 _IGNORED: Final = frozenset(("title", "text", "question", "reference", "expect", "par", "repair", "hall"))
 """Keys that do not affect play, anywhere in the tables of a stage."""

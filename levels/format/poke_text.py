@@ -4,9 +4,9 @@ import re
 from collections.abc import Sequence
 from typing import Final, get_args
 
-from engine.cluster.moment import LEADER, Poke, PokeKind
-from levels.io.problems import join_words
-from levels.io.sanitize import clean
+from engine.model.cluster.moment import LEADER, Poke, PokeKind
+from levels.format.io.problems import join_words
+from levels.format.io.sanitize import clean
 
 KINDS: Final[tuple[PokeKind, ...]] = get_args(PokeKind)
 

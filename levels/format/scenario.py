@@ -1,7 +1,7 @@
 """`[scenario]`: the protocol that runs, its parameters, and the faults that may happen.
 
-Each protocol defines its own keys, with their types and bounds, as an `engine.protocol_spec.Protocol`. Only
-the protocol that the scenario names is imported.
+Each protocol defines its own keys, with their types and bounds, as an `engine.model.protocol_spec.Protocol`.
+Only the protocol that the scenario names is imported.
 """
 
 import re
@@ -12,13 +12,14 @@ from pydantic import ConfigDict, Field, GetJsonSchemaHandler, PrivateAttr, Valid
 from pydantic_core import CoreSchema
 
 import engine.protocols
-from engine.cached import cached_property
-from engine.machine import RULES, Machine, Timing
-from engine.network_faults import PERFECT, NetworkFaults
-from engine.orders import ATTACK
-from engine.protocol_spec import VERSION, InvalidParameters, Parameter, Protocol, TooLarge
+from engine.model.machine import RULES, Machine, Timing
+from engine.model.network_faults import PERFECT, NetworkFaults
+from engine.model.orders import ATTACK
+from engine.model.protocol_spec import VERSION, InvalidParameters, Parameter, Protocol, TooLarge
 from engine.protocols import PROTOCOLS
+from engine.util.cached import cached_property
 from levels.format.field_types import Order, Process, Table
+from levels.format.io.problems import Problem, join_words, process_list_problems, report
 from levels.format.network import network_key_problems, network_problems, parse_network
 from levels.format.parameter_values import (
     current_parameters,
@@ -28,7 +29,6 @@ from levels.format.parameter_values import (
     short_value,
     suggestion,
 )
-from levels.io.problems import Problem, join_words, process_list_problems, report
 
 NETWORK: Final = "network"
 """The table of network settings, `[scenario.network]`, which every protocol accepts."""
@@ -100,7 +100,7 @@ class Scenario(Table):
 
     @property
     def rules(self) -> int:
-        """The version of the rules that applies (`engine.machine.RULES`)."""
+        """The version of the rules that applies (`engine.model.machine.RULES`)."""
         return min(self._rules, self._most_rules, int(self.given.get(VERSION.name, RULES)))
 
     def with_rules_at_most(self, version: int) -> "Scenario":
@@ -110,7 +110,7 @@ class Scenario(Table):
         return copy
 
     def with_rules(self, version: int) -> "Scenario":
-        """The scenario under earlier rules (`engine.machine.RULES`), to replay a saved game."""
+        """The scenario under earlier rules (`engine.model.machine.RULES`), to replay a saved game."""
         if version == self._rules:
             return self
         copy = self._copy()

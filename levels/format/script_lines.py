@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field, model_validator
 
 from levels.format.field_types import Label, Order, Path, Process, Table, Word
-from levels.io.problems import Problem, report
+from levels.format.io.problems import Problem, report
 
 Serial = Annotated[int, Field(ge=1, le=10**6)]
 Round = Annotated[int, Field(ge=1, le=1000)]

@@ -5,16 +5,16 @@ from typing import TYPE_CHECKING, Final
 
 from pydantic import ValidationError
 
-from engine._nicknames import Nickname
-from engine.machine import Timing
+from engine.model.machine import Timing
+from engine.model.nicknames import Nickname
 from engine.protocols import PROTOCOLS
 from levels.format.cast import capture_problems, cast_problems, says_problems
+from levels.format.io.problems import Problem, join_words, process_list_problems, process_number_problems
 from levels.format.parameter_values import not_one_of
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import READ_BY_ALL, RUN_ROLES, Claim, Goal, Player, Reference, all_roles
 from levels.format.task_tables import TaskForm, task_form, task_forms
 from levels.format.validation_messages import problems_of
-from levels.io.problems import Problem, join_words, process_list_problems, process_number_problems
 
 if TYPE_CHECKING:
     from levels.format.level import StageTables

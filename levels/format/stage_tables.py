@@ -6,9 +6,9 @@ from pydantic import Discriminator, Field, GetJsonSchemaHandler, Tag, model_vali
 from pydantic_core import CoreSchema
 
 from levels.format.field_types import Label, Order, Path, Process, Prose, Sentence, Table
+from levels.format.io.problems import Problem, report
 from levels.format.script_lines import Crash, Says, Serial, Step
 from levels.format.task_tables import task_forms
-from levels.io.problems import Problem, report
 
 RUN_ROLES: Final = ("traitor", "city", "scheduler", "general")
 """The player's roles in a run of a protocol. Every other role belongs to a `[task]`."""

@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Protocol
 from pydantic import GetJsonSchemaHandler, PlainValidator, ValidationError
 from pydantic_core import CoreSchema
 
-from levels.format._plugins import plugins
 from levels.format.field_types import Table
+from levels.format.io.problems import Problem, report
 from levels.format.parameter_values import not_one_of
+from levels.format.plugins import plugins
 from levels.format.validation_messages import problems_of
-from levels.io.problems import Problem, report
 
 if TYPE_CHECKING:
     from levels.format.level import StageTables

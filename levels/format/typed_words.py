@@ -5,7 +5,7 @@ import unicodedata
 from dataclasses import replace
 from typing import Any, Final
 
-from levels.io.toml_source import Source
+from levels.format.io.toml_source import Source
 
 _KEYS: Final = {
     "about",

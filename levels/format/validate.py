@@ -10,13 +10,13 @@ from typing import Annotated, Any, TypeVar, get_args, get_origin
 from pydantic import BaseModel, TypeAdapter, ValidationError
 
 from levels.format.field_types import Table
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
+from levels.format.io.format_version import NEEDS_UPGRADE, is_newer
+from levels.format.io.problems import MAX_PROBLEMS, Problem
+from levels.format.io.toml_positions import Path
+from levels.format.io.toml_source import Source
 from levels.format.validation_messages import members, problems_of
-from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error
-from levels.io.format_version import NEEDS_UPGRADE, is_newer
-from levels.io.problems import MAX_PROBLEMS, Problem
-from levels.io.toml_positions import Path
-from levels.io.toml_source import Source
 
 T = TypeVar("T", bound=Table)
 

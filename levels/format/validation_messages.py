@@ -6,6 +6,8 @@ from typing import Annotated, Any, Final, Union, get_args, get_origin
 
 from pydantic import BaseModel, ValidationError
 
+from levels.format.io.problems import CROSS_CHECK, MAX_PROBLEMS, Problem
+from levels.format.io.toml_positions import Path
 from levels.format.parameter_values import (
     not_a_list_message,
     not_one_of,
@@ -14,8 +16,6 @@ from levels.format.parameter_values import (
     unknown_key,
     value_name,
 )
-from levels.io.problems import CROSS_CHECK, MAX_PROBLEMS, Problem
-from levels.io.toml_positions import Path
 
 _KINDS: Final[Mapping[str, str]] = {
     "string_type": "text",

@@ -11,8 +11,8 @@ from copy import deepcopy
 from itertools import chain, repeat
 from typing import Any, Final
 
-from levels.format._nicknames import labelled_data
 from levels.format.level import Bet, Level, Prediction
+from levels.format.nicknames import labelled_data
 from levels.format.play_digest import play_digest
 from levels.format.stage_checks import YOU
 

@@ -3,14 +3,14 @@
 from collections.abc import Collection
 from typing import Final
 
-from engine.agents import Agent, Flip, Loyal, Seeded, Silent, Split
-from engine.agents import Cast as Agents
+from engine.model.agents import Agent, Flip, Loyal, Seeded, Silent, Split
+from engine.model.agents import Cast as Agents
+from engine.model.owner import Owner
+from engine.model.scripted_agents import Crashes, Script, Sealed, Tells, Utters
+from engine.model.scripted_agents import Says as Line
+from engine.model.scripted_agents import Step as Pick
 from engine.oracle.agent import Oracle
 from engine.oracle.question import SearchLimits
-from engine.owner import Owner
-from engine.scripted_agents import Crashes, Script, Sealed, Tells, Utters
-from engine.scripted_agents import Says as Line
-from engine.scripted_agents import Step as Pick
 from levels.format.cast import Cast, CastEntry
 from levels.format.script_lines import Crash, Says, Step
 from levels.format.stage_tables import Reference

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
-from engine.cluster.moment import LEADER, Moment, Poke
-from engine.grammar import join_names, with_verb
-from engine.model import Model
-from engine.properties import find_property
+from engine.model.cluster.moment import LEADER, Moment, Poke
+from engine.model.properties import find_property
+from engine.model.transitions import Model
 from engine.protocols.raft.state import LogEntry, term_at
+from engine.util.grammar import join_names, with_verb
 from levels.format.stage_tables import Goal
 from levels.stage.task import Judgement
 

@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.orders import ATTACK, Order
-from engine.properties import find_property
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, Order
+from engine.model.properties import find_property
+from engine.model.transitions import Model
 
 
 def decision_text(model: Model, now: Configuration, general: int, decision: Order) -> str:

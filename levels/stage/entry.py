@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.run import Run
+from engine.model.run import Run
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Any
 
-from engine.actions import Delivery
-from engine.configuration import Choice, Configuration, Slot
-from engine.machine import Machine
-from engine.model import Model, Transitions, changes_nothing
+from engine.model.actions import Delivery
+from engine.model.configuration import Choice, Configuration, Slot
+from engine.model.machine import Machine
+from engine.model.transitions import Model, Transitions, changes_nothing
 
 
 def slots(model: Model, now: Configuration, batch: Sequence[Choice]) -> tuple[Slot | None, ...]:

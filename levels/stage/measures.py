@@ -3,13 +3,13 @@
 from collections.abc import Collection
 from typing import Any
 
-from engine.actions import Capture
-from engine.machine import Measure, Timing
-from engine.model import Model
-from engine.owner import Owner
-from engine.run import Run
+from engine.model.actions import Capture
+from engine.model.machine import Measure, Timing
+from engine.model.owner import Owner
+from engine.model.run import Run
+from engine.model.transitions import Model
+from levels.format.io.problems import Problem, join_words
 from levels.format.stage_tables import MeasureName
-from levels.io.problems import Problem, join_words
 from levels.stage.playable import PlayableStage
 
 

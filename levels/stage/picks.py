@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from engine.run import Run
+from engine.model.run import Run
 from levels.stage.turns import Turns
 
 

@@ -2,15 +2,15 @@
 
 from typing import Any
 
-from engine._versions import RulesVersion
-from engine.agents import Agent
-from engine.agents import Cast as Agents
-from engine.machine import Timing
-from engine.model import Model, Transitions
-from engine.play_out import play as play_out
-from engine.play_out import with_script
-from engine.properties import find_property
-from engine.run import Run
+from engine.model.agents import Agent
+from engine.model.agents import Cast as Agents
+from engine.model.machine import Timing
+from engine.model.play_out import play as play_out
+from engine.model.play_out import with_script
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Model, Transitions
+from engine.model.versions import RulesVersion
 from levels.format.build_model import build
 from levels.format.cast import Cast
 from levels.format.level import Stage

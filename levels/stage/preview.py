@@ -3,9 +3,9 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from engine.configuration import Choice
-from engine.model import Model
-from engine.run import Run
+from engine.model.configuration import Choice
+from engine.model.run import Run
+from engine.model.transitions import Model
 from levels.stage.entry import Entry
 from levels.stage.turns import Turns
 

@@ -3,10 +3,10 @@
 from collections.abc import Hashable
 from typing import Any
 
-from engine.actions import Delivery
-from engine.agents import Agent, agent_for
-from engine.configuration import Choice, Option
-from engine.run import Run
+from engine.model.actions import Delivery
+from engine.model.agents import Agent, agent_for
+from engine.model.configuration import Choice, Option
+from engine.model.run import Run
 from levels.stage.playable import PlayableStage
 from levels.stage.task import Repaired
 from levels.stage.turns import Turns

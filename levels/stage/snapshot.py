@@ -4,14 +4,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Literal
 
-from engine.configuration import Choice
-from engine.model import Transitions
-from engine.run import Run
+from engine.model.configuration import Choice
+from engine.model.run import Run
+from engine.model.transitions import Transitions
 from levels.format.stage_tables import Goal
 from levels.stage.tree import TimelineStep
 
 if TYPE_CHECKING:
-    from engine.cluster.moment import Moment
+    from engine.model.cluster.moment import Moment
     from engine.oracle.possible_decisions import Valences
 
 

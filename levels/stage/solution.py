@@ -4,14 +4,14 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Option
-from engine.model import Model
+from engine.model.configuration import Choice, Option
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.question import Explanation, FirstDeviation, Verdict
 from engine.protocols.oral.relaying import RelayingMachine
-from engine.run import Run
+from engine.util.cached import cached_property
 from levels.option_text import Title, option_text
-from levels.stage._amounts import amount as amount
+from levels.stage.amounts import amount as amount
 from levels.stage.turns import Turns
 
 

@@ -1,8 +1,8 @@
 """The interface of tasks: what the player does in a stage instead of playing a protocol run.
 
 Filling in a table or writing a rule is a task. Its rules are a module in `levels/tasks`, and its view is the
-module of the same name in `tui/view/tasks`. A task is a transition relation like a protocol run, so moves,
-undo, transcripts, replay and grading work for both.
+module of the same name in `tui/view/stages/tasks`. A task is a transition relation like a protocol run, so
+moves, undo, transcripts, replay and grading work for both.
 """
 
 import json
@@ -11,16 +11,16 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, ClassVar, Final, Literal, Self, TypeVar
 
-from engine.configuration import Choice
-from engine.model import Transitions
+from engine.model.configuration import Choice
+from engine.model.run import Run
+from engine.model.transitions import Transitions
 from engine.oracle.explore import explore
 from engine.oracle.question import Explanation, SearchLimits, Verdict, stopped_after
-from engine.run import Run
+from levels.format.io.problems import Problem
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution, line_of
 from levels.stage.turns import Turns

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.run import Run
+from engine.model.run import Run
 from levels.stage.entry import Entry
 from levels.stage.timeline import StepCache, diverging
 from levels.stage.timeline import TimelineStep as TimelineStep

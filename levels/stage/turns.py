@@ -6,15 +6,15 @@ from dataclasses import replace
 from threading import RLock
 from typing import Any, Final
 
-from engine.agents import Agent, Seeded, agent_for
-from engine.agents import Cast as Agents
-from engine.cached import cached_property
-from engine.configuration import Choice, Phase
-from engine.model import Model, Transitions
+from engine.model.agents import Agent, Seeded, agent_for
+from engine.model.agents import Cast as Agents
+from engine.model.configuration import Choice, Phase
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Model, Transitions
 from engine.oracle.agent import Oracle
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
+from engine.util.cached import cached_property
 
 MAX_PREVIEW_CHOICES: Final = 2_000
 MAX_WEIGHED: Final = 400_000

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator
 from typing import Any, Final
 
-from engine.configuration import Choice
-from engine.run import Run
+from engine.model.configuration import Choice
+from engine.model.run import Run
 from levels.format.cast import CastEntry
+from levels.format.io.problems import Problem, join_words
 from levels.format.script_lines import Says
 from levels.format.stage_tables import Reference
-from levels.io.problems import Problem, join_words
 from levels.phrases import count
 
 _LETTERS: Final = ("capture", "late", "rewrite")

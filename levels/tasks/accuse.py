@@ -11,10 +11,10 @@ from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Configuration, Option, Subject
-from engine.grammar import join_names, with_verb
-from engine.journal import Entry
+from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.epistemic.possible_traitors import (
     Contradiction,
     Mark,
@@ -24,13 +24,13 @@ from engine.oracle.epistemic.possible_traitors import (
     received_orders,
 )
 from engine.oracle.question import Explanation, SearchLimits
-from engine.owner import Owner
-from engine.run import Run
+from engine.util.cached import cached_property
+from engine.util.grammar import join_names, with_verb
 from levels.format.field_types import Process
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_checks import lieutenant_problems
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import plural
 from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution

@@ -10,10 +10,10 @@ from heapq import heappop, heappush
 from itertools import combinations, count
 from typing import Any, Literal, Self
 
-from engine.configuration import Choice, Configuration
-from engine.grammar import join_names
-from engine.journal import Entry
-from engine.model import Model
+from engine.model.configuration import Choice, Configuration
+from engine.model.journal import Entry
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.epistemic.possible_traitors import (
     Contradiction,
     consistent_sets,
@@ -22,12 +22,12 @@ from engine.oracle.epistemic.possible_traitors import (
     received_orders,
 )
 from engine.oracle.question import Explanation, SearchLimits
-from engine.run import Run
+from engine.util.grammar import join_names
 from levels.format.build_model import build
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import number_word, shown
 from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Solution, line_of

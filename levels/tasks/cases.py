@@ -1,7 +1,7 @@
 """The task "cases": answer several cases of an argument in a row. It also plays a `[claim]` with `play`.
 
 After a mistake the player corrects that case, and then gets a new series, so guessing does not win.
-Outside homework they may also move on early; see `levels.session.practice`.
+Outside homework they may also move on early; see `levels.game.practice`.
 """
 
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
@@ -11,19 +11,19 @@ from typing import Any, ClassVar, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Option, Subject
-from engine.grammar import join_names
-from engine.journal import Entry
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.owner import Owner
-from engine.run import Run
+from engine.util.cached import cached_property
+from engine.util.grammar import join_names
 from levels.format.field_types import Label
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.parameter_values import not_one_of
 from levels.format.stage_tables import CaseCount, Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution

@@ -11,22 +11,22 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Configuration, Option, Subject
-from engine.grammar import join_names
-from engine.journal import Entry
+from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.journal import Entry
+from engine.model.orders import ORDERS, Order
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.epistemic.nearest_worlds import possible_worlds
 from engine.oracle.epistemic.worlds import World, indistinguishable_worlds, refuting_world
-from engine.orders import ORDERS, Order
-from engine.owner import Owner
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
+from engine.util.cached import cached_property
+from engine.util.grammar import join_names
 from levels.format.field_types import Process
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_checks import lieutenant_problems
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import shown
 from levels.stage.deeds import decision_text
 from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier

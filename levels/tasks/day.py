@@ -1,6 +1,6 @@
 """The task "day": inject delays, message losses and crashes into a run that is otherwise automatic.
 
-After each fault, the rest of the run is computed again (`engine.day`), until the player ends the day.
+After each fault, the rest of the run is computed again (`engine.model.day`), until the player ends the day.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -12,37 +12,37 @@ from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.actions import Choose, Pass
-from engine.cached import cached_property
-from engine.configuration import Choice, Option, Subject
-from engine.day import Fault, FaultSchedule, Kind, agreement_probability, day, map_faults, run_prefix
-from engine.journal import Entry
-from engine.machine import Timing
-from engine.model import Model
+from engine.model.actions import Choose, Pass
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.day import Fault, FaultSchedule, Kind, agreement_probability, day, map_faults, run_prefix
+from engine.model.journal import Entry
+from engine.model.machine import Timing
+from engine.model.owner import SCHEDULER
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.question import SearchLimits
 from engine.oracle.sure import guaranteed_count
 from engine.oracle.theorems.paxos_search import find_livelock
-from engine.owner import SCHEDULER
-from engine.properties import find_property
-from engine.run import Run
+from engine.util.cached import cached_property
 from levels.format.build_model import build
 from levels.format.field_types import Process
+from levels.format.io.problems import Problem, join_words
 from levels.format.level import Stage, StageTables
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem, join_words
 from levels.stage.playable import stage_agents
 from levels.stage.solution import Solution
 from levels.stage.task import Hint, Judgement, Repaired, Task, Tier
 from levels.stage.turns import Turns
-from levels.tasks._day_hints import day_hint
-from levels.tasks._day_notation import END as END
-from levels.tasks._day_notation import PROMPT as PROMPT
-from levels.tasks._day_notation import WORDS as WORDS
-from levels.tasks._day_notation import fault_of, reference_step
-from levels.tasks._day_notation import label as label
-from levels.tasks._day_solver import DaySolver
+from levels.tasks.support.day_hints import day_hint
+from levels.tasks.support.day_notation import END as END
+from levels.tasks.support.day_notation import PROMPT as PROMPT
+from levels.tasks.support.day_notation import WORDS as WORDS
+from levels.tasks.support.day_notation import fault_of, reference_step
+from levels.tasks.support.day_notation import label as label
+from levels.tasks.support.day_solver import DaySolver
 
 KINDS: Final[Mapping[Literal["delays", "captures", "crashes"], Kind]] = {
     "delays": "delay",

@@ -1,6 +1,6 @@
 """The task "exam": ten questions, with one attempt at each.
 
-`levels.exam` generates the questions from the exam number. There are no hints and no undo.
+`levels.tasks.exam_paper` generates the questions from the exam number. There are no hints and no undo.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -9,24 +9,24 @@ from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.owner import Owner
-from engine.run import Run
-from levels.exam.paper import questions
-from levels.exam.question import Question
-from levels.format._exam_numbers import PATH_EXAMS
+from levels.format.exam_numbers import PATH_EXAMS
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.key_text import KeyText
 from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import Answered, Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
+from levels.tasks.exam_paper.paper import questions
+from levels.tasks.exam_paper.question import Question
 
 STUDENT = Owner("student")
 

@@ -14,17 +14,17 @@ from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.configuration import Choice, Option, Subject
-from engine.events import Event, Message, Receive, Send, Timeout
-from engine.grammar import join_names, with_verb
-from engine.journal import Entry
-from engine.owner import Owner
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.events import Event, Message, Receive, Send, Timeout
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare, ViewChange, proposals
-from engine.run import Run
+from engine.util.grammar import join_names, with_verb
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import number_word
 from levels.stage.move_hint import Change, move_hint
 from levels.stage.task import Hint, Judgement, Task, Tier

@@ -10,24 +10,24 @@ from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Configuration, Option, Subject
-from engine.grammar import join_names
-from engine.journal import Entry
+from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.journal import Entry
+from engine.model.orders import ORDERS, Order
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.epistemic.nearest_worlds import possible_worlds
 from engine.oracle.epistemic.possible_traitors import Mark, classify_processes, consistent_sets
 from engine.oracle.epistemic.run_of_letters import reconstruct_run
 from engine.oracle.epistemic.worlds import World
 from engine.oracle.question import Explanation, SearchLimitExceeded, SearchLimits
-from engine.orders import ORDERS, Order
-from engine.owner import Owner
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
+from engine.util.cached import cached_property
+from engine.util.grammar import join_names
 from levels.format.friend_code import FriendCodeError, Letters, Reply, parse_friend_code
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import shown
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution

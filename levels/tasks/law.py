@@ -17,12 +17,12 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.orders import ORDERS, RETREAT, Order, majority
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.orders import ORDERS, RETREAT, Order, majority
-from engine.owner import Owner
-from engine.run import Run
 from levels.format.level import Stage
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables

@@ -9,29 +9,30 @@ from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 
-from engine.actions import Choose
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import STATE_FACTOR
-from engine.checker.setup import Orders
 from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from engine.configuration import Choice, Option, Subject
-from engine.grammar import join_names
-from engine.journal import Entry
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Orders
+from engine.model.actions import Choose
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
-from engine.owner import Owner
-from engine.run import Run
-from levels.cards._drafts import Toggle, drafted, first_draft, starts_drafted, toggles
-from levels.cards._line_order import order_note
-from levels.cards._moments import moment, order_to_reach
-from levels.cards._worlds import giveaway
+from engine.util.grammar import join_names
+from levels.cards.drafts import Toggle, drafted, first_draft, starts_drafted, toggles
 from levels.cards.edits import Edit, edit_towards, edits, next_edit
 from levels.cards.explain.diagnosis import explain
+from levels.cards.line_order import order_note
+from levels.cards.moments import moment, order_to_reach
 from levels.cards.outcome_table import box_towards
 from levels.cards.tricks import Trick, runs_text, trick_towards, tricks
 from levels.cards.verdicts import Verdicts, verdicts_of
+from levels.cards.worlds import giveaway
+from levels.format.io.problems import Problem
 from levels.format.level import Hint as AuthoredHint
 from levels.format.level import Stage, StageTables
 from levels.format.orders.faults import bounds_text
@@ -39,7 +40,6 @@ from levels.format.orders.night import Night, Par
 from levels.format.orders.stages import NightTask, stage_of
 from levels.format.orders.tables import NightHint
 from levels.format.stage_tables import Reference
-from levels.io.problems import Problem
 from levels.key_text import KeyText
 from levels.phrases import amount
 from levels.stage.snapshot import MoveKind

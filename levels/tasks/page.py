@@ -9,30 +9,30 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Self
 
-from engine.actions import Choose
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
+from engine.model.actions import Choose
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits
-from engine.owner import Owner
-from engine.run import Run
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.page.page import Page, PageTask
 from levels.format.verdict_store import VerdictStore
-from levels.io.problems import Problem
-from levels.page._attack.progress import AttackReplay, Progress, attack_text, is_attack
-from levels.page._attack.rematch import with_own_attack
-from levels.page._judging.par import par_of, reaches_par
-from levels.page.briefing import bounds
-from levels.page.certify import summary
-from levels.page.rulings import Ruling, fingerprint, rule, tidied
-from levels.page.saved_tries import saves_result
 from levels.phrases import count
-from levels.stage._attack_standing import AttackStanding
+from levels.stage.attack_standing import AttackStanding
 from levels.stage.known_results import known_result
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import Hint, Judgement, PendingJudgement, Standing, Task, Tier
 from levels.stage.turns import Turns
+from levels.typed.attack.progress import AttackReplay, Progress, attack_text, is_attack
+from levels.typed.attack.rematch import with_own_attack
+from levels.typed.briefing import bounds
+from levels.typed.certify import summary
+from levels.typed.judging.par import par_of, reaches_par
+from levels.typed.rulings import Ruling, fingerprint, rule, tidied
+from levels.typed.saved_tries import saves_result
 
 RUN: Final = "run"
 

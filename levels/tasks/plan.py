@@ -10,31 +10,31 @@ from itertools import product
 from math import prod
 from typing import Any, Final, Self
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Option, Subject
-from engine.grammar import upper
-from engine.journal import Entry
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.owner import Owner
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import PROTOCOLS
-from engine.run import Run
+from engine.util.cached import cached_property
+from engine.util.grammar import upper
 from levels.format.build_model import build
+from levels.format.io.problems import Problem, join_words
 from levels.format.level import Stage, StageTables
 from levels.format.network import keys_of
 from levels.format.plan_tables import TICK, Knob, PlanTask
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
-from levels.io.problems import Problem, join_words
 from levels.phrases import amount
 from levels.stage.agents import agents
 from levels.stage.solution import Solution
 from levels.stage.task import AudienceResult, Hint, Judgement, PendingJudgement, Rejection, Repaired, Task, Tier
 from levels.stage.turns import Turns
-from levels.tasks._plan_knobs import initial_option, setting_of
-from levels.tasks._plan_solver import cheapest_plan, closest_hint, plan_hint, solution
 from levels.tasks.judges import Judge, Outcome, Setting, judge_class, judges
+from levels.tasks.support.plan_knobs import initial_option, setting_of
+from levels.tasks.support.plan_solver import cheapest_plan, closest_hint, plan_hint, solution
 
 MAX_SETTINGS: Final = 100_000
 """The maximum number of knob combinations. The oracle tries all of them."""

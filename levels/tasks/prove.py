@@ -11,20 +11,20 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.cached import cached_property
-from engine.configuration import Choice, Configuration, Option, Subject
-from engine.grammar import join_names
-from engine.journal import Entry
+from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.run import Run
+from engine.model.signatures.chain import Chain
+from engine.model.signatures.evidence import evidence
 from engine.oracle.question import Explanation, SearchLimits
-from engine.owner import Owner
 from engine.protocols.signed.signed_messages import SignedMessages
-from engine.run import Run
-from engine.signatures.chain import Chain
-from engine.signatures.evidence import evidence
+from engine.util.cached import cached_property
+from engine.util.grammar import join_names
 from levels.format.field_types import Process
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.phrases import shown
 from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution

@@ -10,18 +10,18 @@ from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.configuration import Choice, Configuration, Option, Subject
-from engine.journal import Entry
-from engine.owner import Owner
-from engine.properties import find_property
+from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import Owner
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.protocols.asynchronous.double_spend_odds import Theft, theft
 from engine.protocols.asynchronous.longest_chain import ATTACKER, KEEP_MINING, PUBLISH, LongestChain, Race
-from engine.run import Run
 from levels.format.build_model import build
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.stage.task import Hint, Judgement, Task, Tier
 
 Picks = tuple[int, ...]

@@ -9,16 +9,16 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Final, Literal, Self
 
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.orders import ATTACK
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.two_generals.world_chain import Link, chain, who_cannot_tell
-from engine.orders import ATTACK
-from engine.owner import Owner
-from engine.run import Run
 from levels.format.build_model import build
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
 
 _PLAYER: Final = Owner("lawgiver")

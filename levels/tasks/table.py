@@ -7,22 +7,22 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.ballot import Ballot
-from engine.cached import cached_property
-from engine.configuration import Choice, Configuration, Option, Subject
-from engine.grammar import upper
-from engine.journal import Entry
+from engine.model.ballot import Ballot
+from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.journal import Entry
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.owner import Owner
 from engine.protocols.oral.relaying import RelayingMachine
-from engine.run import Run
+from engine.util.cached import cached_property
+from engine.util.grammar import upper
 from levels.format.field_types import Process
+from levels.format.io.problems import Problem, process_number_problems
 from levels.format.level import Stage, StageTables
 from levels.format.stage_checks import lieutenant_problems
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem, process_number_problems
 from levels.phrases import TIE, join_names, shown
 from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
@@ -165,7 +165,7 @@ class Table(Task[TableState]):
     def majority(self, voter: int, crosses: str | None = None) -> str:
         """The majority of a column, optionally with the traitor's row replaced by `crosses`.
 
-        Unlike `engine.orders.majority`, it reports a tie as such, because the player must notice it.
+        Unlike `engine.model.orders.majority`, it reports a tie as such, because the player must notice it.
         """
         votes = self.votes_with((*self.root.about, voter), crosses)
         attacks = votes.count(ATTACK)

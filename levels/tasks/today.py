@@ -6,14 +6,14 @@ from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
-from engine.run import Run
-from levels.exam.paper import GROUPS, make_question
+from engine.model.run import Run
+from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
-from levels.io.problems import Problem
 from levels.stage.snapshot import MoveKind
 from levels.stage.task import Judgement
 from levels.tasks.exam import Exam, ExamState
+from levels.tasks.exam_paper.paper import GROUPS, make_question
 
 KINDS = tuple(name for _, names in GROUPS for name in names)
 STEP = 5

@@ -3,16 +3,16 @@
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, NamedTuple
 
-from engine.machine import Measure, Timing
-from engine.model import Model
+from engine.model.machine import Measure, Timing
+from engine.model.owner import Owner
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.agent import attack_measure
 from engine.oracle.ask import ask
 from engine.oracle.possible_decisions import Valences, valences
 from engine.oracle.question import Answer, Question, SearchLimits
-from engine.owner import Owner
 from engine.protocols import PROTOCOLS
-from engine.run import Run
-from levels.advice.solver import SECRET_CHOICE, has_known_attack, secret_bound, with_probability
+from levels.stage.advice.solver import SECRET_CHOICE, has_known_attack, secret_bound, with_probability
 from levels.stage.preview import hidden_answers
 from levels.stage.solution import amount
 from levels.stage.turns import Turns

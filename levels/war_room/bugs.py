@@ -3,8 +3,8 @@
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from engine.cluster.simulation import Simulation
-from engine.model import Model
+from engine.model.cluster.simulation import Simulation
+from engine.model.transitions import Model
 from engine.oracle.question import SearchLimits
 from levels.format.poke_text import poke_text
 from levels.war_room.cluster import ClusterGame

@@ -5,27 +5,27 @@ from dataclasses import replace
 from operator import attrgetter
 from typing import Any, Final, NamedTuple
 
-from engine.cluster.clock import Clock, without_limits
-from engine.cluster.moment import ImpossiblePoke, Moment, TimedPoke
-from engine.cluster.pokes import poke, run_script
-from engine.configuration import Configuration
+from engine.model.cluster.clock import Clock, without_limits
+from engine.model.cluster.moment import ImpossiblePoke, Moment, TimedPoke
+from engine.model.cluster.pokes import poke, run_script
+from engine.model.configuration import Configuration
+from engine.model.owner import Owner
+from engine.model.run import Run
 from engine.oracle.question import SearchLimits
-from engine.owner import Owner
-from engine.run import Run
 from levels.format.clock_table import MAX_TIME
 from levels.format.poke_text import parse_poke, poke_text
+from levels.game import moves
+from levels.game.move_rules import Refused, Status, history_refusal
+from levels.game.position import Position, Step
+from levels.game.run_moves import advance, visit
 from levels.key_text import KeyText
 from levels.phrases import format_sentence
-from levels.session import moves
-from levels.session.move_rules import Refused, Status, history_refusal
-from levels.session.position import Position, Step
-from levels.session.run_moves import advance, visit
 from levels.stage.entry import Entry
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.timeline import diverging
 from levels.stage.tree import Tree
 from levels.stage.turns import Turns
-from levels.war_room._game import WarRoomGame
+from levels.war_room.game import WarRoomGame
 from levels.war_room.promises import property_statuses
 from levels.war_room.roles import part_name
 from levels.war_room.setting import Setting

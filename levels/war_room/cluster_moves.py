@@ -2,10 +2,10 @@
 
 from typing import Final
 
-from engine.cluster.moment import HOLD, Moment, Poke
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.session.position import Position
+from engine.model.cluster.moment import HOLD, Moment, Poke
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.position import Position
 from levels.war_room.cluster import MARK, branches, last_poke, moment_of, next_time
 
 _NAMED_POKES: Final = 6

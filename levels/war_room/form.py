@@ -14,16 +14,16 @@ from typing import Any, Final
 from pydantic import Field as Entry
 from pydantic import ValidationError
 
-from engine.machine import Machine, Timing
-from engine.orders import ORDERS
-from engine.protocol_spec import VERSION, Kind, Parameter
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ORDERS
+from engine.model.protocol_spec import VERSION, Kind, Parameter
 from engine.protocols import PROTOCOLS
 from levels.format.clock_table import why_no_clock
 from levels.format.field_types import Table
+from levels.format.io.problems import Problem
 from levels.format.network import KNOBS
 from levels.format.scenario import NETWORK, Scenario
 from levels.format.validation_messages import problems_of
-from levels.io.problems import Problem
 from levels.war_room.examples import example
 from levels.war_room.labels import field_label
 from levels.war_room.roles import Controller, PartField, parts
@@ -206,7 +206,7 @@ def _has_rounds(protocol: str) -> bool:
 
 @cache
 def _untimed(protocol: str) -> frozenset[str]:
-    """The limits that a clock lifts; see `engine.cluster.clock.without_limits`."""
+    """The limits that a clock lifts; see `engine.model.cluster.clock.without_limits`."""
     machine = _machine(protocol, initial(protocol))
     endless = machine and copy(machine).without_limits()
     lifted = (n for n in PROTOCOLS[protocol].names if getattr(machine, n, None) != getattr(endless, n, None))

@@ -4,13 +4,13 @@ import os
 from dataclasses import replace
 from typing import Final
 
-from engine.machine import LEVEL_RULES, RULES
+from engine.model.machine import LEVEL_RULES, RULES
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.player_data.home import Home
-from levels.player_data.transcript import Header, Transcript, TranscriptError, read_transcript
-from levels.session.move_rules import Refused
-from levels.session.opening import Replayed, recording_session, replay_session
+from levels.game.move_rules import Refused
+from levels.game.opening import Replayed, recording_session, replay_session
 from levels.stage.turns import Stopped
+from levels.store.home import Home
+from levels.store.transcript import Header, Transcript, TranscriptError, read_transcript
 from levels.war_room.session import Sandbox
 from levels.war_room.setting import InvalidSetting, Setting
 
@@ -44,8 +44,8 @@ def resume_war_room(
     Raises:
         levels.stage.turns.Stopped: `patience.stop` cancelled an agent's move.
         Refused: the rules have changed since, or a recorded move cannot be made.
-        levels.player_data.recorder.Busy: the game is open in another window.
-        levels.player_data.transcript.TranscriptError: the transcript cannot be read.
+        levels.store.recorder.Busy: the game is open in another window.
+        levels.store.transcript.TranscriptError: the transcript cannot be read.
     """
     if patience.stopped:
         # Another window may have continued the game by now, so its file is not even opened.

@@ -3,15 +3,15 @@
 from dataclasses import replace
 
 from engine.checker.live.cards import LiveOrders
-from engine.checker.setup import Orders
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import Trace
-from engine.cluster.clock import Clock, without_limits
-from engine.owner import Owner
+from engine.language.setup import Orders
+from engine.model.cluster.clock import Clock, without_limits
+from engine.model.owner import Owner
 from levels.cards.explain.diagnosis import explain
 from levels.format.orders.night import Night
-from levels.session.position import Position
-from levels.session.session import Session
+from levels.game.position import Position
+from levels.game.session import Session
 from levels.war_room.cluster import ClusterGame, Prepared
 from levels.war_room.session import TITLE
 

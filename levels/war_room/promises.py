@@ -2,9 +2,9 @@
 
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.run import Run
+from engine.model.configuration import Configuration
+from engine.model.run import Run
+from engine.model.transitions import Model
 from levels.stage.measures import spent
 from levels.stage.snapshot import PropertyStatus
 

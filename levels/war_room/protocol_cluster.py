@@ -3,17 +3,17 @@
 from functools import partial
 from typing import Final
 
-from engine.actions import Expiry
 from engine.checker.live.clock import ProtocolClock
 from engine.checker.live.machine import LiveProtocol, NewRequest
 from engine.checker.world.goals import JAM
-from engine.cluster.moment import Moment, TimedPoke
-from engine.fast_replace import replace
+from engine.model.actions import Expiry
+from engine.model.cluster.moment import Moment, TimedPoke
+from engine.util.fast_replace import replace
 from levels.format.poke_text import parse_poke
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.session.position import Position
-from levels.session.session import Session
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.position import Position
+from levels.game.session import Session
 from levels.war_room.cluster import MARK, ClusterGame, Prepared, moment_in
 from levels.war_room.session import TITLE
 

@@ -1,8 +1,8 @@
 """Read-only replays of war room games."""
 
-from levels.player_data.transcript import Transcript
-from levels.session.recorded_play import RecordedPlay
-from levels.session.session import Record
+from levels.game.recorded_play import RecordedPlay
+from levels.game.session import Record
+from levels.store.transcript import Transcript
 from levels.war_room.opening import initial_session
 from levels.war_room.session import Sandbox
 

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
-from engine.machine import Timing
-from engine.owner import NETWORK, SCHEDULER, Owner
+from engine.model.machine import Timing
+from engine.model.owner import NETWORK, SCHEDULER, Owner
 from levels.format.scenario import Scenario
 
 Controller = Literal["you", "loyal", "silent", "flip", "split", "seeded", "oracle", "script"]

@@ -5,22 +5,22 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Final, Literal
 
-from engine.machine import Timing
+from engine.model.machine import Timing
+from engine.model.properties import find_property
 from engine.oracle.question import SearchLimits
-from engine.properties import find_property
-from levels.advice import claims
-from levels.advice.solver import solve
 from levels.certification.certificate import check_rules
 from levels.certification.solved_reference import MAX_LABEL_LENGTH, MAX_PICKS
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_text import toml_value
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.new_id import id_and_title
 from levels.format.placeholders import IDEA, THEOREM, WON
 from levels.format.stage_tables import Claim
 from levels.format.task_tables import task_form
-from levels.io.errors import LevelErrors
-from levels.io.toml_text import toml_value
 from levels.phrases import format_sentence
+from levels.stage.advice import claims
+from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.war_room.setting import InvalidSetting, Setting

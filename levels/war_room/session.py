@@ -3,12 +3,12 @@
 from collections.abc import Callable
 from typing import Any
 
-from engine.model import Model
+from engine.model.transitions import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.session.session import Session, Shorthand
-from levels.war_room import _free_play
-from levels.war_room._game import WarRoomGame
+from levels.game.session import Session, Shorthand
+from levels.war_room import free_play
 from levels.war_room.cluster import ClusterGame
+from levels.war_room.game import WarRoomGame
 from levels.war_room.setting import Setting
 
 TITLE = "War room"
@@ -30,7 +30,7 @@ class Sandbox(Session):
         record: Callable[[dict[str, Any]], None] | None = None,
         patience: SearchLimits = DEFAULT_LIMITS,
     ) -> None:
-        by_turns = _free_play.FreePlayGame if _free_play.is_free_play(setting) else WarRoomGame
+        by_turns = free_play.FreePlayGame if free_play.is_free_play(setting) else WarRoomGame
         game = by_turns(setting) if setting.clock is None else ClusterGame(setting)
         game.set_default_limits(patience)
         super().__init__(record=record, position=game.start(chapter))

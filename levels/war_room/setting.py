@@ -10,20 +10,20 @@ from typing import Any, Literal
 
 from pydantic import Field, ValidationError
 
-from engine.cached import cached_property
-from engine.machine import RULES
-from engine.owner import Owner
+from engine.model.machine import RULES
+from engine.model.owner import Owner
+from engine.util.cached import cached_property
 from levels.format.cast import Cast, CastEntry, cast_problems
 from levels.format.clock_table import ClockTable, clock_problems
-from levels.format.earlier_rules import as_written
 from levels.format.field_types import Table
+from levels.format.io.problems import Problem
+from levels.format.io.sanitize import is_clean
+from levels.format.io.toml_source import read_source
 from levels.format.scenario import Scenario
 from levels.format.scenario_file import scenario_in, with_crashes
 from levels.format.typed_words import with_plain_words
+from levels.format.upgrade.timer_rules import as_written
 from levels.format.validation_messages import problems_of
-from levels.io.problems import Problem
-from levels.io.sanitize import is_clean
-from levels.io.toml_source import read_source
 from levels.war_room.roles import Controller, controllers_by_owner, owners_of
 
 Sees = Literal["everything", "own-view"]

@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from engine.protocol_spec import Parameter
-from levels.io.sanitize import clean
+from engine.model.protocol_spec import Parameter
+from levels.format.io.sanitize import clean
 
 _LETTERS = {"a": "attack", "r": "retreat"}
 _FLAGS: Final = dict.fromkeys(("yes", "y", "true", "on", "1"), True) | dict.fromkeys(

@@ -5,9 +5,9 @@ from functools import reduce
 from operator import getitem
 from typing import Any
 
-from engine.protocol_spec import Parameter
+from engine.model.protocol_spec import Parameter
+from levels.format.io.problems import Problem
 from levels.format.parameter_values import parameter_problems, short_value
-from levels.io.problems import Problem
 from levels.phrases import format_sentence
 from levels.war_room.examples import example
 from levels.war_room.labels import field_label

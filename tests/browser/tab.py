@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page, TimeoutError
 
-from tui.input.guard import DOUBLE_PRESS_SECONDS
+from tui.app.input.guard import DOUBLE_PRESS_SECONDS
 
 TEXT = """Array.from({length: terminal?.rows}, (_, y) => terminal.buffer.active.getLine(y))
     .map(line => line.translateToString(true)).join("\\n") + "\\n" + document.body.innerText"""

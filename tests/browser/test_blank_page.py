@@ -9,8 +9,8 @@ from tests.browser.conftest import Server
 from tests.browser.course import run
 from tests.browser.tab import Tab
 from tests.browser.test_touch import touch
-from tests.levels.page.service.samples import text_of
-from tests.levels.page.treaty import TWO_PHASE
+from tests.levels.typed.service.samples import text_of
+from tests.levels.typed.treaty import TWO_PHASE
 
 PASTE = """text => {
     const clipboardData = new DataTransfer();

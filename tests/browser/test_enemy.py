@@ -8,8 +8,8 @@ from playwright.sync_api import BrowserContext
 
 from tests.browser.tab import Tab
 from tests.browser.test_blank_page import PASTE
-from tests.levels.page.senate import samples as senate
-from tests.levels.page.service.samples import WRONG, text_of
+from tests.levels.typed.senate import samples as senate
+from tests.levels.typed.service.samples import WRONG, text_of
 
 STAND_IN = Path(__file__).parents[1] / "engine/checker/simulator/stand_in.js"
 # Tasks start eagerly, and Python can pause only once the event loop has resumed it.
@@ -20,7 +20,7 @@ USE_STAND_IN = f"""
 import json, shutil
 from itertools import count
 from pathlib import Path
-from engine.checker._simulator.workers import EnemyUnavailableError, Workers, cores
+from engine.simulator.workers import EnemyUnavailableError, Workers, cores
 from tui.web.page import _enemy_host
 
 folder = Path(shutil.copytree(_enemy_host.SCRIPTS, "/tmp/js"))
@@ -41,7 +41,7 @@ import json
 from engine.checker.search.verdict_data import to_data
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.rulings import rule, tidied
+from levels.typed.rulings import rule, tidied
 
 def judge(text, id="chronicle"):
     ruling = rule(page_of(shipped().level(id)), tidied(text))

@@ -9,7 +9,7 @@ from tests.browser.conftest import Server
 from tests.browser.course import run
 from tests.browser.tab import Tab
 from tests.browser.test_blank_page import PASTE
-from tests.levels.page.service.samples import text_of
+from tests.levels.typed.service.samples import text_of
 
 WORKFLOW = Path(__file__).parents[2] / ".github/workflows/pages.yml"
 

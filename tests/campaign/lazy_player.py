@@ -6,7 +6,7 @@ To try it on a level: `python -m tests.campaign.lazy_player LEVEL_OR_FILE [NIGHT
 import sys
 from itertools import product
 
-from engine.checker.setup import Line, Orders
+from engine.language.setup import Line, Orders
 from levels.cards.certify import fails_again
 from levels.cards.edits import Edit, edits, move_out
 from levels.format.campaign import file_of

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from engine.run import Run
+from engine.model.run import Run
 from levels.stage.playable import PlayableStage
 from levels.tasks.day import FaultInjectionTask
 from levels.tasks.plan import Plan

@@ -5,20 +5,20 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from random import Random
 
-from levels.cards._drafts import Toggle
+from levels.cards.drafts import Toggle
 from levels.cards.lie_switches import switches
 from levels.cards.tricks import Trick, trick_menu
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
 from levels.tasks.orders import CLAIM, RUN, label_of
-from tests.levels.page.ids import ON_A_BOARD
 from tests.levels.stages import at_stage
+from tests.levels.typed.ids import ON_A_BOARD
 from tui.plain import Ended, PlainGame
-from tui.plain._menu import Menu
+from tui.plain.menu import Menu
 from tui.plain.options import Option
 from tui.view.game_board import board_of
-from tui.view.tasks.orders import block_letter
+from tui.view.stages.tasks.orders import block_letter
 
 Lines = Iterator[str]
 

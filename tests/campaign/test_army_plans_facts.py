@@ -8,12 +8,12 @@ import pytest
 
 from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
-from levels.session import moves
-from levels.session.level_session import LevelSession
+from levels.game import moves
+from levels.game.level_session import LevelSession
 from levels.tasks.arguments.sharding import Sharding, Troop
 from levels.tasks.judges.oracle import fault_free_run
 from tests.campaign.test_machines_facts import holding, plan
-from tests.tui.view.scenes.look import boards, picture
+from tests.tui.view.stages.scenes.look import boards, picture
 from tui.view.game_board import board_of
 
 

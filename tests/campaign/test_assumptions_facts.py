@@ -8,20 +8,20 @@ from typing import Any
 
 import pytest
 
-from engine.events import Message, RoundEnd
-from engine.machine import RULES
+from engine.model.events import Message, RoundEnd
+from engine.model.machine import RULES
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan, count_traffic
-from engine.orders import ATTACK, RETREAT
 from engine.protocols.synchronous.phase_king import NOTHING, PhaseKing, PhaseKingState, Voice
-from engine.run import Run
 from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.format.scenario import Scenario
-from levels.player_data.transcript import Header
-from levels.session.opening import level_for_transcript
+from levels.game.opening import level_for_transcript
 from levels.stage.playable import PlayableStage
+from levels.store.transcript import Header
 from tests.campaign.test_lesson_facts import table
 from tests.campaign.test_machines_facts import holding, plan
 from tests.released.test_level_forms import RELEASED

@@ -5,9 +5,9 @@ from itertools import product
 
 import pytest
 
-from engine.checker.run.machine import machine_of
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
+from engine.language.run.machine import machine_of
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import shipped

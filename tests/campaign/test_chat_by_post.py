@@ -4,9 +4,9 @@ from itertools import permutations
 
 import pytest
 
-from engine.checker.setup import Block
-from levels.cards._line_order import order_note
+from engine.language.setup import Block
 from levels.cards.explain.diagnosis import diagnose
+from levels.cards.line_order import order_note
 from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of

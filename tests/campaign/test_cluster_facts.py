@@ -5,14 +5,14 @@ from functools import cache
 
 import pytest
 
-from engine.properties import find_property
-from engine.run import Run
+from engine.model.properties import find_property
+from engine.model.run import Run
 from levels.format.campaign import shipped
-from levels.player_data.progress import Progress
 from levels.stage.playable import PlayableStage
+from levels.store.progress import Progress
 from levels.tasks.cluster import Cluster
 from tests.soak import soak
-from tui.view.campaign.cards import complete
+from tui.view.pages.campaign.cards import complete
 
 STAGES = [("split-brain", 1), ("split-brain", 2), ("split-vote", 1), ("split-vote", 2)]
 STAGES += [("figure-eight", number) for number in (1, 2, 3)]

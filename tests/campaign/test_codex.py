@@ -9,12 +9,12 @@ from engine.protocols import PROTOCOLS
 from levels.codex.entries import Entry, entries, entry_about, papers, search
 from levels.codex.page import level_titles, lines, page, wrapped
 from levels.format.campaign import shipped
-from levels.io.errors import LevelErrors
+from levels.format.io.errors import LevelErrors
 from tui.capture.screenshots import MemoryHome
 from tui.cli.commands.codex import print_codex
 from tui.plain.codex import read_codex
 from tui.plain.console import Console
-from tui.view.campaign.cards import main_path
+from tui.view.pages.campaign.cards import main_path
 
 ENTRIES = {entry.id: entry for entry in entries()}
 

@@ -5,8 +5,8 @@ from itertools import product
 import pytest
 
 from engine.checker.search.calm_runs import board_run
-from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.tricks import tricks
 from levels.format.campaign import FOLDER
 from levels.format.load import load

@@ -5,15 +5,15 @@ from collections import Counter
 import pytest
 
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Draft
 from levels.stage.playable import PlayableStage
 from tests.campaign.lines import ends
 from tests.soak import soak_except
-from tests.tui.view.scenes.look import boards, picture
+from tests.tui.view.stages.scenes.look import boards, picture
+from tui.view.draw.queues import STATES
 from tui.view.game_board import board_of
-from tui.view.panels.queues import STATES
-from tui.view.scenes.schedule.chart import Chart
+from tui.view.stages.scenes.schedule.chart import Chart
 
 
 def counted(board, state):

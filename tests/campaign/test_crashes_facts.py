@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from engine.day import Fault
-from engine.orders import ATTACK, RETREAT
-from engine.run import Run
+from engine.model.day import Fault
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
 from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage
 from levels.tasks.day import FaultInjectionTask

@@ -3,8 +3,8 @@
 from itertools import product
 
 from engine.checker.search.calm_runs import board_run
-from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import kept_held, tricks

@@ -8,7 +8,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from tests.levels.nonsense import GAMES
-from tests.levels.player_data.test_released_plays import EXPECTED
+from tests.levels.store.test_released_plays import EXPECTED
 from tests.soak import but_slow_levels, soak
 
 PARTS = 6
@@ -48,7 +48,7 @@ def test_saved_games_replay_with_nonsense_for_text() -> None:
 )
 def test_a_rule_that_parses_text_is_caught(parse: str, error: str) -> None:
     patch = f"""
-from engine.scripted_agents import Script
+from engine.model.scripted_agents import Script
 pick = Script.pick
 Script.pick = lambda self, run, choice: pick(self, run, choice) if {parse} else choice.honest
 """

@@ -6,28 +6,28 @@ from random import Random
 
 import pytest
 
-from engine.model import Model
+from engine.model.transitions import Model
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.io.sanitize import is_clean
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.format.io.sanitize import is_clean
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
 from levels.stage.snapshot import NOTES, SUSPICIONS
-from tests.levels.page.ids import ON_A_BOARD
+from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import SAMPLE_LEVELS, soak_except, times_scale
-from tests.tui.view.boards.reading import begun, ids, strings
-from tests.tui.view.scenes.look import picture
-from tui.view.board import Board
-from tui.view.boards import board as made
-from tui.view.boards.history import log
+from tests.tui.view.stages.panels.reading import begun, ids, strings
+from tests.tui.view.stages.scenes.look import picture
+from tui.view.board.model import Board
+from tui.view.draw.body import Row
+from tui.view.draw.glyphs import ASCII
+from tui.view.draw.grid import Cell, Grid
+from tui.view.draw.prose import Prose
+from tui.view.draw.rows import Rows
 from tui.view.game_board import board_of
-from tui.view.panels.body import Row
-from tui.view.panels.glyphs import ASCII
-from tui.view.panels.grid import Cell, Grid
-from tui.view.panels.prose import Prose
-from tui.view.panels.rows import Rows
-from tui.view.scenes.orders.scene import OrdersScene
-from tui.view.tasks.arguments import CaseScene
+from tui.view.stages.panels import board as made
+from tui.view.stages.panels.history import log
+from tui.view.stages.scenes.orders.scene import OrdersScene
+from tui.view.stages.tasks.arguments import CaseScene
 
 Position = tuple[LevelSession, Board]
 WIDE = 78

@@ -7,19 +7,19 @@ from itertools import combinations, product
 import pytest
 from textual.geometry import Size
 
-from engine.run import Run
+from engine.model.run import Run
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from levels.tasks.plan import Plan
 from tests.campaign.test_machines_facts import holding, plan
 from tests.earlier_levels import earlier_level
 from tests.soak import soak_except
+from tui.app.widgets.regions import text_height
+from tui.view.draw.body import RenderContext
 from tui.view.ending import ending
-from tui.view.panels.body import RenderContext
 from tui.view.result_pages import pages
-from tui.widgets.regions import text_height
 
 FALLACIES = (
     "The network is reliable",

@@ -5,17 +5,17 @@ from statistics import median_low
 
 import pytest
 
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.outcome_table import outcome_table
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from tests.tui.view.scenes.card_boards import board_text
-from tui.view.scenes.orders.run import Run
+from tests.tui.view.stages.scenes.card_boards import board_text
+from tui.view.stages.scenes.orders.run import Run
 
 ALTIMETERS, WIRE, UPDATE = nights_of(shipped().level("flight-computers"))
 CREW = ("Ada", "Bea", "Cy")

@@ -5,10 +5,10 @@ from random import Random
 
 import pytest
 
-from engine.grammar import join_names
+from engine.util.grammar import join_names
+from levels.game.level_session import LevelSession
+from levels.game.session import Session
 from levels.option_text import option_text
-from levels.session.level_session import LevelSession
-from levels.session.session import Session
 from levels.stage.move_hint import ASK_AGAIN
 from levels.tasks.law import CELLS, NAMES, WORLDS
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened

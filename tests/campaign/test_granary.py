@@ -8,8 +8,8 @@ from random import Random
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Enemy, Line
 from engine.checker.world.trace import play
+from engine.language.setup import Block, Enemy, Line
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import next_delay, tricks
 from levels.format.campaign import shipped

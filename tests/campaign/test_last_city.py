@@ -7,9 +7,9 @@ from itertools import product
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.edits import edits
 from levels.cards.explain.causes import facts_of
 from levels.cards.explain.diagnosis import diagnose, steps_of

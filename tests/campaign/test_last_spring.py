@@ -4,9 +4,9 @@ from itertools import permutations
 
 import pytest
 
-from levels.cards._drafts import Toggle
-from levels.cards._tally import tally
+from levels.cards.drafts import Toggle
 from levels.cards.explain.diagnosis import explain
+from levels.cards.tally import tally
 from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of

@@ -10,19 +10,19 @@ from typing import Any
 
 import pytest
 
-from engine.configuration import Configuration
-from engine.model import Faults, Model
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.worlds import behaviours, refuting_world
 from engine.oracle.oral.solver import fewest_lies
-from engine.orders import ATTACK, ORDERS, RETREAT, majority
-from engine.properties import find_property
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import released_versions
 from levels.format.level import Level
+from levels.format.upgrade.archived_levels import released_versions
 from levels.stage.playable import PlayableStage
 from levels.tasks.dawn import Dawn
 from levels.tasks.law import VIEWS, WORLDS, LawState, LawWorld, cell, surviving_laws

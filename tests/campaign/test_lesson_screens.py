@@ -3,10 +3,10 @@
 import pytest
 
 from levels.format.campaign import FIRST_LESSON, shipped
+from tui.app.screens.campaign.lesson_end import LessonEnd
+from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.pages.blank_page import PageScreen
 from tui.capture.screenshots import MemoryHome, Studio, studio
-from tui.screens.campaign.lesson_end import LessonEnd
-from tui.screens.generals.play import PlayScreen
-from tui.screens.pages.blank_page import PageScreen
 
 
 async def level_opened_by_enter(game: Studio) -> str:

@@ -6,26 +6,26 @@ from dataclasses import replace
 
 import pytest
 
-from levels.advice import claims
 from levels.certification.reference_play import follow
 from levels.codex.entries import entries
+from levels.explain.story import Story
 from levels.format.campaign import FIRST_LESSON, SCRIPTED_LESSON, shipped
+from levels.format.io.sanitize import is_clean
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
-from levels.io.sanitize import is_clean
-from levels.page.explain.story import Story
-from levels.page.rulings import rule, tidied
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
+from levels.stage.advice import claims
 from levels.stage.playable import PlayableStage
+from levels.typed.rulings import rule, tidied
 from tests.earlier_levels import number_claim_pack
 from tests.engine.checker.live.test_protocols import assert_plays_as_told
-from tests.levels.page.sentences import assert_is_true
-from tests.levels.page.test_protocols import assert_is_real
+from tests.levels.typed.sentences import assert_is_true
+from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
 from tests.soak import exhaustive, soak, soak_except
-from tui.view.campaign.cards import main_ids, main_path
 from tui.view.certification import certify
-from tui.view.page.results import narrator_of
+from tui.view.debugger.results import narrator_of
+from tui.view.pages.campaign.cards import main_ids, main_path
 
 WIDTH = 74
 """What a frame leaves of 80 columns."""

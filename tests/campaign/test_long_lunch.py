@@ -4,17 +4,17 @@ import pytest
 
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
-from levels.cards._attack_edits import with_tricks
-from levels.cards._worlds import fixed_run, giveaway, seen
+from levels.cards.attack_edits import with_tricks
 from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.tricks import tricks
+from levels.cards.worlds import fixed_run, giveaway, seen
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
 
 TEXT = shipped().source("long-lunch").read_text("utf-8")
 NIGHT = nights_of(shipped().level("long-lunch"))[0]

@@ -8,13 +8,13 @@ from random import Random
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
-from levels.io.toml_source import source_of
+from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in, random_orders
 from tests.soak import exhaustive
 

@@ -5,17 +5,17 @@ from typing import Any
 
 import pytest
 
-from engine.day import Fault, day
-from engine.properties import find_property
-from engine.run import Run
+from engine.model.day import Fault, day
+from engine.model.properties import find_property
+from engine.model.run import Run
 from levels.format.build_model import build
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft, NextStage
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Draft, NextStage
 from levels.tasks.day import DayState, FaultInjectionTask
 from levels.tasks.judges.offices import inject_fault
 from tests.campaign.test_machines_facts import holding, plan
-from tui.view.scenes.schedule.narrators import narrator
+from tui.view.stages.scenes.schedule.narrators import narrator
 
 
 def task(level: str, stage: int) -> FaultInjectionTask:

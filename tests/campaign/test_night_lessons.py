@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from engine.checker.setup import Block, Line
+from engine.language.setup import Block, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.soak import soak

@@ -8,11 +8,11 @@ from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.tricks import longer_hold, tricks
-from levels.io.toml_source import source_of
+from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in
-from tests.tui.screens.hands import Keys
-from tests.tui.screens.player import player
-from tui.view._columns.cards.entries import LETTERS
+from tests.tui.app.screens.hands import Keys
+from tests.tui.app.screens.player import player
+from tui.view.board.cards.entries import LETTERS
 
 FILE = files("levels") / "campaign/04-the-silent-general/night-watch.toml"
 CALM, ARCHER, EXPERT, FOG, WINTER, FUNERAL = nights_in(source_of(FILE.read_bytes(), FILE.name))

@@ -4,16 +4,16 @@ from functools import cache
 
 import pytest
 
-from levels.page.live import storm_film
-from levels.page.rulings import read, rule, scores_if_won, tidied
-from tests.engine.checker.simulated import attacked_by
-from tests.levels.page.samples import page_for
-from tests.levels.page.sentences import assert_is_true
-from tui.view.page import run
-from tui.view.page._board.animation import shots
-from tui.view.page.results import narrator_of
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import plain, width_of
+from levels.typed.live import storm_film
+from levels.typed.rulings import read, rule, scores_if_won, tidied
+from tests.engine.simulator.simulated import attacked_by
+from tests.levels.typed.samples import page_for
+from tests.levels.typed.sentences import assert_is_true
+from tui.view.debugger import run
+from tui.view.debugger.board.animation import shots
+from tui.view.debugger.results import narrator_of
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import plain, width_of
 
 PAGE = page_for("nine-towns")
 LINKS = PAGE.scored.links

@@ -6,9 +6,9 @@ import pytest
 
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
-from levels.cards._line_order import order_note
+from engine.language.setup import Block, Line
+from levels.cards.line_order import order_note
 from levels.cards.tricks import tricks
 from levels.format.campaign import FOLDER
 from levels.format.load import load, loads

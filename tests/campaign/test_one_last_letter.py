@@ -2,13 +2,13 @@
 
 import pytest
 
-from levels.exam.questions.the_letter import Plan
 from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage
 from levels.tasks.arguments import argument_class
+from levels.tasks.exam_paper.questions.the_letter import Plan
 from tests.levels.stages import at_stage
-from tests.tui.screens.player import player
-from tui.screens.generals.play import PlayScreen
+from tests.tui.app.screens.player import player
+from tui.app.screens.generals.play import PlayScreen
 
 ID = "one-last-letter"
 

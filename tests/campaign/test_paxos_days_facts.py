@@ -1,6 +1,6 @@
 """The last stages of the Paxos levels need more than the trick of their first."""
 
-from engine.day import Fault
+from engine.model.day import Fault
 from engine.protocols.paxos.messages import Accept, Prepare
 from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage

@@ -7,9 +7,9 @@ from itertools import permutations
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.certify import fails_again
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.tricks import tricks

@@ -7,8 +7,8 @@ import pytest
 
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line, Orders
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line, Orders
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped

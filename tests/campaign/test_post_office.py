@@ -5,12 +5,12 @@ from dataclasses import replace
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.stages import at_stage
-from tests.tui.screens.player import player
+from tests.tui.app.screens.player import player
 
 BANK, CIRCUS, SECOND_POET, LEECHES = nights_of(shipped().level("post-office"))
 

@@ -4,18 +4,18 @@ from itertools import product
 
 import pytest
 
+from engine.model.orders import ORDERS
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
-from engine.orders import ORDERS
-from levels.advice._claim_texts import NOT_SHOWN
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.scenario import Scenario
-from levels.io.errors import LevelErrors
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.tasks._three_worlds import evenly, three_worlds
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.stage.advice.claim_texts import NOT_SHOWN
+from levels.tasks.support.three_worlds import evenly, three_worlds
 from tests.levels.stages import at_stage
 from tests.soak import soak
 

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from engine.checker.search.calm_runs import board_run
-from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.text.file import text_of
 from levels.cards.text.program import program_of
 from levels.cards.tricks import tricks

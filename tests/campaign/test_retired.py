@@ -4,12 +4,12 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
-from levels.player_data.progress import Progress
-from levels.session.opening import open_match
-from tests.tui.screens.player import player
-from tui.screens.generals.replay import ReplayScreen
-from tui.view.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
+from levels.game.opening import open_match
+from levels.store.home import Home
+from levels.store.progress import Progress
+from tests.tui.app.screens.player import player
+from tui.app.screens.generals.replay import ReplayScreen
+from tui.view.pages.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
 
 PACK = shipped()
 
@@ -78,7 +78,7 @@ async def test_leaving_it_selects_the_successor(tmp_path):
 
 
 async def test_its_stars_are_shown_under_the_successor(tmp_path, monkeypatch):
-    monkeypatch.setattr("levels.player_data.home.Home.progress", lambda *_: Progress(_stars={"urn": 2}))
+    monkeypatch.setattr("levels.store.home.Home.progress", lambda *_: Progress(_stars={"urn": 2}))
     async with player(tmp_path) as you:
         you.app.show_campaign("the-urn")
         await you.settled()
@@ -99,7 +99,7 @@ async def test_its_last_game_is_replayed_from_the_entry_of_the_successor(tmp_pat
 
 async def test_the_stars_of_a_retired_page_are_shown_in_its_track(tmp_path, monkeypatch):
     progress = Progress(_stars={"two-signatures": 2})
-    monkeypatch.setattr("levels.player_data.home.Home.progress", lambda *_: progress)
+    monkeypatch.setattr("levels.store.home.Home.progress", lambda *_: progress)
     async with player(tmp_path) as you:
         you.app.show_campaign("signed-update")
         await you.settled()

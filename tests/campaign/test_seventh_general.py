@@ -4,12 +4,12 @@ from itertools import product
 
 import pytest
 
-from engine.orders import ORDERS
+from engine.model.orders import ORDERS
 from levels.format.campaign import FOLDER
+from levels.format.io.errors import LevelErrors
 from levels.format.load import load, loads
-from levels.io.errors import LevelErrors
-from levels.session import moves
-from levels.session.level_session import LevelSession
+from levels.game import moves
+from levels.game.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from tui.view.game_board import board_of
 

@@ -5,23 +5,23 @@ from random import Random
 
 import pytest
 
-from engine.events import Send
-from engine.machine import Timing
-from engine.model import Model
+from engine.model.events import Send
+from engine.model.machine import Timing
+from engine.model.orders import ORDERS
+from engine.model.transitions import Model
 from engine.oracle.epistemic.nearest_worlds import possible_worlds, worlds
 from engine.oracle.epistemic.worlds import indistinguishable_worlds
-from engine.orders import ORDERS
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Draft
 from levels.stage.playable import PlayableStage
 from levels.tasks.blame import Blame
 from levels.tasks.dawn import Dawn
 from tests.campaign.lines import ends
 from tests.soak import soak_except
-from tui.view.boards.knowledge.side_by_side import LIE, side_by_side
-from tui.view.boards.knowledge.worlds import DRAW_TIME_LIMITS
 from tui.view.game_board import board_of
+from tui.view.stages.panels.knowledge.side_by_side import LIE, side_by_side
+from tui.view.stages.panels.knowledge.worlds import DRAW_TIME_LIMITS
 
 
 def assert_only_traitors_lie(run, viewer):

@@ -7,16 +7,16 @@ from random import Random
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.edits import edits
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import powers_used, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.session import moves
+from levels.game import moves
 from tests.levels.stages import at_stage
 from tests.soak import times_scale
 

@@ -4,11 +4,11 @@ from itertools import combinations, product
 
 import pytest
 
+from engine.model.orders import ORDERS
+from engine.model.signatures.chain import TODAY, countersign, signed_chain
 from engine.oracle.epistemic.obligations import duty
 from engine.oracle.epistemic.worlds import behaviours
-from engine.orders import ORDERS
 from engine.protocols.graph import neighbours
-from engine.signatures.chain import TODAY, countersign, signed_chain
 from levels.format.campaign import shipped
 from levels.tasks.arguments.forgeries import BROKEN, FOREIGN, STALE, Forgeries
 from levels.tasks.arguments.nights import ANSWERS, NEITHER, Nights

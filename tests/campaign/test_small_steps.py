@@ -4,22 +4,22 @@ import shutil
 
 import pytest
 
-from engine.checker.setup import Orders
-from levels.format._tracks import Track
+from engine.language.setup import Orders
 from levels.format.campaign import FIRST_LESSON, shipped
 from levels.format.orders.stages import nights_of
-from levels.player_data._attacks import on_path
-from levels.player_data.home import Home
-from levels.player_data.progress import Progress
-from levels.session.opening import open_match
+from levels.format.tracks import Track
+from levels.game.opening import open_match
+from levels.store.attacks import on_path
+from levels.store.home import Home
+from levels.store.progress import Progress
 from tests.levels.stages import win
 from tests.released.data import DATA
 from tests.soak import soak
-from tests.tui.screens.player import player
-from tui.view._columns.cards.orders import spare_cards
-from tui.view.campaign._navigation import counted_in, next_in_track, track_ids
-from tui.view.campaign.cards import complete
-from tui.view.campaign.lesson_end import best_stars, lesson_won
+from tests.tui.app.screens.player import player
+from tui.view.board.cards.orders import spare_cards
+from tui.view.pages.campaign.cards import complete
+from tui.view.pages.campaign.lesson_end import best_stars, lesson_won
+from tui.view.pages.campaign.navigation import counted_in, next_in_track, track_ids
 
 PACK = shipped()
 WITH_CARDS = (

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.setup import Line
+from engine.language.setup import Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of

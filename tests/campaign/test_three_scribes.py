@@ -4,10 +4,10 @@ from random import Random
 
 import pytest
 
-from engine.checker.setup import Block, Line
 from engine.checker.world.state import Move
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.cards.outcome_table import outcome_table

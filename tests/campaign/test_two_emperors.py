@@ -4,13 +4,13 @@ from itertools import combinations_with_replacement, product
 
 import pytest
 
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
-from levels.cards._line_order import order_note
-from levels.cards._worlds import giveaway
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose
+from levels.cards.line_order import order_note
 from levels.cards.tricks import kept_held, tricks
+from levels.cards.worlds import giveaway
 from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of

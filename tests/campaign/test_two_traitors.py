@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from engine.checker.run.machine import machine_of
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Orders
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.run.machine import machine_of
+from engine.language.setup import Block, Orders
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.lie_form import LieForm
 from levels.cards.outcome_table import box_towards, outcome_table

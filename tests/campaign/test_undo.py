@@ -5,13 +5,13 @@ from random import Random
 
 import pytest
 
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Draft
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.soak import seeds_for, soak_except
-from tui.plain._menu import Menu
-from tui.view.boards.as_text import panel_lines
+from tui.plain.menu import Menu
 from tui.view.game_board import board_of
+from tui.view.stages.panels.as_text import panel_lines
 
 SAMPLE = (
     ("the-pedlar", 1),

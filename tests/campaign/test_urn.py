@@ -6,9 +6,9 @@ from random import Random
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Enemy, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Enemy, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
@@ -18,7 +18,7 @@ from levels.format.orders.stages import nights_of
 from levels.tasks.orders import CLAIM, StandingOrders
 from tests.levels.cards.examples import against, random_orders
 from tests.soak import exhaustive
-from tui.view.scenes.orders.picture import first_picture
+from tui.view.stages.scenes.orders.picture import first_picture
 
 FOUR, CHEAT, THREE, WORLDS = nights_of(shipped().level("the-urn"))
 WINNABLE = (FOUR, CHEAT)

@@ -2,10 +2,10 @@
 
 import pytest
 
-from levels.advice.solver import solve_within_limits
-from levels.classroom.variants import variants
+from levels.course.variants import variants
 from levels.format.campaign import shipped
-from levels.session.level_cache import LevelCache
+from levels.game.level_cache import LevelCache
+from levels.stage.advice.solver import solve_within_limits
 from levels.stage.playable import PlayableStage
 from levels.tasks.cases import Cases
 

@@ -4,16 +4,16 @@ from itertools import product
 
 import pytest
 
-from engine.checker.setup import Orders
-from levels.cards._drafts import Toggle
-from levels.cards._tally import tally
+from engine.language.setup import Orders
 from levels.cards.certify import problems_of
+from levels.cards.drafts import Toggle
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.explain.victory import victory_runs
+from levels.cards.tally import tally
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
 from levels.tasks.orders import CLAIM, StandingOrders
 from tests.campaign.test_urn import changed, letters_to
 

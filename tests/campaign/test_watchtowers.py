@@ -9,8 +9,8 @@ import pytest
 import levels
 from engine.checker.search.calm_runs import board_run
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.outcome_table import outcome_table
 from levels.cards.tricks import tricks
@@ -19,7 +19,7 @@ from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 LEVEL = shipped().level("watchtowers")
 FOG, ARCHER, ARROWS, WINTER, COMMITTEE = nights_of(LEVEL)

@@ -5,17 +5,17 @@ from itertools import permutations
 import pytest
 
 from engine.checker.search.calm_runs import board_run
-from levels.cards._attack_edits import with_lie_first
+from levels.cards.attack_edits import with_lie_first
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
 from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
-from tui.view._columns.cards.crashes import crash_of
-from tui.view._columns.cards.messages import Telling, messages_of
-from tui.view._columns.cards.world import columns_in
-from tui.view.scenes.orders.run import Run
+from tui.view.board.cards.crashes import crash_of
+from tui.view.board.cards.messages import Telling, messages_of
+from tui.view.board.cards.world import columns_in
+from tui.view.stages.scenes.orders.run import Run
 
 NIGHTS = nights_of(load(FOLDER / "07-eight-fallacies" / "who-goes-there.toml"))
 _, SAME_DAY, SECRET, QUESTION, BACK_GATE, NAMES, NAP, EXPERT = NIGHTS

@@ -4,8 +4,8 @@ from itertools import combinations, product
 
 import pytest
 
-from levels.cards._line_order import order_note
 from levels.cards.explain.diagnosis import diagnose
+from levels.cards.line_order import order_note
 from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of

@@ -4,22 +4,22 @@ from itertools import combinations, product
 
 import pytest
 
-from levels.classroom.variants import MAX_VARIANTS, variants
+from levels.course.variants import MAX_VARIANTS, variants
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_text import toml_text
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
-from levels.io.toml_text import toml_text
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.opening import open_match, replay
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.opening import open_match, replay
 from levels.stage.solution import batch_along
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from tests.levels.stages import at_stage, win
 from tests.soak import soak
+from tui.view.draw.body import RenderContext
+from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
-from tui.view.panels.body import RenderContext
-from tui.view.panels.lines import plain
 
 ID = "your-own-lies"
 LEVEL = shipped().level(ID)

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.pack import open_pack
-from levels.player_data.home import Home
-from levels.session.opening import open_match
+from levels.course.pack import open_pack
+from levels.game.opening import open_match
+from levels.store.home import Home
 from tests.docs.pages import File, save, steps, text
-from tests.levels.classroom.grading.plays import shipped, solve, win
+from tests.levels.course.grading.plays import shipped, solve, win
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("quick_course")

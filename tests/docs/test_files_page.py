@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from engine.machine import LEVEL_RULES
+from engine.model.machine import LEVEL_RULES
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
-from levels.player_data.progress import summary_from_entry
-from levels.player_data.transcript import _SHAPES, transcript_of
-from levels.session.opening import replay
+from levels.game.opening import replay
+from levels.store.home import Home
+from levels.store.progress import summary_from_entry
+from levels.store.transcript import _SHAPES, transcript_of
 from tests.docs.pages import blocks, text
-from tui.input.keymap import BY_ID
+from tui.app.input.keymap import BY_ID
 
 PAGE = "docs/reference/files.md"
 

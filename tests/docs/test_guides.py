@@ -11,20 +11,20 @@ from pathlib import Path
 import pytest
 import tomli
 
-from levels.format._tracks import extras
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.stage_tables import RUN_ROLES
 from levels.format.task_tables import task_forms
+from levels.format.tracks import extras
 from tests.docs.pages import GUIDES, ROOT, File, example_levels, save, steps, text
 from tests.paths import SECOND_PATH
 from tests.soak import soak
 from tests.tui.test_app import settled
+from tui.app.screens.base import GameScreen
 from tui.capture.screenshots import _draw_generals
 from tui.cli import launch
 from tui.cli.entry import run
-from tui.screens.base import GameScreen
-from tui.view.campaign.cards import main_path
+from tui.view.pages.campaign.cards import main_path
 
 pytestmark = pytest.mark.usefixtures("few_random_plays", "shared_answers", "short_attacks")
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from engine.checker.library import (
+from engine.language.library import (
     ARGUMENTS,
     EARLIER_SEALING,
     FIND_SEALER,
@@ -13,14 +13,14 @@ from engine.checker.library import (
     NO_ORDER,
     TYPES,
 )
-from engine.checker.parse.outline import MAX_CHARACTERS
-from engine.checker.parse.program import MAX_VARIABLES
-from engine.checker.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
-from engine.checker.run.typed_machine import TypedMachine
-from levels.page.rulings import rule
+from engine.language.parse.outline import MAX_CHARACTERS
+from engine.language.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
+from engine.language.program import MAX_VARIABLES
+from engine.language.run.typed_machine import TypedMachine
+from levels.typed.rulings import rule
 from tests.docs.pages import blocks, text
-from tests.engine.checker.language import in_the_game, parsed
-from tests.levels.page.treaty import PAGE
+from tests.engine.language.harness import in_the_game, parsed
+from tests.levels.typed.treaty import PAGE
 
 FILE = "docs/reference/protocol-language.md"
 TEXT = text(FILE)

@@ -4,20 +4,21 @@ import re
 
 import pytest
 
-from engine.checker import seals, setup
-from engine.checker._by_hand import literals, rules
-from engine.checker._simulator import schedule
-from engine.checker.parse import _portable, expressions, syntax
-from engine.checker.replay import _harassment, _requests, _run, recovery
-from engine.checker.run import counters, machine, typed_machine
+from engine.checker.by_hand import literals, rules
+from engine.checker.replay import harassment, recovery, requests
+from engine.checker.replay import run as _run
 from engine.checker.search import endless, reliable_links, verdicts
 from engine.checker.search.asynchronous import exact_search, progress
 from engine.checker.search.rounds import forgery, typed_search
-from engine.checker.world import _calm, goals, lies, moments, trace
+from engine.checker.world import calm, goals, lies, moments, trace
+from engine.language import seals, setup
+from engine.language.parse import expressions, portable, syntax
+from engine.language.run import counters, machine, typed_machine
 from engine.oracle.question import MAX_STATES
+from engine.simulator import schedule
 from levels.format.orders import setups
 from levels.format.page import reader, service
-from levels.page._judging import too_expensive as _too_expensive
+from levels.typed.judging import too_expensive as _too_expensive
 from tests.docs.pages import text
 
 
@@ -27,7 +28,7 @@ def number(cell):
 
 LIMITS = {
     "Nesting of code": 2 * syntax.MAX_DEPTH,
-    "Nesting of f-strings": _portable.MAX_F_STRING_DEPTH,
+    "Nesting of f-strings": portable.MAX_F_STRING_DEPTH,
     "Nesting of sets": seals._MAX_SET_DEPTH,
     "Characters in a string literal": syntax.MAX_SIZE,
     "Items under a seal": seals.MAX_SEALED - 1,
@@ -36,7 +37,7 @@ LIMITS = {
     "Timeouts for a service to recover": progress.MAX_TIMEOUTS * progress.PATIENCE // recovery.SERVICE_HURRY,
     "Letters after each timeout": progress.MAX_LETTERS * progress.PATIENCE,
     "Steps to finish": progress.PATIENT_STEPS,
-    "Waits to finish despite endless lies": _harassment.MAX_WAITS,
+    "Waits to finish despite endless lies": harassment.MAX_WAITS,
     "Letters in flight": reader._ROAD,
     "Letters in flight on a large page": reader._WIDE_ROAD,
     "Running timers in a service": goals.MAX_TIMERS,
@@ -50,11 +51,11 @@ LIMITS = {
     "Lies in a run with rounds": setup.ANY,
     "Different letters of a traitor": forgery._MAX_LIES,
     "States tried to collect those letters": forgery.MAX_STATES,
-    "Steps for which work must stay done": _calm.WATCHED_STEPS,
+    "Steps for which work must stay done": calm.WATCHED_STEPS,
     "Steps of the first attack": schedule.GLANCE_STEPS + schedule.TEST_STEPS,
     "Steps of the longer attack": 2 * schedule.LONGER_STEPS,
     "Clients in a run of a service": len(service.TICKETS),
-    "Clients waiting at once": _requests.MAX_WAITING,
+    "Clients waiting at once": requests.MAX_WAITING,
     "Steps before a value may grow too large": _run.LONG_RUN,
     "Least share of the planned steps": _too_expensive.MIN_SHARE,
     "States for one verdict": MAX_STATES * verdicts.STATE_FACTOR,

@@ -10,8 +10,8 @@ import pytest
 from levels.format.task_tables import task_forms
 from tests.docs.pages import GUIDES, REFERENCE, text
 from tools.reference import BLOCK, BLOCKS, files, interface, regenerated
+from tui.app.input.keymap import Scope
 from tui.cli.parser import commands
-from tui.input.keymap import Scope
 
 MARKERS = [found[2].split() for page in REFERENCE for found in BLOCK.finditer(text(page))]
 

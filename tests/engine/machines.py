@@ -3,9 +3,21 @@
 from dataclasses import dataclass
 from typing import Any
 
-from engine.events import Answer, Ask, Command, Decide, Event, Receive, RoundEnd, Send, SetTimer, Start, Timeout
-from engine.machine import Machine, Timing
-from engine.orders import ATTACK, ORDERS, RETREAT, majority
+from engine.model.events import (
+    Answer,
+    Ask,
+    Command,
+    Decide,
+    Event,
+    Receive,
+    RoundEnd,
+    Send,
+    SetTimer,
+    Start,
+    Timeout,
+)
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
 
 
 class FirstVote(Machine):

@@ -4,10 +4,10 @@ from collections import deque
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
 
-from engine.configuration import Configuration, Phase
-from engine.events import Message
-from engine.model import Model
-from engine.run import Run
+from engine.model.configuration import Configuration, Phase
+from engine.model.events import Message
+from engine.model.run import Run
+from engine.model.transitions import Model
 
 
 @dataclass(frozen=True)

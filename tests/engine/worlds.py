@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from engine.agents import Agent
-from engine.configuration import Choice, Configuration
-from engine.model import Faults, Model, Transitions
-from engine.orders import ATTACK
-from engine.play_out import play
+from engine.model.agents import Agent
+from engine.model.configuration import Choice, Configuration
+from engine.model.orders import ATTACK
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model, Transitions
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 
 
 class Told(Agent):

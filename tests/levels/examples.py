@@ -5,7 +5,7 @@ from typing import Any
 
 import tomli
 
-from engine.protocol_spec import Parameter, Protocol
+from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
 from levels.war_room.examples import FOLDER
 

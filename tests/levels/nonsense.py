@@ -9,18 +9,18 @@ import sys
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from engine.configuration import Option, Subject
-from engine.day import TimeoutAction
-from engine.machine import Machine
+from engine.model.configuration import Option, Subject
+from engine.model.day import TimeoutAction
+from engine.model.machine import Machine
+from engine.model.owner import Owner
+from engine.model.properties import Property, Verdict
 from engine.oracle.question import Explanation
-from engine.owner import Owner
-from engine.properties import Property, Verdict
 from levels import option_text, phrases
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from levels.stage import measures
-from tests.levels.player_data import test_released_plays as released
+from tests.levels.store import test_released_plays as released
 from tests.quick_wins import quick_wins
 from tests.released import test_stored_data as saved
 from tests.released.data import DATA
@@ -36,7 +36,7 @@ FIELDS = {
 }
 METHODS = ("message_text", "message_effect", "elapsed", "decision_text", "round_subtitle", "round_name")
 PARSERS = "startswith endswith removeprefix removesuffix partition rpartition split rsplit find __contains__"
-FILE_READERS = {"engine.owner", "engine.scripted_agents", "levels.session.drafts"}
+FILE_READERS = {"engine.model.owner", "engine.model.scripted_agents", "levels.game.drafts"}
 """They resolve names from files: owners, abbreviations in scripts, and labels of older releases."""
 
 GAMES = sorted((DATA["d6e8fee8"] / "games").iterdir())

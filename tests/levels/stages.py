@@ -1,12 +1,12 @@
 """Reaches the later stages of the campaign's levels."""
 
 from levels.certification.reference_play import _stage
-from levels.format._nicknames import with_nicknames
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.load import loads
-from levels.session import moves
-from levels.session.level_session import LevelSession
+from levels.format.nicknames import with_nicknames
+from levels.game import moves
+from levels.game.level_session import LevelSession
 from levels.tasks.cases import NEXT, Cases, CasesState
 
 

@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
-from engine.machine import RULES
+from engine.model.machine import RULES
 from engine.protocols import PROTOCOLS
 from levels.format.load import loads
 from levels.format.scenario import NETWORK, Scenario
-from levels.player_data.transcript import Header, Transcript
-from levels.session.move_rules import Refused
-from levels.session.opening import level_for_transcript
+from levels.game.move_rules import Refused
+from levels.game.opening import level_for_transcript
+from levels.store.transcript import Header, Transcript
 from levels.war_room import Sandbox, open_war_room, replay_war_room, setting_of_file
 from levels.war_room.opening import ID
 from tui.cli.commands.simulate import simulate

@@ -9,15 +9,15 @@ import engine.oracle.agent
 from engine.oracle.agent import Oracle
 from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session.level_session import LevelSession
-from levels.session.moves import AskVerdict, Dispatch, NextStage, from_record
+from levels.game.level_session import LevelSession
+from levels.game.moves import AskVerdict, Dispatch, NextStage, from_record
 from levels.stage.agents import MAX_AGENT_STATES, agents
 from levels.stage.playable import PlayableStage
 from levels.stage.turns import Stopped
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from levels.war_room import Sandbox, Setting, open_war_room
 from levels.war_room.opening import replay_war_room, resume_war_room
 from levels.war_room.roles import controllers_by_owner

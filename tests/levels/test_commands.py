@@ -13,10 +13,10 @@ from levels.certification.random_plays import RandomPlayout
 from levels.certification.reference_play import follow
 from levels.format import campaign
 from levels.format.load import load
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match, replay, resume
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match, replay, resume
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from tests.earlier_levels import earlier_file
 from tests.levels.stages import win
 from tui.cli.commands.check import check_paths

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from levels.advice.solver import solve
 from levels.format.load import loads
+from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from tui.cli.commands.solve import stages_of
 

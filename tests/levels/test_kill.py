@@ -17,11 +17,11 @@ from typing import Any
 import pytest
 
 from levels.format import campaign
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match, resume
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match, resume
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from tests.earlier_levels import number_claim_pack
 from tests.soak import soak
 
@@ -83,9 +83,9 @@ THREE_TENTS: list[dict[str, Any]] = [
 
 HELPER = """\
 import json, os, resource, signal, sys, traceback
-from levels.session.opening import open_match, resume
-from levels.player_data.home import Home
-from levels.player_data.recorder import Busy
+from levels.game.opening import open_match, resume
+from levels.store.home import Home
+from levels.store.recorder import Busy
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
 

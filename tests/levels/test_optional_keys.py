@@ -4,13 +4,13 @@ import pytest
 import tomli
 
 from levels.certification.reference_play import follow
-from levels.classroom.variants import variants
+from levels.course.variants import variants
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_source import source_of
+from levels.format.io.toml_text import toml_text
 from levels.format.load import level_in
-from levels.io.errors import LevelErrors
-from levels.io.toml_source import source_of
-from levels.io.toml_text import toml_text
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from tests.earlier_levels import earlier_file
 from tui.view.certification import certify
 from tui.view.ending import ending

@@ -2,10 +2,10 @@
 
 import pytest
 
-from engine.model import Faults
-from engine.run import Run
-from engine.timing.by_round import by_round
-from engine.timing.synchronous import Rounds
+from engine.model.run import Run
+from engine.model.timing.by_round import by_round
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from levels.format.campaign import shipped
 from tui.view.playback import slides_of
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from engine.protocol_spec import Parameter
+from engine.model.protocol_spec import Parameter
 from engine.protocols import PROTOCOLS
+from levels.format.io.errors import LevelErrors
 from levels.format.scenario_file import read_scenario
-from levels.io.errors import LevelErrors
 from tests.levels.examples import changed, example, least
 from tests.soak import soak, soak_except
 from tui.cli.commands.list_protocols import list_protocols

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
 from levels.stage.playable import PlayableStage
 from tests.levels import samples
 from tui.cli.commands.simulate import simulate, simulate_files

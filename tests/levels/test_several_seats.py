@@ -5,12 +5,12 @@ from typing import Any
 import pytest
 
 from engine.oracle.sure import guaranteed_count
-from levels.advice import claims
 from levels.format.load import loads
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.stage.advice import claims
 from tests.levels.samples import TWO_SEATS
-from tests.tui.view.boards.reading import cells, panel
+from tests.tui.view.stages.panels.reading import cells, panel
 from tui.view.certification import certify
 from tui.view.game_board import board_of
 

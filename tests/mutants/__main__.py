@@ -58,7 +58,7 @@ ELSEWHERE: dict[str, tuple[str, ...]] = {
     "middleware/pubsub/states": (_PUBSUB,),
     "oral/disjoint_paths": (_GRAPH,),
     "oral/eig_tree": (_ORAL, _DETAILS),
-    "oral/interactive_consistency": (_ORAL, "tests/engine/test_slides.py", _DETAILS),
+    "oral/interactive_consistency": (_ORAL, "tests/engine/model/test_slides.py", _DETAILS),
     "oral/oral_messages": (_DETAILS,),
     "oral/relaying": (_ORAL, _DETAILS),
     "_raft_properties": (f"{_TESTS}/test_raft.py",),
@@ -74,7 +74,10 @@ ELSEWHERE: dict[str, tuple[str, ...]] = {
     "signed/shared_keys": (_SIGNED,),
     "signed/signed_messages": (_SEALS,),
     "signed/traitor_moves": (_SIGNED,),
-    "two_generals/messengers": ("tests/engine/test_two_generals.py", f"{_TESTS}/test_messengers_details.py"),
+    "two_generals/messengers": (
+        "tests/engine/model/test_two_generals.py",
+        f"{_TESTS}/test_messengers_details.py",
+    ),
 }
 """Tests that do not have the name of the file they test, by its path below `engine/protocols`."""
 

@@ -23,29 +23,29 @@ from levels.cards.text.file import text_of
 from levels.cards.text.nights import writable
 from levels.cards.text.writing import file_text
 from levels.certification.reference_play import follow
-from levels.classroom.pack import open_pack
-from levels.classroom.room.room import Room
-from levels.classroom.room.saving import save
+from levels.course.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.page.page import page_of
-from levels.page._attack.dare import ruling_on
-from levels.page._attack.dare_code import dare_code
-from levels.page._attack.progress import attack_text
-from levels.page.protocol_code import puzzle_text
-from levels.player_data.backup import save_backup
-from levels.player_data.home import Home
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match
+from levels.lecture.room.room import Room
+from levels.lecture.room.saving import save
 from levels.stage.solution import batch_along
+from levels.store.backup import save_backup
+from levels.store.home import Home
+from levels.typed.attack.dare import ruling_on
+from levels.typed.attack.dare_code import dare_code
+from levels.typed.attack.progress import attack_text
+from levels.typed.protocol_code import puzzle_text
 from levels.war_room import ready_made
 from levels.war_room.cluster import moment_of
 from levels.war_room.examples import FOLDER, example
 from levels.war_room.opening import open_war_room
 from tests.campaign.plain_player import PlainPlayer, orders_command
 from tests.levels.cards.examples import SUPPER
-from tests.levels.classroom.grading.plays import win
+from tests.levels.course.grading.plays import win
 
 PACK = """\
 format = 3

@@ -32,9 +32,9 @@ def record(release: str) -> None:
     def module(*paths: str) -> ModuleType | None:
         return next((import_module(e.replace("/", ".")) for e in paths if Path(f"{e}.py").exists()), None)
 
-    keymap = module("tui/input/keymap", "tui/keymap", "tui/keys")
+    keymap = module("tui/app/input/keymap", "tui/keymap", "tui/keys")
     assert Path(keymap.__file__).is_relative_to(Path.cwd())
-    own_keys = module("tui/input/own_keys", "tui/own_keys")  # The first release accepted everything.
+    own_keys = module("tui/app/input/own_keys", "tui/own_keys")  # The first release accepted everything.
     validate = own_keys and (getattr(own_keys, "validate_bindings", None) or own_keys.checked)
 
     def accepts(bindings: dict[str, str]) -> bool:

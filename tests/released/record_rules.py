@@ -11,15 +11,15 @@ from pathlib import Path
 from runpy import run_path
 from tempfile import TemporaryDirectory
 
-from levels.classroom.homework import select_homework
-from levels.classroom.pack import open_pack
-from levels.io.errors import LevelErrors
-from levels.player_data.home import Home
-from levels.session import moves
-from levels.session.opening import open_match
+from levels.course.homework import select_homework
+from levels.course.pack import open_pack
+from levels.format.io.errors import LevelErrors
+from levels.game import moves
+from levels.game.opening import open_match
+from levels.store.home import Home
 from tui.cli.entry import run
 
-DOORBELL = run_path(str(Path(__file__).parents[1] / "levels/page/doorbell.py"))
+DOORBELL = run_path(str(Path(__file__).parents[1] / "levels/typed/doorbell.py"))
 RINGS = DOORBELL["RINGS"]
 RECORDS = '[records]\nwhen_scored = "always"\nbest = { hours = 1 }\n'
 EASY_RECORDS = RECORDS.replace("1", "9")

@@ -35,7 +35,7 @@ def find(name, *modules):
 
 def new_session(level, record):
     try:
-        kind = find("LevelSession", "levels.session.level_session")
+        kind = find("LevelSession", "levels.game.level_session")
     except LookupError:
         kind = find("Match", "levels.match")
     return kind(level, 0, "", record)
@@ -58,7 +58,7 @@ class Player:
         self._lines = self.lines()
 
     def wins(self):
-        refused = find("Refused", "levels.session.move_rules", "levels.refusals")
+        refused = find("Refused", "levels.game.move_rules", "levels.refusals")
         with suppress(find("Ended", "tui.plain.console", "tui.plain.voice")):
             find("PlainGame", "tui.plain.game")(self, self._out, refused, width=10_000).play(self.session)
         return self.session.status == "won"

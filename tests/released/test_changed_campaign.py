@@ -8,26 +8,26 @@ from pathlib import Path
 
 import pytest
 
-from levels._splits import SPLIT_FROM
-from levels.classroom.assignment import assignment_of
-from levels.classroom.grading.assigned_variants import ByKey, ByTable
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.insights import CommonLosingMove, board_of
-from levels.classroom.grading.submissions import Submission
-from levels.classroom.homework import select_homework
-from levels.classroom.pack import open_pack
 from levels.codex.entries import entries, entry_about
 from levels.codex.page import page
-from levels.format import earlier_versions
+from levels.course.assignment import assignment_of
+from levels.course.grading.homework import homework_of
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying.assigned_variants import ByKey, ByTable
+from levels.course.grading.replaying.grader import Grader
+from levels.course.grading.reports.insights import CommonLosingMove, board_of
+from levels.course.homework import select_homework
+from levels.course.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.friend_code_level import letters_text
 from levels.format.load import loads
 from levels.format.today_file import short_level, today_id
-from levels.player_data.home import Home
-from levels.session.opening import resume
-from levels.session.today import result_of
+from levels.format.upgrade import archived_levels
+from levels.format.upgrade.splits import SPLIT_FROM
+from levels.game.opening import resume
+from levels.game.today import result_of
+from levels.store.home import Home
 from tests.released.data import DATA
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
@@ -136,7 +136,7 @@ def pack(request, tmp_path):
     head = 'format = 1\nid = "week"\ntitle = "Week"\norder = ["hold-the-line", "seven-tents"]\n'
     (folder / "pack.toml").write_text(head, encoding="utf-8")
     if request.param == "copied":
-        released = earlier_versions.FOLDER / earlier_versions.file_name("hold-the-line", ORIGINAL)
+        released = archived_levels.FOLDER / archived_levels.file_name("hold-the-line", ORIGINAL)
         shutil.copy(released, folder / "hold-the-line.toml")
     return folder
 

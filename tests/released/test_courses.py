@@ -14,8 +14,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from levels.classroom.grading.platform_runs import grade_submission
-from levels.classroom.pack import open_pack
+from levels.course.grading.platforms.platform_runs import grade_submission
+from levels.course.pack import open_pack
 from levels.format.load import load
 from tui.cli.entry import run
 

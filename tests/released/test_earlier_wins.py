@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading.platform_runs import PACK, grade_submission
-from levels.classroom.pack import open_pack
-from levels.classroom.publishing import public_pack
+from levels.course.grading.platforms.platform_runs import PACK, grade_submission
+from levels.course.pack import open_pack
+from levels.course.publishing import public_pack
 from levels.format.load import loads
-from levels.page.puzzle import typed_puzzle_file
-from levels.player_data.home import Home
-from levels.session import moves
-from levels.session.opening import open_match, resume
-from tests.levels.page.doorbell import STARTER
+from levels.game import moves
+from levels.game.opening import open_match, resume
+from levels.store.home import Home
+from levels.typed.puzzle import typed_puzzle_file
+from tests.levels.typed.doorbell import STARTER
 from tests.released.data import in_every_release
 from tests.released.record_rules import CASES, ONCE, host, level_text, write_pack
 from tests.soak import soak

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.pack import open_pack
+from levels.course.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page.rulings import rule, tidied
-from levels.player_data.home import Home
-from levels.session.opening import resume
+from levels.game.opening import resume
+from levels.store.home import Home
+from levels.typed.rulings import rule, tidied
 from tests.released.data import DATA
 from tests.released.test_stored_data import marks, run
 from tests.soak import soak_except

@@ -8,11 +8,11 @@ from typing import get_args
 import pytest
 
 from tests.released.record_keys import KEYS
-from tests.tui.screens.player import player
+from tests.tui.app.screens.player import player
 from tests.tui.small_pack import PACK
-from tui.input._screen_keys import on_screen
-from tui.input.keymap import KeyBindings, Scope, scope_commands
-from tui.input.own_keys import validate_bindings
+from tui.app.input.keymap import KeyBindings, Scope, scope_commands
+from tui.app.input.own_keys import validate_bindings
+from tui.app.input.screen_keys import on_screen
 
 SCREENS = defaultdict(dict)
 """Release -> screen -> its commands."""

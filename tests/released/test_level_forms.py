@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.exchange import Exchange
-from levels.classroom.seat_tables import NotExchangeable
+from levels.course.exchange import Exchange
+from levels.course.seat_tables import NotExchangeable
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import FOLDER, RELEASED_FILE, played_version
+from levels.format.io.toml_text import toml_text
+from levels.format.upgrade.archived_levels import FOLDER, RELEASED_FILE, played_version
 from levels.format.wording import wording_of
-from levels.io.toml_text import toml_text
 
 FORMS = Path(__file__).with_name("level-forms.tsv")
 RELEASED = [tuple(line.split("\t")) for line in FORMS.read_text(encoding="utf-8").splitlines()]

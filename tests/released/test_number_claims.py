@@ -4,15 +4,15 @@ import json
 
 import pytest
 
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.submissions import Submission
+from levels.course.grading.homework import homework_of
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying.grader import Grader
 from levels.format.campaign import shipped
-from levels.player_data.transcript import Header
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.play import play_record
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.play import play_record
+from levels.store.transcript import Header
 
 FOURTH = "the-fourth-general"
 NOT_CLAIMED = "You have not claimed anything"

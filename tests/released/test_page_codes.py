@@ -9,20 +9,20 @@ from unittest.mock import Mock
 import pytest
 
 from engine.checker.search.calm_runs import board_run
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
 from levels.cards import par
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.friend_code import FriendCodeError, OrdersCode
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
-from levels.io.errors import LevelErrors
-from levels.page import puzzle
-from levels.page.protocol_code import puzzle_text
-from levels.session.fooled import open_sent
+from levels.game.fooled import open_sent
+from levels.typed import puzzle
+from levels.typed.protocol_code import puzzle_text
 
 LEVEL = shipped().level("first-page")
 STARTER = page_of(LEVEL).file.page.starter

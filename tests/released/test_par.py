@@ -4,21 +4,21 @@ from dataclasses import replace
 
 import pytest
 
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import Homework, homework_of
-from levels.classroom.grading.submissions import Submission
-from levels.classroom.homework import select_homework
-from levels.classroom.pack import open_pack
+from levels.course.grading.homework import Homework, homework_of
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying.grader import Grader
+from levels.course.homework import select_homework
+from levels.course.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page._judging.par import par_of
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session.moves import Dispatch, Write
-from levels.session.opening import open_match, replay
-from tests.levels.classroom.grading.test_searches import tried
-from tests.levels.classroom.grading.tries import submission
-from tests.levels.page.samples import text_of
+from levels.game.moves import Dispatch, Write
+from levels.game.opening import open_match, replay
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
+from levels.typed.judging.par import par_of
+from tests.levels.course.grading.test_searches import tried
+from tests.levels.course.grading.tries import submission
+from tests.levels.typed.samples import text_of
 from tests.quick_wins import quick_wins
 from tests.released.data import DATA
 

@@ -9,22 +9,22 @@ import json
 
 import pytest
 
-from levels.classroom.assignment import assigned_level, assignment_of
-from levels.classroom.assignment_folder import as_assigned
-from levels.classroom.grading.assigned_variants import ByKey
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.submissions import Submission
-from levels.classroom.pack import digest_of, open_pack
-from levels.classroom.variants import variants
+from levels.course.assignment import assigned_level, assignment_of
+from levels.course.assignment_folder import as_assigned
+from levels.course.grading.homework import homework_of
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying.assigned_variants import ByKey
+from levels.course.grading.replaying.grader import Grader
+from levels.course.pack import digest_of, open_pack
+from levels.course.variants import variants
 from levels.format import campaign
 from levels.format.campaign import Chapter, Pack, shipped
-from levels.format.earlier_versions import FOLDER, played_version, released_versions
-from levels.io.text_file import TextFile
-from levels.io.toml_text import toml_text
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcripts
-from levels.session.opening import replay, resume
+from levels.format.io.text_file import TextFile
+from levels.format.io.toml_text import toml_text
+from levels.format.upgrade.archived_levels import FOLDER, played_version, released_versions
+from levels.game.opening import replay, resume
+from levels.store.home import Home
+from levels.store.transcript import read_transcripts
 from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak_except

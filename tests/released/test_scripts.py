@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import pytest
 
-from levels.player_data.home import Home
+from levels.store.home import Home
 from strategikon import moves, play, shipped, start
 from tests.released.data import DATA
 from tests.soak import exhaustive, soak

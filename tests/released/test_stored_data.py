@@ -11,29 +11,29 @@ import pytest
 
 from levels.cards.text.check import check
 from levels.cards.text.file import read_text
-from levels.classroom.grading.assigned_variants import read_table
-from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.platform_runs import grade_submission
-from levels.classroom.pack import open_pack, read_assignment
-from levels.classroom.room.saving import restore
+from levels.course.grading.homework import homework_of
+from levels.course.grading.platforms.platform_runs import grade_submission
+from levels.course.grading.replaying.assigned_variants import read_table
+from levels.course.pack import open_pack, read_assignment
 from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.page.page import page_of
-from levels.page.protocol_code import puzzle_text
-from levels.page.rulings import rule, tidied, without_comments
-from levels.page.saved_tries import saved_ruling, saved_tries
-from levels.player_data.backup import load_backup
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session.opening import replay, resume
+from levels.game.opening import replay, resume
+from levels.lecture.room.saving import restore
+from levels.store.backup import load_backup
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
+from levels.typed.protocol_code import puzzle_text
+from levels.typed.rulings import rule, tidied, without_comments
+from levels.typed.saved_tries import saved_ruling, saved_tries
 from levels.war_room.opening import replay_war_room
-from tests.levels.classroom.samples import ACCEPT_SOLUTIONS
+from tests.levels.course.samples import ACCEPT_SOLUTIONS
 from tests.quick_wins import quick_wins
 from tests.released.data import DATA, in_every_release
 from tests.released.record import COURSE, PAGE_COURSE, outcome
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
-from tui.view.page.results import saved_texts
+from tui.view.debugger.results import saved_texts
 
 pytestmark = pytest.mark.usefixtures("quick_course")
 

@@ -1,9 +1,9 @@
 """Campaign levels as an earlier release shipped them."""
 
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import played_version
 from levels.format.level import Level
-from levels.player_data.transcript import read_transcript
+from levels.format.upgrade.archived_levels import played_version
+from levels.store.transcript import read_transcript
 from tests.released.data import DATA
 
 

@@ -16,9 +16,9 @@ from unittest.mock import patch
 from textual._compositor import Compositor
 
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from tests.tui.screens.player import keys, player
-from tui.screens.generals.play import PlayScreen
+from levels.game.level_session import LevelSession
+from tests.tui.app.screens.player import keys, player
+from tui.app.screens.generals.play import PlayScreen
 
 KEYS_PER_GAME = 36
 HABITS = (

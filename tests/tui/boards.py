@@ -3,11 +3,11 @@
 from functools import cache
 
 from levels.format.campaign import shipped
+from levels.format.io.toml_text import toml_text
 from levels.format.load import loads
-from levels.io.toml_text import toml_text
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft, Move, NextStage, SkipPrediction
-from tui.view.board import Board
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Draft, Move, NextStage, SkipPrediction
+from tui.view.board.model import Board
 from tui.view.game_board import board_of
 
 NEXT_STAGE = (Dispatch(), NextStage(), SkipPrediction())

@@ -13,8 +13,8 @@ from textual.css.stylesheet import Stylesheet
 from textual.pilot import Pilot
 from textual.widget import Widget
 
-from engine.checker.search.driver import _Driver
-from levels.player_data.home import Home
+from engine.judge.driver import _Driver
+from levels.store.home import Home
 from tests.quick_wins import quick_wins
 from tests.tui import ui_thread
 from tests.tui.small_pack import PACK
@@ -112,13 +112,13 @@ def unpainted(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def no_campaign(monkeypatch: pytest.MonkeyPatch) -> None:
     """Start on a blank screen, for tests that at once show one of their own."""
-    monkeypatch.delattr("tui.app.StrategikonApp.get_default_screen")
+    monkeypatch.delattr("tui.app.main.StrategikonApp.get_default_screen")
 
 
 @pytest.fixture
 def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make `Pilot.press` wait for each key's move. Textual guesses from CPU use, which fails under load."""
-    from tests.tui.screens.player import Player
+    from tests.tui.app.screens.player import Player
 
     async def press(pilot: Any, *keys: str) -> None:
         player = Player(pilot.app, pilot)
@@ -131,7 +131,7 @@ def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def quick_pages(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Judge pages by a short attack, without a proof in the background. `tests/campaign` does the rest."""
-    monkeypatch.setattr("tui.screens.pages._editor.proof.awaits_proof", lambda win: False)
+    monkeypatch.setattr("tui.app.screens.pages.editor.proof.awaits_proof", lambda win: False)
     with quick_wins():
         yield
 
@@ -148,7 +148,7 @@ def first_failure(monkeypatch: pytest.MonkeyPatch) -> None:
 
     for name in ("_prove_what_is_tested", "_attack_for_longer", "_check_edge_cases"):
         monkeypatch.setattr(_Driver, name, unless_failed(getattr(_Driver, name)))
-    monkeypatch.setattr("levels.page.rulings._searched", _FIRST_FAILURES)
+    monkeypatch.setattr("levels.typed.rulings._searched", _FIRST_FAILURES)
 
 
 @pytest.fixture(scope="package")
@@ -161,7 +161,7 @@ def _watched_oracle() -> Iterator[list[str]]:
 def ui_thread_calls(_watched_oracle: list[str], monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
     """Fail any test in which the app plays a move or runs the oracle on the UI thread."""
     # On a busy machine an ordinary move must not count as a slow one.
-    monkeypatch.setattr("tui.screens.worker.HOLD_SECONDS", 10.0)
+    monkeypatch.setattr("tui.app.screens.worker.HOLD_SECONDS", 10.0)
     _watched_oracle.clear()
     yield _watched_oracle
     assert not _watched_oracle, f"Called on the UI thread: {_watched_oracle[0]}"
@@ -170,7 +170,7 @@ def ui_thread_calls(_watched_oracle: list[str], monkeypatch: pytest.MonkeyPatch)
 @pytest.fixture
 def small_app(tmp_path: Path) -> Callable[..., Any]:
     """An app with three levels: `small_app(start="lies", ...)`."""
-    from tui.app import StrategikonApp
+    from tui.app.main import StrategikonApp
 
     def make(**given: Any) -> StrategikonApp:
         app = StrategikonApp(**{"home": Home(tmp_path), "pack": PACK, "lesson": PACK.ids, **given})
@@ -183,4 +183,4 @@ def small_app(tmp_path: Path) -> Callable[..., Any]:
 @pytest.fixture
 def ring(monkeypatch: pytest.MonkeyPatch) -> None:
     """Show small armies on the ring, with its drawer, like those that are too large for columns."""
-    monkeypatch.setattr("tui.view._columns.generals.build._LARGEST_ARMY", 0)
+    monkeypatch.setattr("tui.view.board.generals.build._LARGEST_ARMY", 0)

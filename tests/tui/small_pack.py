@@ -1,9 +1,9 @@
 """Three real levels for tests of the screens: a gate, three notes of which one lie wins, and a decision."""
 
 from levels.format.campaign import Chapter, Pack, shipped
-from levels.io.text_file import TextFile
-from levels.player_data.home import Home
-from levels.session.opening import open_match
+from levels.format.io.text_file import TextFile
+from levels.game.opening import open_match
+from levels.store.home import Home
 
 LIES = """
 format = 1

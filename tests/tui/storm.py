@@ -16,18 +16,18 @@ from textual.geometry import Size
 from engine.protocols import PROTOCOLS
 from levels.format import campaign
 from levels.format.level import Level
-from levels.player_data.home import Home
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match
-from levels.session.recorded_play import RecordedLevel
-from levels.session.session import Session
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match
+from levels.game.recorded_play import RecordedLevel
+from levels.game.session import Session
+from levels.store.home import Home
 from levels.war_room import example, open_war_room
-from tests.tui.screens.player import SMALL, Player, PlayScreen
-from tui.app import StrategikonApp
-from tui.look.theme import NIGHT
+from tests.tui.app.screens.player import SMALL, Player, PlayScreen
+from tui.app.look.theme import NIGHT
+from tui.app.main import StrategikonApp
 from tui.view.game_board import board_of
-from tui.view.hall.show import show_for
+from tui.view.pages.hall.show import show_for
 
 SIZES = ((40, 10), (59, 24), (80, 19), (60, 20), (80, 24), (120, 36))
 """On both sides of the least size that shows a board."""

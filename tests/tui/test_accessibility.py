@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 
-from levels.player_data.home import Home
+from levels.store.home import Home
 from tests.soak import soak
-from tests.tui.screens.player import player
-from tui.screens.confirm import Confirm
-from tui.screens.hall.present import PresentScreen
+from tests.tui.app.screens.player import player
+from tui.app.screens.confirm import Confirm
+from tui.app.screens.hall.present import PresentScreen
 
 
 @pytest.mark.soak

@@ -7,23 +7,23 @@ from typing import Any
 import pytest
 
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
-from tests.tui.screens.player import Player
+from levels.store.home import Home
+from tests.tui.app.screens.player import Player
 from tests.tui.small_pack import PACK, leave_unfinished
-from tui.app import StrategikonApp
+from tui.app.input.keymap import BY_ID
+from tui.app.main import StrategikonApp
+from tui.app.screens.campaign.command_palette import Commands, Palette
+from tui.app.screens.campaign.screen import CampaignScreen
+from tui.app.screens.dialogs import Argue
+from tui.app.screens.generals.briefing import BriefingScreen
+from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.help import HelpScreen, help_lines
+from tui.app.screens.too_small import SmallScreen
+from tui.app.widgets.board import BoardView
+from tui.app.widgets.choice_list import Choices
+from tui.app.widgets.clickable_footer import KeyLine
+from tui.app.widgets.status import StatusLine
 from tui.capture.screenshots import MemoryHome
-from tui.input.keymap import BY_ID
-from tui.screens.campaign.command_palette import Commands, Palette
-from tui.screens.campaign.screen import CampaignScreen
-from tui.screens.dialogs import Argue
-from tui.screens.generals.briefing import BriefingScreen
-from tui.screens.generals.play import PlayScreen
-from tui.screens.help import HelpScreen, help_lines
-from tui.screens.too_small import SmallScreen
-from tui.widgets.board import BoardView
-from tui.widgets.choice_list import Choices
-from tui.widgets.clickable_footer import KeyLine
-from tui.widgets.status import StatusLine
 
 Make = Callable[..., StrategikonApp]
 SMALL, LARGE = (80, 24), (120, 36)

@@ -8,16 +8,16 @@ import pytest
 from textual import events
 from textual.screen import ModalScreen
 
-import tui.screens.campaign.command_palette
-import tui.screens.generals.play
-import tui.screens.war_room.screen
+import tui.app.screens.campaign.command_palette
+import tui.app.screens.generals.play
+import tui.app.screens.war_room.screen
 from tests.soak import soak
-from tests.tui.screens.player import Player, PlayScreen, SmallScreen, keys, player
-from tests.tui.screens.reference_keys import win_stage
-from tui.screens.campaign.command_palette import Palette
-from tui.screens.dialogs import Find
-from tui.screens.war_room.screen import WarRoomScreen
-from tui.screens.window import ClosesOnce, Dialog
+from tests.tui.app.screens.player import Player, PlayScreen, SmallScreen, keys, player
+from tests.tui.app.screens.reference_keys import win_stage
+from tui.app.screens.campaign.command_palette import Palette
+from tui.app.screens.dialogs import Find
+from tui.app.screens.war_room.screen import WarRoomScreen
+from tui.app.screens.window import ClosesOnce, Dialog
 
 pytestmark = pytest.mark.usefixtures("unpainted")
 
@@ -91,7 +91,12 @@ def below(kind: type) -> Iterator[type]:
 
 def test_every_dialog_dismisses_only_itself() -> None:
     windows = {kind for kind in below(ModalScreen) if kind.__module__.startswith("tui.")}
-    assert {Find, Palette, tui.screens.war_room.screen.Write, tui.screens.generals.play.Argue} <= windows
+    assert {
+        Find,
+        Palette,
+        tui.app.screens.war_room.screen.Write,
+        tui.app.screens.generals.play.Argue,
+    } <= windows
     assert [kind for kind in windows if kind.dismiss not in (ClosesOnce.dismiss, Dialog.dismiss)] == []
 
 

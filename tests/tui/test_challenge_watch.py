@@ -10,20 +10,20 @@ import pytest
 
 from engine.challenge.catalog import CHALLENGES
 from engine.challenge.search import search
-from levels.classroom.challenge.child import Child
-from levels.classroom.challenge.report import Result
-from levels.classroom.challenge.runner import check
-from levels.classroom.challenge.statement import starter
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
+from levels.lab.child import Child
+from levels.lab.report import Result
+from levels.lab.runner import check
+from levels.lab.statement import starter
+from levels.store.home import Home
 from tests.tui.pseudo_terminal import PseudoTerminal
-from tui.apps.challenge import ChallengeApp
-from tui.apps.challenge_watcher import Watcher
+from tui.app.modes.challenge import ChallengeApp
+from tui.app.modes.challenge_watcher import Watcher
+from tui.app.widgets.status import StatusLine
 from tui.cli.entry import run
 from tui.view.challenge_slides import result_slides
-from tui.view.panels.body import RenderContext
-from tui.view.scenes.film import Animation
-from tui.widgets.status import StatusLine
+from tui.view.draw.body import RenderContext
+from tui.view.stages.scenes.film import Animation
 
 FOUR = CHALLENGES["four-generals"]
 MAJORITY = """
@@ -60,7 +60,7 @@ def save(text, poll, file="general.py"):
 @pytest.fixture
 def app(tmp_path, monkeypatch, unpainted):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("tui.apps.challenge.POLL_SECONDS", 1e6)
+    monkeypatch.setattr("tui.app.modes.challenge.POLL_SECONDS", 1e6)
     return ChallengeApp(Watcher(FOUR, ["general.py"], check), home=Home(tmp_path / "home"), pack=shipped())
 
 
@@ -131,7 +131,7 @@ async def test_saving_and_leaving_kill_a_running_program(app, monkeypatch):
         started.put(child._process)
         return child
 
-    monkeypatch.setattr("levels.classroom.challenge.runner.Child", start)
+    monkeypatch.setattr("levels.lab.runner.Child", start)
     stuck = "import threading; threading.Event().wait()"
     Path("general.py").write_text(stuck, encoding="utf-8")
     async with app.run_test() as pilot:
@@ -181,7 +181,7 @@ def test_repeated_hangups_leave_no_child(tmp_path):
     )
     again = """
 import signal
-from tui.apps.challenge_watcher import Watcher
+from tui.app.modes.challenge_watcher import Watcher
 close = Watcher.close
 Watcher.close = lambda self: (signal.raise_signal(signal.SIGHUP), close(self))
 """

@@ -193,7 +193,7 @@ def test_a_tilde_in_an_option_is_the_home_folder(
     [("codex two generals", "Two Generals"), ("exam --seed 17", "Exam"), ("today", "22 December 2026")],
 )
 def test_a_command_opens_what_it_names(line: str, expected: str, tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.setattr("levels.session.today.today", lambda: date(2026, 12, 22))
+    monkeypatch.setattr("levels.game.today.today", lambda: date(2026, 12, 22))
     done = strategikon(*line.split(), home=tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
     assert expected.lower() in done.stdout.lower()

@@ -11,9 +11,9 @@ ROOT = Path(__file__).parents[2]
 BEGIN = """
 import asyncio, sys
 from levels.format import campaign as packs
-from levels.player_data.home import Home
-from tui.app import StrategikonApp
-from tui.screens.campaign.screen import CampaignScreen
+from levels.store.home import Home
+from tui.app.main import StrategikonApp
+from tui.app.screens.campaign.screen import CampaignScreen
 
 async def begin():
     app = StrategikonApp(home=Home.default(), pack=packs.shipped(), lesson=packs.FIRST_LESSON)
@@ -25,19 +25,19 @@ async def begin():
 
 NEEDED = {
     "levels.format.load",
-    "levels.session.opening",
-    "tui.screens.generals.play",
-    "tui.screens.generals.briefing",
+    "levels.game.opening",
+    "tui.app.screens.generals.play",
+    "tui.app.screens.generals.briefing",
 }
 """What the first level needs, and the map does not."""
 
 HEAVY = NEEDED | {
     "click",
-    "tui.view.board",
+    "tui.view.board.model",
     "levels.format.level",
-    "levels.session.level_session",
+    "levels.game.level_session",
     "pydantic",
-    "tui.widgets.panel",
+    "tui.app.widgets.panel",
 }
 
 
@@ -65,7 +65,7 @@ def looked(app):
     drawn.append([each for each in sys.modules if each.startswith("engine.")])
 preload, StrategikonApp.preload = StrategikonApp.preload, looked
 asyncio.run(begin())
-assert drawn == [True, [], ["engine._nicknames"]], drawn
+assert drawn == [True, [], ["engine.model.nicknames"]], drawn
 StrategikonApp.preload = preload
 asyncio.run(begin())
 missing = {NEEDED} - set(sys.modules)

@@ -7,15 +7,15 @@ from textual.binding import Binding
 
 from levels.certification.reference_play import _stage
 from levels.format.campaign import shipped
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from tests.levels.page.ids import PAGES
-from tui.input.keymap import BY_ID, LETTERS, KeyBindings, scope_commands, shown
-from tui.input.own_keys import validate_bindings
-from tui.screens.generals._keys.board_keys import REPLAY_COMMANDS
-from tui.screens.pages.dialogs import Victory
-from tui.view.campaign.cards import main_path
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from tests.levels.typed.ids import PAGES
+from tui.app.input.keymap import BY_ID, LETTERS, KeyBindings, scope_commands, shown
+from tui.app.input.own_keys import validate_bindings
+from tui.app.screens.generals.keys.board_keys import REPLAY_COMMANDS
+from tui.app.screens.pages.dialogs import Victory
 from tui.view.game_board import board_of
+from tui.view.pages.campaign.cards import main_path
 
 SYNONYMS = {
     "capture the letter": {"letter: capture", "letter: capture all", "remove", "attack-lose", "drop"},

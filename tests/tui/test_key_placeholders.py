@@ -10,20 +10,20 @@ import pytest
 
 from levels.format import campaign
 from levels.format.load import load
+from levels.game import opening
 from levels.key_text import DEFAULT_KEYS, KeyText, fill_keys, template, without_keys
-from levels.player_data.home import Home
-from levels.session import opening
+from levels.store.home import Home
 from tests.earlier_levels import earlier_level
 from tests.soak import soak
 from tests.sources import nodes_of
-from tests.tui.screens.player import Player
-from tui.app import StrategikonApp
-from tui.input.keymap import KeyBindings
-from tui.plain._words import without_pointing
+from tests.tui.app.screens.player import Player
+from tui.app.input.keymap import KeyBindings
+from tui.app.main import StrategikonApp
 from tui.plain.console import Ended
 from tui.plain.game import PlainGame
+from tui.plain.words import without_pointing
 from tui.view.game_board import board_of
-from tui.view.hall.pages import paragraphs
+from tui.view.pages.hall.pages import paragraphs
 
 ROOT = Path(__file__).parents[2]
 HARD_CODED = re.compile(

@@ -4,11 +4,21 @@ from collections import Counter
 
 import pytest
 
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from tests.tui.small_pack import PACK
-from tui.input.keymap import BY_ID, COMMANDS, LETTERS, KeyBindings, Scope, bindings, fit, scope_commands, shown
-from tui.input.own_keys import validate_bindings
-from tui.view.board import KeyAction
+from tui.app.input.keymap import (
+    BY_ID,
+    COMMANDS,
+    LETTERS,
+    KeyBindings,
+    Scope,
+    bindings,
+    fit,
+    scope_commands,
+    shown,
+)
+from tui.app.input.own_keys import validate_bindings
+from tui.view.board.model import KeyAction
 from tui.view.game_board import board_of
 
 SCOPES: tuple[Scope, ...] = ("campaign", "briefing", "play", "debrief")

@@ -9,12 +9,12 @@ import pytest
 
 import levels
 from benchmarks.long_games import GAMES, play_on_screen, play_plain
-from levels.session.position import Position
+from levels.game.position import Position
 from tests.soak import soak
 
 BY_NAME = {game.name: game for game in GAMES}
 ROOT = Path(levels.__file__).parents[1]
-FOLDERS = tuple(str(ROOT / each) for each in ("levels/stage", "levels/session", "levels/war_room", "tui/plain"))
+FOLDERS = tuple(str(ROOT / each) for each in ("levels/stage", "levels/game", "levels/war_room", "tui/plain"))
 """The code that can see the undo history."""
 EARLY, WINDOW = 5, 3
 

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from tests.tui.screens.player import player
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from tests.tui.app.screens.player import player
 from tui.plain import Ended, PlainGame
-from tui.view.boards import optional
+from tui.view.stages.panels import optional
 
 
 @pytest.fixture(autouse=True)

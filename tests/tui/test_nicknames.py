@@ -7,28 +7,28 @@ from random import Random
 
 import pytest
 
-from engine.checker.run.interpreter import fill
-from levels.classroom.exchange import Exchange
-from levels.format._nicknames import with_names, with_nicknames
+from engine.language.run.interpreter import fill
+from levels.course.exchange import Exchange
 from levels.format.campaign import FOLDER, shipped
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_text import toml_text
 from levels.format.load import load, loads
+from levels.format.nicknames import with_names, with_nicknames
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
-from levels.io.toml_text import toml_text
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.war_room._free_play import CAESAR, LOYAL, Dials
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.war_room.free_play import CAESAR, LOYAL, Dials
 from levels.war_room.session import Sandbox
 from tests.soak import soak_except
 from tests.tui.readable.moments import steps
 from tests.tui.snapshots.states import solved
+from tui.app.screens.campaign.overview import Overview
 from tui.capture.screenshots import studio
-from tui.screens.campaign.overview import Overview
+from tui.view.draw.body import RenderContext
+from tui.view.draw.glyphs import UNICODE, Glyphs
+from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
-from tui.view.panels.body import RenderContext
-from tui.view.panels.glyphs import UNICODE, Glyphs
-from tui.view.panels.lines import plain
 
 RELEASED = ("three-worlds", "own-medicine", "the-forgery", "borrowed-seals", "ask-them-twice")
 NICKNAMED = (*RELEASED, "third-round", "seventh-general")

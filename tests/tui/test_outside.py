@@ -7,17 +7,17 @@ from typing import Any
 import pytest
 from textual.widgets import Input, Static
 
-from levels.player_data.home import Home
-from levels.session import moves, opening
-from levels.session.move_rules import Refused
-from levels.session.play import play
+from levels.game import moves, opening
+from levels.game.move_rules import Refused
+from levels.game.play import play
+from levels.store.home import Home
 from tests.tui.small_pack import PACK, leave_unfinished
 from tests.tui.test_app import SMALL, match_of, settled, status
-from tui.app import StrategikonApp
+from tui.app.main import StrategikonApp
+from tui.app.screens.campaign.screen import CampaignScreen
+from tui.app.screens.dialogs import Argue
+from tui.app.screens.generals.briefing import BriefingScreen
 from tui.capture.screenshots import MemoryHome
-from tui.screens.campaign.screen import CampaignScreen
-from tui.screens.dialogs import Argue
-from tui.screens.generals.briefing import BriefingScreen
 
 Make = Callable[..., StrategikonApp]
 FULL = "This game is not being saved: the disk is full."
@@ -46,7 +46,7 @@ async def test_claim_accepts_only_digits_and_asks_again_if_rejected(
             raise Refused("That is no answer.")
         return play(session.step.position, move, limits)
 
-    monkeypatch.setattr("levels.session.session.Session.compute_step", refuse)
+    monkeypatch.setattr("levels.game.session.Session.compute_step", refuse)
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
         await pilot.press("enter", "i")

@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from levels.format import campaign
-from levels.player_data.home import Home
-from levels.session.moves import Dispatch, Draft, NextStage
-from levels.session.opening import open_match
+from levels.game.moves import Dispatch, Draft, NextStage
+from levels.game.opening import open_match
+from levels.store.home import Home
 from tui.cli.entry import run
 
 LINE = re.compile(r"\x1b\[(\d+);1H([^\x1b]*(?:\x1b\[[\d;]*m[^\x1b]*)*)")

@@ -9,8 +9,8 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.format import campaign
-from levels.player_data.home import Home
-from levels.session.opening import open_match
+from levels.game.opening import open_match
+from levels.store.home import Home
 from tui.capture.screenshots import MemoryHome, _record_opening, studio
 from tui.cli.entry import run
 

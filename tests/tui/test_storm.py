@@ -10,7 +10,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from tests.soak import times_scale
-from tests.tui.screens.player import player
+from tests.tui.app.screens.player import player
 from tests.tui.storm import Storm
 
 pytestmark = pytest.mark.usefixtures("unpainted", "quick_pages", "shared_verdicts")

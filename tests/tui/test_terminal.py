@@ -11,16 +11,16 @@ from textual import events
 from textual.geometry import Size
 
 from levels.format import campaign as packs
-from levels.player_data.home import Home
+from levels.store.home import Home
 from tests.tui.pseudo_terminal import PseudoTerminal
-from tui.app import StrategikonApp
-from tui.input.terminal import set_escape_delay
-from tui.screens.base import GameScreen
+from tui.app.input.terminal import set_escape_delay
+from tui.app.main import StrategikonApp
+from tui.app.screens.base import GameScreen
 
 pytest.importorskip("termios", reason="Windows has no pseudo terminals, and another driver")
 
 from tests.soak import soak
-from tui.input.driver import Output, TerminalParser
+from tui.app.input.driver import Output, TerminalParser
 
 READY = "quit"
 """In the last line of the campaign screen."""
@@ -111,7 +111,7 @@ def test_closed_terminal_ends_the_game_even_if_sighup_is_ignored(tmp_path):
 
 @pytest.mark.soak
 def test_over_ssh_a_key_may_arrive_in_two_parts(tmp_path):
-    patient = "import tui.input.terminal; tui.input.terminal.SSH_ESCAPE_DELAY = '10000'"
+    patient = "import tui.app.input.terminal; tui.app.input.terminal.SSH_ESCAPE_DELAY = '10000'"
     with PseudoTerminal(tmp_path, before=patient, SSH_TTY="/dev/pts/1") as terminal:
         terminal.shows(READY)
         terminal.press(b"\x1b")
@@ -176,7 +176,7 @@ def test_late_terminal_reply_may_arrive_in_two_parts(answer):
 
 def test_escape_timeout_applies_only_once(monkeypatch):
     now = 100.0
-    monkeypatch.setattr("tui.input.driver.monotonic", lambda: now)
+    monkeypatch.setattr("tui.app.input.driver.monotonic", lambda: now)
     parser = TerminalParser()
     assert [*parser.feed("\x1b"), *parser.tick()] == []
     now += 1

@@ -8,16 +8,16 @@ from typing import Any
 import pytest
 
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
-from levels.session.session import Session
+from levels.game.session import Session
+from levels.store.home import Home
 from tests.tui.test_app import SMALL, settled, status
-from tui.apps.watch import MAX_MISSING_POLLS, WatchingApp
+from tui.app.modes.watch import MAX_MISSING_POLLS, WatchingApp
+from tui.app.screens.campaign.screen import CampaignScreen
+from tui.app.screens.file_errors import FileErrors
+from tui.app.screens.generals.briefing import BriefingScreen
+from tui.app.screens.generals.play import PlayScreen
 from tui.cli.commands.new_level import TEMPLATE
 from tui.cli.entry import run
-from tui.screens.campaign.screen import CampaignScreen
-from tui.screens.file_errors import FileErrors
-from tui.screens.generals.briefing import BriefingScreen
-from tui.screens.generals.play import PlayScreen
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
@@ -30,7 +30,7 @@ SCENARIO = LEVEL[LEVEL.index("[scenario]") : LEVEL.index("[player]")]
 def watch(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[str], WatchingApp]:
     """An app that watches mine.toml with this content. It looks only when a test tells it to."""
     monkeypatch.setattr(WatchingApp, "check", lambda _: None)
-    monkeypatch.setattr("tui.apps.watch.POLL_SECONDS", 1e6)
+    monkeypatch.setattr("tui.app.modes.watch.POLL_SECONDS", 1e6)
 
     def make(text: str) -> WatchingApp:
         file = tmp_path / "mine.toml"
@@ -128,7 +128,7 @@ async def test_unchanged_file_is_not_reloaded(
     async with app.run_test(size=SMALL) as pilot:
         await looked(app, pilot, MAX_MISSING_POLLS + 2)
         with monkeypatch.context() as patch:
-            patch.setattr("tui.apps.watch.read_bytes", lambda *_: pytest.fail("it was read"))
+            patch.setattr("tui.app.modes.watch.read_bytes", lambda *_: pytest.fail("it was read"))
             await looked(app, pilot, 3)
         await saved(app, pilot, LEVEL.replace("What the player needs", "All that he needs"))
         assert isinstance(app.screen, PlayScreen)

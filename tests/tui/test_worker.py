@@ -8,11 +8,11 @@ import pytest
 from textual import events
 from textual.app import App
 
-from levels.session.session import Session
-from tests.tui.screens.generals.test_oracle import quick, until
-from tests.tui.screens.player import PlayScreen, player
+from levels.game.session import Session
+from tests.tui.app.screens.generals.test_oracle import quick, until
+from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.small_pack import PACK
-from tui.screens import worker
+from tui.app.screens import worker
 
 pytestmark = pytest.mark.usefixtures("unpainted")
 

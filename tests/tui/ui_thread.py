@@ -12,8 +12,8 @@ import pytest
 
 from engine.oracle.ask import ask
 from engine.oracle.question import SearchLimits
-from levels.advice.solver import solve
-from levels.session.play import play
+from levels.game.play import play
+from levels.stage.advice.solver import solve
 
 LAYERS = ("engine.", "levels.", "tui.")
 LOOPS = {"textual.message_pump", "textual.timer"}

@@ -7,11 +7,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields
 from typing import Any
 
-from engine.grammar import upper
-from engine.protocol_spec import Parameter, Protocol
+from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
-from levels.classroom.pack import PackTables
-from levels.format._plugins import plugins
+from engine.util.grammar import upper
+from levels.course.pack import PackTables
 from levels.format.clock_table import ClockTable
 from levels.format.field_types import Table
 from levels.format.json_schema import parameter_schema
@@ -20,9 +19,10 @@ from levels.format.network import KNOBS
 from levels.format.orders.tables import OrdersFile
 from levels.format.page.tables import PageFile
 from levels.format.parameter_values import MAX_ROWS
+from levels.format.plugins import plugins
 from levels.format.scenario_file import read_scenario
 from levels.format.task_tables import task_forms
-from levels.session.moves import Move
+from levels.game.moves import Move
 from levels.war_room.bugs import BUGS
 from tools.reference.markdown import grid, names, paragraphs
 from tools.reference.source import ROOT, summary

@@ -7,8 +7,8 @@ import click
 
 from levels.key_text import DEFAULT_KEYS
 from tools.reference.markdown import grid, names, paragraphs, unwrapped
+from tui.app.input.keymap import COMMANDS, Scope, shown
 from tui.cli import parser
-from tui.input.keymap import COMMANDS, Scope, shown
 
 SCREENS: dict[Scope, str] = {
     "everywhere": "Everywhere",

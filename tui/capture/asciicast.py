@@ -13,12 +13,12 @@ from pathlib import Path
 from rich.console import Console
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.player_data.outputs import Outputs
-from levels.session.moves import AskVerdictAt
-from levels.session.recorded_play import RecordedPlay
+from levels.game.moves import AskVerdictAt
+from levels.game.recorded_play import RecordedPlay
+from levels.store.outputs import Outputs
+from tui.app.screens.generals.replay import AUTOPLAY_SECONDS, ReplayScreen
 from tui.capture.screenshots import SIZE, Studio, studio
-from tui.screens.generals.replay import AUTOPLAY_SECONDS, ReplayScreen
-from tui.view.campaign.cards import chapter_name
+from tui.view.pages.campaign.cards import chapter_name
 
 CLEAR = "\x1b[?25l\x1b[2J"
 """Hides the cursor and clears the screen."""

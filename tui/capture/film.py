@@ -9,14 +9,14 @@ from rich.console import Console
 from rich.text import Text
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.page.live import Film
-from tui.capture._animated_svg import animated_svg
+from levels.typed.live import Film
+from tui.app.look.theme import NIGHT, Ink, palette
+from tui.capture.animated_svg import animated_svg
 from tui.capture.svg import clean_svg
-from tui.look.theme import NIGHT, Ink, palette
-from tui.view.page._board.animation import shots
-from tui.view.page._board.pins import Pins
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import InkLine, fill, wrap
+from tui.view.debugger.board.animation import shots
+from tui.view.debugger.board.pins import Pins
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import InkLine, fill, wrap
 
 WIDTH, HEIGHT = 80, 19
 MAX_FRAMES: Final = 200

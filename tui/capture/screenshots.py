@@ -18,41 +18,41 @@ from textual import constants
 from textual.pilot import Pilot
 from textual.strip import Strip
 
+from levels.explain.story import Story
 from levels.format import campaign
-from levels.format._nicknames import with_nicknames
+from levels.format.nicknames import with_nicknames
 from levels.format.page.page import page_of
 from levels.format.stage_tables import Reference
-from levels.page.explain.story import Story
-from levels.page.live import attack_film
-from levels.page.rulings import rule, tidied
-from levels.player_data.drafts import Draft
-from levels.player_data.home import Home
-from levels.player_data.known_symbols import KnownSymbols
-from levels.player_data.outputs import Outputs
-from levels.player_data.progress import Judge, Progress
-from levels.player_data.recorder import Recorder
-from levels.player_data.sent_letters import SentLetters, Truth
-from levels.player_data.settings import Setting
-from levels.player_data.students import Students
-from levels.player_data.transcript import Header
-from levels.session import moves
-from levels.session.encore import before_encore
-from levels.session.level_session import LevelSession
-from levels.session.moves import SkipPrediction
-from levels.session.session import Session
+from levels.game import moves
+from levels.game.encore import before_encore
+from levels.game.level_session import LevelSession
+from levels.game.moves import SkipPrediction
+from levels.game.session import Session
 from levels.stage.task import Task
+from levels.store.drafts import Draft
+from levels.store.home import Home
+from levels.store.known_symbols import KnownSymbols
+from levels.store.outputs import Outputs
+from levels.store.progress import Judge, Progress
+from levels.store.recorder import Recorder
+from levels.store.sent_letters import SentLetters, Truth
+from levels.store.settings import Setting
+from levels.store.students import Students
+from levels.store.transcript import Header
+from levels.typed.live import attack_film
+from levels.typed.rulings import rule, tidied
 from levels.war_room import Sandbox, example, open_war_room, ready_made
 from levels.war_room.cluster import moment_of
-from tui.app import StrategikonApp
-from tui.capture._animated_svg import animated_svg
+from tui.app.look.theme import palette
+from tui.app.main import StrategikonApp
+from tui.app.screens.animator import TICK
+from tui.app.screens.generals.play import PlayScreen
+from tui.capture.animated_svg import animated_svg
 from tui.capture.film import animation_of
 from tui.capture.svg import clean_svg
-from tui.look.theme import palette
-from tui.screens.animator import TICK
-from tui.screens.generals.play import PlayScreen
-from tui.view.campaign.cards import cards, chapter_name, main_ids
-from tui.view.campaign.new_levels import SEEN_SETTING
-from tui.view.hall.show import Show
+from tui.view.pages.campaign.cards import cards, chapter_name, main_ids
+from tui.view.pages.campaign.new_levels import SEEN_SETTING
+from tui.view.pages.hall.show import Show
 
 SIZE = (120, 36)
 """Columns and rows of a screenshot: the smallest terminal that shows everything at once."""

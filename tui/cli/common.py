@@ -5,8 +5,8 @@ import sys
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from levels.player_data.home import Home
-    from tui.app import StrategikonApp
+    from levels.store.home import Home
+    from tui.app.main import StrategikonApp
 
 NAME = "strategikon"
 
@@ -26,7 +26,7 @@ def no_terminal() -> bool:
 
 
 def open_home(student: str = "") -> "Home":
-    from levels.player_data.home import Home
+    from levels.store.home import Home
 
     home = Home.default()
     if student:
@@ -36,16 +36,16 @@ def open_home(student: str = "") -> "Home":
 
 def prepare_terminal() -> bool | None:
     """Set up key input, before Textual is imported. Returns the app's `ascii` argument."""
-    from tui.input.terminal import set_escape_delay
+    from tui.app.input.terminal import set_escape_delay
 
     set_escape_delay(os.environ)
-    from tui.look.glyphs import supports_unicode
+    from tui.app.look.glyphs import supports_unicode
 
     return None if supports_unicode(os.environ) else True
 
 
 def run_app(app: "StrategikonApp") -> int:
-    from tui.input.terminal import terminal_size
+    from tui.app.input.terminal import terminal_size
 
     app.run(size=terminal_size())
     save_on_leaving(app.home)

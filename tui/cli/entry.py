@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from io import TextIOWrapper
 from itertools import pairwise
 
+from tui.app.look.glyphs import supports_unicode
 from tui.cli.common import NAME, CommandError
 from tui.cli.launch import play_game
-from tui.look.glyphs import supports_unicode
 
 INTERRUPTED = 130
 
@@ -60,7 +60,7 @@ def _prints_json(arguments: Sequence[str]) -> bool:
 def _set_encoding(stream: TextIOWrapper) -> None:
     """Choose an encoding that the stream's reader understands, and an error handler that never fails."""
     if stream.isatty() and not supports_unicode(os.environ):
-        from tui.look.spelling import ASCII_ERROR_HANDLER
+        from tui.app.look.spelling import ASCII_ERROR_HANDLER
 
         stream.reconfigure(encoding="ascii", errors=ASCII_ERROR_HANDLER)
     elif sys.platform == "win32" and not stream.isatty():
@@ -86,9 +86,9 @@ def _run(arguments: Sequence[str] | None) -> int:
 
 def _report_error(error: Exception, as_json: bool = False) -> int:
     """Print an error, and with `as_json` also as JSON on standard output. Returns the exit code."""
-    from engine.checker._simulator.host import EnemyUnavailableError
-    from levels.io.errors import LevelErrors, whole_file_error
-    from levels.io.sanitize import clean
+    from engine.simulator.host import EnemyUnavailableError
+    from levels.format.io.errors import LevelErrors, whole_file_error
+    from levels.format.io.sanitize import clean
 
     message = clean(" ".join(str(error).split()), 400) or type(error).__name__
     if isinstance(error, LevelErrors):

@@ -11,19 +11,19 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from tui.cli._progress import status
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app, save_on_leaving
+from tui.cli.progress import status
 from tui.cli.retired import current_id
 
 if TYPE_CHECKING:
-    from levels.classroom.pack import Pack as Homework
+    from levels.course.pack import Pack as Homework
     from levels.format.campaign import Pack
     from levels.format.level import Level
-    from levels.player_data.home import Home
+    from levels.store.home import Home
     from levels.war_room import Setting
-    from tui.app import StrategikonApp
-    from tui.apps.challenge_watcher import FileWatcher
-    from tui.view.hall.presentation import Presentation
+    from tui.app.main import StrategikonApp
+    from tui.app.modes.challenge_watcher import FileWatcher
+    from tui.view.pages.hall.presentation import Presentation
 
 
 def _require_stdin() -> None:
@@ -82,7 +82,7 @@ def open_game(
     if sent is not None:
         name = None
     elif name is not None and is_path(name, pack):
-        from levels.classroom.homework import remember_homework, select_homework
+        from levels.course.homework import remember_homework, select_homework
 
         homework = _homework(name, student)
         remember_homework(home, name)
@@ -100,7 +100,7 @@ def open_game(
         return _play_plain(name, level, home, pack, student, setting)
 
     ascii = prepare_terminal()
-    from tui.app import StrategikonApp
+    from tui.app.main import StrategikonApp
 
     return StrategikonApp(
         home=home,
@@ -117,7 +117,7 @@ def open_game(
 def play_exam(seed: int | None, *, plain: bool = False, student: str = "") -> int:
     """Play the exam with this number. Without one, resume the unfinished exam or start a new one."""
     from levels.format.exam_file import exam_id
-    from levels.session.exams import new_exam, unfinished_exam
+    from levels.game.exams import new_exam, unfinished_exam
 
     if seed is not None:
         return play_game(exam_id(seed), plain=plain, student=student)
@@ -148,15 +148,15 @@ def present(
     if phones:
         if plain or no_terminal():
             raise CommandError("--phones needs a terminal in full-screen mode; omit it to count hands")
-        from tui.cli._hosting import present_to_phones
+        from tui.cli.hosting import present_to_phones
 
         return present_to_phones(show, home, address, port)
     if address is not None or port is not None:
         raise CommandError("--address and --port are for voting by phone: add --phones")
     if plain or no_terminal():
         from tui.plain import Ended
-        from tui.plain._paging import paged
         from tui.plain.console import Console
+        from tui.plain.paging import paged
         from tui.plain.present import present as present_plain
 
         _require_stdin()
@@ -168,7 +168,7 @@ def present(
                 print("Vote counts saved.")
         return 0
     ascii = prepare_terminal()
-    from tui.apps.present import PresentingApp
+    from tui.app.modes.present import PresentingApp
 
     return run_app(PresentingApp(show, home=home, pack=pack, ascii=ascii))
 
@@ -183,16 +183,16 @@ def _is_report(name: str) -> bool:
 
 
 def _show_of_report(file: str) -> "Presentation":
-    from levels.classroom.grading.lecture_data import read_mistakes
-    from tui.view.hall.mistakes import MistakeShow
+    from levels.course.grading.reports.lecture_data import read_mistakes
+    from tui.view.pages.hall.mistakes import MistakeShow
 
     return MistakeShow(read_mistakes(file))
 
 
 def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
     from levels.codex.entries import entries
-    from tui.view.hall._talk import Talk
-    from tui.view.hall.show import NothingToVoteOn, show_for
+    from tui.view.pages.hall.show import NothingToVoteOn, show_for
+    from tui.view.pages.hall.talk import Talk
 
     entry = next((each for each in entries() if each.id == name), None)
     if entry and not (pack.has(name) or os.path.exists(name)):
@@ -221,7 +221,7 @@ def _present_cluster(name: str, home: "Home", pack: "Pack", plain: bool) -> int:
     if plain or no_terminal():
         return _play_plain(None, None, home, pack, "", setting)
     ascii = prepare_terminal()
-    from tui.apps.present import ClusterPresentingApp
+    from tui.app.modes.present import ClusterPresentingApp
 
     return run_app(ClusterPresentingApp(home=home, pack=pack, setting=setting, ascii=ascii))
 
@@ -230,7 +230,7 @@ def play_today(*, plain: bool = False, student: str = "") -> int:
     """Ask the question of the day, or print the result if it was already answered."""
     from levels.format.campaign import shipped
     from levels.format.today_file import today_id
-    from levels.session.today import result_of, today
+    from levels.game.today import result_of, today
 
     home = open_home(student)
     id = today_id(today())
@@ -251,7 +251,7 @@ def _watch(file: str | None, home: "Home", pack: "Pack", plain: bool) -> int:
             "--watch needs a terminal in full-screen mode; otherwise use: strategikon check FILE"
         )
     ascii = prepare_terminal()
-    from tui.apps.watch import WatchingApp
+    from tui.app.modes.watch import WatchingApp
 
     return run_app(WatchingApp(file, home=home, pack=pack, ascii=ascii))
 
@@ -267,14 +267,14 @@ def _watch_options() -> dict[str, Any]:
 
 def _watch_challenge(watcher: "FileWatcher") -> int:
     options = _watch_options()
-    from tui.apps.challenge import ChallengeApp
+    from tui.app.modes.challenge import ChallengeApp
 
     return run_app(ChallengeApp(watcher, **options))
 
 
 def _watch_page(level: "Level", file: str) -> int:
     options = _watch_options()
-    from tui.apps.page_watch import PageWatchApp
+    from tui.app.modes.page_watch import PageWatchApp
 
     return run_app(PageWatchApp(level, file, **options))
 
@@ -292,7 +292,7 @@ def replay_on_screen(files: Sequence[str], levels: Sequence[str]) -> int:
     from levels.format import campaign as packs
 
     ascii = prepare_terminal()
-    from tui.apps.replay import ReplayApp
+    from tui.app.modes.replay import ReplayApp
 
     return run_app(ReplayApp(plays, home=open_home(), pack=packs.shipped(), ascii=ascii))
 
@@ -305,14 +305,14 @@ def is_path(name: str | None, pack: "Pack") -> bool:
 
 
 def open_friend_code(name: str, home: "Home") -> "Level | tuple[str, ...] | None":
-    """Open `name` if it is a friend's code; see `levels.session.fooled.open_sent`."""
+    """Open `name` if it is a friend's code; see `levels.game.fooled.open_sent`."""
     from levels.format.friend_code import FriendCodeError
     from levels.format.friend_code_level import find_letters
 
     try:
         if find_letters(name) is None:
             return None
-        from levels.session.fooled import open_sent
+        from levels.game.fooled import open_sent
 
         return open_sent(name, home)
     except FriendCodeError as error:
@@ -321,8 +321,8 @@ def open_friend_code(name: str, home: "Home") -> "Level | tuple[str, ...] | None
 
 def _homework(file: str, student: str) -> "Homework":
     """Open a pack, assignment or level file, unless it is another student's."""
-    from levels.classroom.homework import open_homework
-    from levels.player_data.students import same_student
+    from levels.course.homework import open_homework
+    from levels.store.students import same_student
 
     with status("Reading the levels...", sys.stderr):
         homework = open_homework(file)
@@ -339,7 +339,7 @@ def _level(id: str, pack: "Pack") -> "Level":
         raise CommandError(pack.unknown_level_message(id))
     day = today_day(id)
     if day is not None:
-        from levels.session.today import has_begun
+        from levels.game.today import has_begun
 
         if not has_begun(day):
             raise CommandError(f"the question for {day_in_words(day)} cannot be played before that day")
@@ -368,10 +368,10 @@ def _play_plain(
     name: str | None, level: "Level | None", home: "Home", pack: "Pack", student: str, setting: "Setting | None"
 ) -> int:
     from levels.format import campaign as packs
-    from levels.session import opening
-    from levels.session.move_rules import Refused
+    from levels.game import opening
+    from levels.game.move_rules import Refused
     from tui.plain import Ended, PlainGame, campaign, play_level
-    from tui.plain._paging import paged
+    from tui.plain.paging import paged
 
     gc.enable()
     _require_stdin()

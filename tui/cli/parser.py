@@ -13,9 +13,12 @@ from typing import Any
 
 import click
 
-from tui.cli import _homework_parser
-from tui.cli._help import SectionedGroup
-from tui.cli._options import (
+from tui.cli import homework_parser
+from tui.cli.common import NAME, CommandError
+from tui.cli.help import SectionedGroup
+from tui.cli.launch import _watch_challenge, _watch_page, play_exam, play_game, play_today, replay_on_screen
+from tui.cli.launch import present as present_level
+from tui.cli.options import (
     flag,
     json_flag,
     path_option,
@@ -23,10 +26,7 @@ from tui.cli._options import (
     states_option,
     student_option,
 )
-from tui.cli._progress import show_progress, with_status
-from tui.cli.common import NAME, CommandError
-from tui.cli.launch import _watch_challenge, _watch_page, play_exam, play_game, play_today, replay_on_screen
-from tui.cli.launch import present as present_level
+from tui.cli.progress import show_progress, with_status
 from tui.cli.retired import current_id
 
 _plain = flag("--plain", help="Use line-by-line text mode, for pipes and screen readers.")
@@ -37,7 +37,7 @@ _port = click.option("--port", type=click.IntRange(1, 65535), help="The port tha
 @click.group(
     name=NAME,
     cls=SectionedGroup,
-    commands=_homework_parser.COMMANDS,
+    commands=homework_parser.COMMANDS,
     invoke_without_command=True,
     context_settings={"help_option_names": ["-h", "--help"]},
 )
@@ -121,7 +121,7 @@ def _host(address: str | None, port: int | None, new: bool, demo: bool) -> int:
     The projector shows a QR code, and each phone becomes a general. You are asked to accept the address before
     other devices can connect. After a restart, the room resumes where you left off.
     """
-    from tui.cli._hosting import host, host_demo
+    from tui.cli.hosting import host, host_demo
 
     if demo and address not in (None, "127.0.0.1"):
         raise click.UsageError("--demo runs on 127.0.0.1 only: omit --address")
@@ -159,8 +159,8 @@ def codex(words: tuple[str, ...], **options: Any) -> int:
 
     ENTRY is the ID of an entry, level or protocol, or words to search for. Omit it to list all entries.
     """
-    from levels.player_data._attacks import on_path
-    from levels.player_data.home import Home
+    from levels.store.attacks import on_path
+    from levels.store.home import Home
     from tui.cli.commands.codex import print_codex
 
     return print_codex(" ".join(words), won=on_path(Home.default().progress()).won, **options, out=sys.stdout)
@@ -250,8 +250,8 @@ def _challenge(
     if night is not None:
         raise click.UsageError("--night needs a level of standing orders: strategikon challenge LEVEL FILE")
     if name is not None and watch:
-        from levels.classroom.challenge.runner import check
-        from tui.apps.challenge_watcher import Watcher
+        from levels.lab.runner import check
+        from tui.app.modes.challenge_watcher import Watcher
 
         return _watch_challenge(Watcher(find_challenge(name), program, check))
     if name is not None and starter is not None:
@@ -311,7 +311,7 @@ def _challenge_orders(
     if not files:
         return print_task(level, night, as_json=as_json, out=sys.stdout)
     if watch:
-        from tui.apps.orders_watcher import OrdersWatcher
+        from tui.app.modes.orders_watcher import OrdersWatcher
 
         return _watch_challenge(OrdersWatcher(level, files[0], night))
     return check_file(level, files[0], night, as_json=as_json, out=sys.stdout, err=sys.stderr)
@@ -422,7 +422,7 @@ def replay(
     """
     if watch and (as_json or folder is not None or cast is not None):
         raise click.UsageError("--watch cannot be combined with --json, --svg or --cast")
-    from levels.io.sanitize import clean
+    from levels.format.io.sanitize import clean
     from tui.cli.commands.output import output_files
     from tui.cli.commands.replay import game_loaders, moments, replay_files
 

@@ -5,48 +5,62 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from engine.grammar import quantity
 from engine.oracle.question import DEFAULT_LIMITS
-from levels.classroom._numbers import out_of
+from engine.util.grammar import quantity
+from levels.course.numbers import out_of
 from levels.format import campaign as packs
-from levels.format._tracks import Track
 from levels.format.campaign import Card, Pack
 from levels.format.exam_file import EXAM, exam_seed
 from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
 from levels.format.today_file import today_id
+from levels.format.tracks import Track
+from levels.game.encore import before_encore, encore_nights, skip_to_encore
+from levels.game.exams import new_exam
+from levels.game.fooled import open_sent
+from levels.game.move_rules import Refused
+from levels.game.session import Session
+from levels.game.today import result_of, today
 from levels.phrases import format_sentence
-from levels.player_data._attacks import on_path
-from levels.player_data._marks import SELECTED, marks_of
-from levels.player_data.home import Home
-from levels.player_data.progress import Progress, Unfinished
-from levels.player_data.recorder import Busy
-from levels.player_data.transcript import TranscriptError
-from levels.session.encore import before_encore, encore_nights, skip_to_encore
-from levels.session.exams import new_exam
-from levels.session.fooled import open_sent
-from levels.session.move_rules import Refused
-from levels.session.session import Session
-from levels.session.today import result_of, today
 from levels.stage.job_limits import job_limits
+from levels.store.attacks import on_path
+from levels.store.home import Home
+from levels.store.marks import SELECTED, marks_of
+from levels.store.progress import Progress, Unfinished
+from levels.store.recorder import Busy
+from levels.store.transcript import TranscriptError
 from levels.war_room import open_war_room, ready_made
 from tui.matches import Matches
-from tui.plain._level_lists import choose_by_search, choose_from_lecture, choose_from_second_path, query_in
 from tui.plain.game import PlainGame
+from tui.plain.level_lists import choose_by_search, choose_from_lecture, choose_from_second_path, query_in
 from tui.plain.page_list import choose_page
 from tui.plain.present import pick_and_present
-from tui.view.campaign import path_end
-from tui.view.campaign._marks import MARKING
-from tui.view.campaign._navigation import next_in_track, retirement, switch_track
-from tui.view.campaign._path_attack import is_path_attack, record_attack
-from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
-from tui.view.campaign.chapter_end import chapter_won, heading_of, summary_rows
-from tui.view.campaign.homework import heading, homework_of, score_summary
-from tui.view.campaign.lesson_end import TITLE, is_summary_due, lesson_end, level_after, mark_shown, total_stars
-from tui.view.campaign.tracks import level_after_win, next_page
+from tui.view.pages.campaign import path_end
+from tui.view.pages.campaign.cards import (
+    chapter_name,
+    exam_card,
+    main_path,
+    next_level,
+    numbered_cards,
+    title_of,
+)
+from tui.view.pages.campaign.chapter_end import chapter_won, heading_of, summary_rows
+from tui.view.pages.campaign.homework import heading, homework_of, score_summary
+from tui.view.pages.campaign.lesson_end import (
+    TITLE,
+    is_summary_due,
+    lesson_end,
+    level_after,
+    mark_shown,
+    total_stars,
+)
+from tui.view.pages.campaign.marks import MARKING
+from tui.view.pages.campaign.navigation import next_in_track, retirement, switch_track
+from tui.view.pages.campaign.path_attack import is_path_attack, record_attack
+from tui.view.pages.campaign.tracks import level_after_win, next_page
 
 if TYPE_CHECKING:
-    from levels.classroom.pack import Pack as Homework
+    from levels.course.pack import Pack as Homework
 
 _PAGE_LISTS = {"bugs": Track.REAL_BUGS, "protocols": Track.WRITE_PROTOCOLS, "pages": None}
 
@@ -200,7 +214,7 @@ def campaign(
 
 
 def _marked_progress(game: PlainGame, home: Home) -> Progress:
-    from levels.classroom._own_marks import marked_progress
+    from levels.course.own_marks import marked_progress
 
     with job_limits(DEFAULT_LIMITS if game.scripted else game.progress_limits(MARKING)):
         return marked_progress(home)
@@ -288,7 +302,7 @@ def _play_situation(game: PlainGame, home: Home) -> None:
 
 
 def _submit(game: PlainGame, homework: "Homework", home: Home) -> None:
-    from levels.classroom.export import NothingPlayed, NotWritten, write_submission
+    from levels.course.export import NothingPlayed, NotWritten, write_submission
 
     try:
         written = write_submission(homework, home)

@@ -4,24 +4,24 @@ import re
 from collections.abc import Sequence
 from typing import Final, NoReturn
 
-from engine.events import Message
+from engine.model.events import Message
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.clock_table import MAX_TIME
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.session import Session
 from levels.option_text import option_text
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.session.session import Session
 from levels.war_room import cluster, cluster_moves, open_war_room
 from levels.war_room.bugs import CORRECT, bugs_of, find_bug
-from tui.plain._screenful import Rank
 from tui.plain.console import Console, Ended
-from tui.view.board import Panel
-from tui.view.boards.as_text import panel_lines
+from tui.plain.screenful import Rank
+from tui.view.board.model import Panel
 from tui.view.cluster import details_of
 from tui.view.cluster.board import IN_WORDS, LIES, story_of
 from tui.view.cluster.details import Details
 from tui.view.cluster.panels import inspector
 from tui.view.game_board import board_of
+from tui.view.stages.panels.as_text import panel_lines
 
 HELP: Final = """\
 Time: an empty line (until something changes), step (to the next event), wait 500, wait 2s.

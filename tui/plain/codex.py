@@ -3,13 +3,13 @@
 from levels.codex.entries import entries
 from levels.codex.page import Page, page
 from levels.format.campaign import Pack, shipped
-from levels.player_data._attacks import on_path
-from levels.player_data.home import Home
-from levels.session.session import Session
+from levels.game.session import Session
+from levels.store.attacks import on_path
+from levels.store.home import Home
 from tui.plain.console import Console
-from tui.view.campaign.cards import UNNUMBERED
-from tui.view.campaign.codex_entry import entry_of
 from tui.view.codex_text import page_lines
+from tui.view.pages.campaign.cards import UNNUMBERED
+from tui.view.pages.campaign.codex_entry import entry_of
 
 
 def print_entry(voice: Console, match: Session, home: Home | None) -> None:

@@ -11,13 +11,13 @@ from io import BufferedReader, TextIOWrapper, UnsupportedOperation
 from itertools import groupby
 from typing import TextIO
 
-from levels.io.text_encoding import encoding_of
-from levels.player_data.home import Home
-from tui.input.terminal import FALLBACK_SIZE
-from tui.plain._screenful import REST, Block, Rank, note, screenful
-from tui.plain._words import with_words
-from tui.view.panels.cells import cell_len
-from tui.view.panels.lines import wrap
+from levels.format.io.text_encoding import encoding_of
+from levels.store.home import Home
+from tui.app.input.terminal import FALLBACK_SIZE
+from tui.plain.screenful import REST, Block, Rank, note, screenful
+from tui.plain.words import with_words
+from tui.view.draw.cells import cell_len
+from tui.view.draw.lines import wrap
 
 MIN_WRAP_WIDTH = 20
 _MIN_ROWS = 16

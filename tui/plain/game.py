@@ -4,30 +4,30 @@ from functools import partial
 from typing import TextIO
 
 from engine.oracle.question import SearchLimits
-from levels.advice.claims import CLAIM_TERMS
 from levels.format.level import Prediction
+from levels.game import moves, par
+from levels.game.fooled import friend_message
+from levels.game.position import Step
+from levels.game.run_moves import displaced_draft
+from levels.game.session import Session
+from levels.game.stars import FREE_HINT, HALF_WARNING
+from levels.game.undo import redo_move, undo_move
 from levels.key_text import template
-from levels.player_data.home import Home
-from levels.session import moves, par
-from levels.session.fooled import friend_message
-from levels.session.position import Step
-from levels.session.run_moves import displaced_draft
-from levels.session.session import Session
-from levels.session.stars import FREE_HINT, HALF_WARNING
-from levels.session.undo import redo_move, undo_move
+from levels.stage.advice.claims import CLAIM_TERMS
 from levels.stage.snapshot import MoveKind
-from tui.plain._menu import Menu, actions
-from tui.plain._screenful import Rank
-from tui.plain._words import without_pointing
+from levels.store.home import Home
 from tui.plain.console import Ended, parse_number
 from tui.plain.interlude import interlude
+from tui.plain.menu import Menu, actions
 from tui.plain.narrator import Narrator
 from tui.plain.options import Option
-from tui.view.board import Board, KeyAction, Panel
+from tui.plain.screenful import Rank
+from tui.plain.words import without_pointing
+from tui.view.board.model import Board, KeyAction, Panel
 from tui.view.board_queries import next_blank, only_place, step_from
-from tui.view.boards.letter_keys import letter_for
+from tui.view.draw.pair import Pair
 from tui.view.game_board import board_of
-from tui.view.panels.pair import Pair
+from tui.view.stages.panels.letter_keys import letter_for
 
 WORDS = (
     "undo, redo, hint, oracle, worlds, impossible, watch, forge N, empty, finish, goto N, describe, board, "

@@ -1,8 +1,8 @@
 """The text between two stages, for plain mode."""
 
-from levels.session import par
-from levels.session.debrief import as_sentence
-from levels.session.session import Session
+from levels.game import par
+from levels.game.debrief import as_sentence
+from levels.game.session import Session
 from tui.view.ending import ending
 
 

@@ -5,25 +5,25 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TextIO
 
+from levels.game.session import Session
 from levels.phrases import format_sentence
-from levels.player_data.home import Home
-from levels.session.session import Session
-from tui.plain._names import who_is_who
-from tui.plain._screenful import Rank
-from tui.plain._words import KEY_WORDS, without_pointing
+from levels.store.home import Home
 from tui.plain.console import Console
-from tui.view.board import Board, Panel
-from tui.view.boards.as_text import body_lines, panel_lines
+from tui.plain.names import who_is_who
+from tui.plain.screenful import Rank
+from tui.plain.words import KEY_WORDS, without_pointing
+from tui.view.board.model import Board, Panel
+from tui.view.draw.body import Body
+from tui.view.draw.chronicle import Chronicle, Event
+from tui.view.draw.first_seen import FirstSeen
+from tui.view.draw.goal import Goal
+from tui.view.draw.lines import tint
+from tui.view.draw.rows import Rows
+from tui.view.draw.signs import find_symbols
 from tui.view.ending import ending
 from tui.view.game_board import bet_panel, board_of
-from tui.view.panels.body import Body
-from tui.view.panels.chronicle import Chronicle, Event
-from tui.view.panels.first_seen import FirstSeen
-from tui.view.panels.goal import Goal
-from tui.view.panels.lines import tint
-from tui.view.panels.rows import Rows
-from tui.view.panels.signs import find_symbols
 from tui.view.review import review_of
+from tui.view.stages.panels.as_text import body_lines, panel_lines
 
 SCREEN_ROWS = 24
 """The goal and the rule are repeated when they would scroll off a screen of this height."""

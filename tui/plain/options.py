@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 
 from levels.phrases import shown
-from tui.view.board import Board
-from tui.view.panels.body import Body
-from tui.view.panels.rows import Rows
+from tui.view.board.model import Board
+from tui.view.draw.body import Body
+from tui.view.draw.rows import Rows
 
 MAX_LISTED_NUMBERS = 5
 """A numeric choice with more options than this is shown as a single range."""

@@ -4,47 +4,47 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Final
 
-from engine.checker._simulator.host import EnemyUnavailableError
-from engine.checker.parse.syntax import CodeError
 from engine.checker.world.trace import Trace
+from engine.language.parse.syntax import CodeError
+from engine.simulator.host import EnemyUnavailableError
 from levels.cards.orders_code import OWN_LEVEL
 from levels.cards.text.file import OrdersText, read_text, text_of
+from levels.explain.narrator import Narrator as RunNarrator
+from levels.explain.story import Story
+from levels.format.io.errors import LevelErrors
+from levels.format.io.sanitize import clean
 from levels.format.page.page import page_of
-from levels.io.errors import LevelErrors
-from levels.io.sanitize import clean
-from levels.page._attack.dare import why_no_dare
-from levels.page._attack.rematch import rematch, what_changed
-from levels.page._attack.words import rematch_words
-from levels.page._judging.late_proofs import awaits_proof, with_proof
-from levels.page._notes.hint_titles import hint_title
-from levels.page._reruns.last_edit import last_edit
-from levels.page.briefing import sections
-from levels.page.caveats import caveats
-from levels.page.explain.narrator import Narrator as RunNarrator
-from levels.page.explain.story import Story
-from levels.page.finale import finale_mistake, finale_run, with_death
-from levels.page.hints import NO_HINT, SKIPPED, hints_to_take
-from levels.page.live import live_clock
-from levels.page.rulings import LONGER, Ruling, as_typed, read, rule, tidied
-from levels.page.versions import is_stored_whole
-from levels.player_data.home import Home
-from levels.session import moves
-from levels.session.dares import dare_with, may_dare_with
-from levels.session.move_rules import Refused
-from levels.session.position import Step
-from levels.session.session import Session
+from levels.game import moves
+from levels.game.dares import dare_with, may_dare_with
+from levels.game.move_rules import Refused
+from levels.game.position import Step
+from levels.game.session import Session
+from levels.store.home import Home
+from levels.typed.attack.dare import why_no_dare
+from levels.typed.attack.rematch import rematch, what_changed
+from levels.typed.attack.words import rematch_words
+from levels.typed.briefing import sections
+from levels.typed.caveats import caveats
+from levels.typed.finale import finale_mistake, finale_run, with_death
+from levels.typed.hints import NO_HINT, SKIPPED, hints_to_take
+from levels.typed.judging.late_proofs import awaits_proof, with_proof
+from levels.typed.live import live_clock
+from levels.typed.notes.hint_titles import hint_title
+from levels.typed.reruns.last_edit import last_edit
+from levels.typed.rulings import LONGER, Ruling, as_typed, read, rule, tidied
+from levels.typed.versions import is_stored_whole
 from levels.war_room.protocol_cluster import open_protocol
 from tui.external_editor import edit_file
-from tui.plain._attack import PlainAttack
-from tui.plain._screenful import Rank
-from tui.plain._why import WHY_HELP, PlainWhy
+from tui.plain.attack import PlainAttack
 from tui.plain.cluster import PlainProtocolCluster
 from tui.plain.console import Console, Ended
-from tui.view.page._marks import FIX_ALONE, attack_mark
-from tui.view.page._notes import failure_note, overturned_note, proof_note
-from tui.view.page._progress import Progress, following
-from tui.view.page.report import report, steps
-from tui.view.page.results import narrator_of, saved_texts
+from tui.plain.screenful import Rank
+from tui.plain.why import WHY_HELP, PlainWhy
+from tui.view.debugger.marks import FIX_ALONE, attack_mark
+from tui.view.debugger.notes import failure_note, overturned_note, proof_note
+from tui.view.debugger.progress import Progress, following
+from tui.view.debugger.report import report, steps
+from tui.view.debugger.results import narrator_of, saved_texts
 
 _TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}

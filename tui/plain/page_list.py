@@ -1,15 +1,15 @@
 """The lists of blank pages, in plain mode."""
 
 from engine.oracle.question import SearchLimits
-from levels.format._tracks import Track
 from levels.format.campaign import Card, Pack
-from levels.player_data.home import Home
-from levels.session.best_scores import best_scores
-from tui.plain._level_lists import choose_level
+from levels.format.tracks import Track
+from levels.game.best_scores import best_scores
+from levels.store.home import Home
 from tui.plain.game import PlainGame
-from tui.view.campaign._navigation import INTRODUCTIONS, bug_label, preparation, track_ids
-from tui.view.campaign.cards import card_of
-from tui.view.campaign.tracks import SCORES_LEGEND, pages_of, score_cells
+from tui.plain.level_lists import choose_level
+from tui.view.pages.campaign.cards import card_of
+from tui.view.pages.campaign.navigation import INTRODUCTIONS, bug_label, preparation, track_ids
+from tui.view.pages.campaign.tracks import SCORES_LEGEND, pages_of, score_cells
 
 
 def choose_page(game: PlainGame, home: Home, pack: Pack, following: str, _track: Track | None = None) -> str:

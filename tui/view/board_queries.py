@@ -3,14 +3,14 @@
 from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, field
 
-from engine.actions import Say
-from engine.cached import cache_by_identity
-from engine.configuration import Choice
+from engine.model.actions import Say
+from engine.model.configuration import Choice
+from engine.util.cached import cache_by_identity
 from levels.stage.tree import TimelineStep
-from tui.view._lazy_panel import LazyPanel
-from tui.view.board import Board, Panel
-from tui.view.panels.body import Body, Row
-from tui.view.panels.lines import Place
+from tui.view.board.model import Board, Panel
+from tui.view.draw.body import Body, Row
+from tui.view.draw.lines import Place
+from tui.view.lazy_panel import LazyPanel
 
 
 @cache_by_identity(objects=12)

@@ -1,8 +1,8 @@
 """The space on an 80x24 briefing page that shows a panel beside the bet."""
 
-from tui.view.board import Panel
-from tui.view.panels.body import RenderContext, drawn
-from tui.view.panels.lines import wrap
+from tui.view.board.model import Panel
+from tui.view.draw.body import RenderContext, drawn
+from tui.view.draw.lines import wrap
 
 WIDTH = 74
 

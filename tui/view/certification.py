@@ -8,16 +8,16 @@ from levels.certification.certificate import Certificate, Finding, check_rules
 from levels.certification.limits import Limits
 from levels.certification.random_plays import PLAYS
 from levels.format.board import OPTIONAL_PANELS
+from levels.format.io.problems import join_words
 from levels.format.level import Level
-from levels.io.problems import join_words
-from levels.session.level_cache import LevelCache
-from levels.session.position import Position
-from tui.view.boards import board
+from levels.game.level_cache import LevelCache
+from levels.game.position import Position
 from tui.view.briefing_size import LINES, lines_needed
+from tui.view.draw import prompts
+from tui.view.draw.body import RenderContext
+from tui.view.draw.glyphs import UNICODE
 from tui.view.game_board import bet_panel, board_of
-from tui.view.panels import prompts
-from tui.view.panels.body import RenderContext
-from tui.view.panels.glyphs import UNICODE
+from tui.view.stages.panels import board
 
 
 def certify(

@@ -3,17 +3,17 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from levels.classroom.challenge.report import Result
-from levels.classroom.challenge.statement import assumptions
+from levels.lab.report import Result
+from levels.lab.statement import assumptions
 from levels.phrases import format_sentence
-from tui.view.board import Board, Header, Panel
-from tui.view.panels.body import Body, RenderContext
-from tui.view.panels.drawing import Drawing, Line
-from tui.view.panels.prose import Prose
+from tui.view.board.model import Board, Header, Panel
+from tui.view.draw.body import Body, RenderContext
+from tui.view.draw.drawing import Drawing, Line
+from tui.view.draw.prose import Prose
 from tui.view.playback import Slide, slides_of
-from tui.view.scenes.hills import valley
-from tui.view.scenes.hills.valley import Camp
-from tui.view.scenes.sketch import Sketch
+from tui.view.stages.scenes.hills import valley
+from tui.view.stages.scenes.hills.valley import Camp
+from tui.view.stages.scenes.sketch import Sketch
 
 _SAVE = "Save your program to check it again."
 _MIN_PICTURE, _MAX_PICTURE, _TEXT_WIDTH = 7, 16, 96

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from levels.format.placeholders import fill_outcome
-from levels.session import par
-from levels.session.debrief import (
+from levels.game import par
+from levels.game.debrief import (
     CLAIM_CONFIRMED,
     as_sentence,
     closing_text,
@@ -13,13 +13,13 @@ from levels.session.debrief import (
     repair_lines,
     task_lesson,
 )
-from levels.session.position import Step
-from levels.session.stars import Star
+from levels.game.position import Step
+from levels.game.stars import Star
 from levels.stage.playable import PlayableStage
 from tui.platform import without_shell_commands
-from tui.view._cards_as_code import Pair, pairs_of
+from tui.view.cards_as_code import Pair, pairs_of
+from tui.view.draw.goal import Goal
 from tui.view.game_board import board_of
-from tui.view.panels.goal import Goal
 
 NOT_YET = "Not yet"
 """The label of a failed try that can be repeated."""

@@ -4,20 +4,20 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import cache, singledispatch
 
-from engine.model import Model
-from levels.session.position import Position, Step
-from levels.session.recording import Recording
-from levels.session.session import Session
-from levels.session.undo import can_undo
+from engine.model.transitions import Model
+from levels.game.position import Position, Step
+from levels.game.recording import Recording
+from levels.game.session import Session
+from levels.game.undo import can_undo
 from levels.stage.snapshot import Snapshot
 from levels.stage.task import Task
-from tui.view import boards, scenes
-from tui.view.board import Board, Panel
-from tui.view.boards.assemble import LazyBoard
-from tui.view.panels.drawing import Line
-from tui.view.panels.prose import Prose
-from tui.view.panels.scene import Scene
+from tui.view.board.model import Board, Panel
+from tui.view.draw.drawing import Line
+from tui.view.draw.prose import Prose
+from tui.view.draw.scene import Scene
 from tui.view.read_only import replay_board, without_choices
+from tui.view.stages import panels, scenes
+from tui.view.stages.panels.assemble import LazyBoard
 
 
 @singledispatch
@@ -46,7 +46,7 @@ def bet_panel(source: Position | Session) -> Panel | None:
 
 def build_board(position: Position, snapshot: Snapshot) -> Board:
     """The board for a snapshot, with the level's texts and without the panels that the level hides."""
-    plain, level, viewing = boards.board(snapshot), position.level, position.viewing
+    plain, level, viewing = panels.board(snapshot), position.level, position.viewing
     # After a claim the picture shows an example, not the try that the player gave up.
     stale = ("messages", "votes", "facts") if snapshot.claimed else ()
     overview = bool(level and level.board and level.board.overview and not plain.build_scene)
@@ -79,7 +79,7 @@ def _in_columns(
     """The board in columns, or else the stage's own picture."""
     if (snapshot.task and not overview) or not isinstance(snapshot.model, Model | Task):
         return picture()
-    from tui.view._columns.generals.build import build
+    from tui.view.board.generals.build import build
 
     return build(position, snapshot, overview) or picture()
 

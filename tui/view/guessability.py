@@ -8,9 +8,9 @@ from engine.oracle.question import SearchLimits
 from levels.certification.guessing import MAX_TURNS, first_try_won, random_win_rate, stage_start, submit
 from levels.certification.limits import Limits
 from levels.format.level import Level
-from levels.session.level_cache import LevelCache
-from levels.session.level_game import LevelGame
-from levels.session.position import Position
+from levels.game.level_cache import LevelCache
+from levels.game.level_game import LevelGame
+from levels.game.position import Position
 from levels.stage.turns import Stopped
 from tui.view.board_queries import cycle_direction
 from tui.view.game_board import board_of

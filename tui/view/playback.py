@@ -3,16 +3,16 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from engine.run import Run
-from engine.timing.by_round import by_round
+from engine.model.run import Run
+from engine.model.timing.by_round import by_round
 from levels.phrases import join_names, shown
 from levels.stage.snapshot import Part, Snapshot
-from tui.view import boards, scenes
-from tui.view.board import Board, Header
-from tui.view.boards import outcome as outcome_panel
-from tui.view.boards.visibility import Visibility, run_visibility
-from tui.view.panels.drawing import Line
-from tui.view.panels.prose import Prose
+from tui.view.board.model import Board, Header
+from tui.view.draw.drawing import Line
+from tui.view.draw.prose import Prose
+from tui.view.stages import panels, scenes
+from tui.view.stages.panels import outcome as outcome_panel
+from tui.view.stages.panels.visibility import Visibility, run_visibility
 
 _PANELS = ("messages", "votes", "chronicle")
 
@@ -35,7 +35,7 @@ def _slide(run: Run[Any], title: str) -> Slide:
         model=run.protocol, run=run, preview=None, batch=(), drafts={}, sentence="", holds=None, why="",
         spent={}, par="", bet="", notes={}, steps=(), moves=frozenset(), over=run.over,
     )  # fmt: skip
-    full, view = boards.board(snapshot), run_visibility(snapshot, run.protocol)
+    full, view = panels.board(snapshot), run_visibility(snapshot, run.protocol)
     scene = scenes.build(snapshot, full)
     clock = f"round {view.round} of {run.protocol.machine.rounds}" if view.round else "start"
     outcome = outcome_panel.panel(view, None)

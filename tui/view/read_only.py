@@ -3,17 +3,17 @@
 from dataclasses import replace
 from typing import Final
 
+from levels.game.position import Position
+from levels.game.recording import Recording
 from levels.key_text import without_keys
 from levels.option_text import brief_title
-from levels.session.position import Position
-from levels.session.recording import Recording
-from tui.view.board import Board, Panel
-from tui.view.boards.as_text import describe
-from tui.view.panels.body import Body, Row
-from tui.view.panels.course import Course, PastMove
-from tui.view.panels.drawing import Line
-from tui.view.panels.grid import Grid, GridRow
-from tui.view.panels.rows import Rows
+from tui.view.board.model import Board, Panel
+from tui.view.draw.body import Body, Row
+from tui.view.draw.course import Course, PastMove
+from tui.view.draw.drawing import Line
+from tui.view.draw.grid import Grid, GridRow
+from tui.view.draw.rows import Rows
+from tui.view.stages.panels.as_text import describe
 
 PANEL: Final = "play"
 HELP: Final = "Each move, with the oracle's comment. Click a step to jump to it."

@@ -6,19 +6,19 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import accumulate, chain
 
-from levels.session.debrief import Debrief
-from levels.session.stars import Star
+from levels.game.debrief import Debrief
+from levels.game.stars import Star
 from levels.stage.snapshot import PropertyStatus
 from levels.stage.task import Answered
-from tui.view import _cards_as_code
-from tui.view.board import Panel
+from tui.view import cards_as_code
+from tui.view.board.model import Panel
+from tui.view.draw.body import Body, RenderContext
+from tui.view.draw.cells import cell_len
+from tui.view.draw.drawing import Drawing
+from tui.view.draw.glyphs import Glyphs, spell
+from tui.view.draw.lines import InkLine, Span, plain, tint, width_of, wrap
+from tui.view.draw.prose import Prose
 from tui.view.ending import Ending
-from tui.view.panels.body import Body, RenderContext
-from tui.view.panels.cells import cell_len
-from tui.view.panels.drawing import Drawing
-from tui.view.panels.glyphs import Glyphs, spell
-from tui.view.panels.lines import InkLine, Span, plain, tint, width_of, wrap
-from tui.view.panels.prose import Prose
 from tui.view.review import review_of
 
 Block = list[InkLine]
@@ -286,7 +286,7 @@ def pages(
     story = [setter.text(lost, lead=(_star(False, room.glyphs),))]
     story += [setter.text(text, "gold") for text in end.notes] + [setter.text(text) for text in end.paragraphs]
     story.append(setter.text(end.invitation, "muted", (_star(False, room.glyphs),)))
-    pairs = _together(_cards_as_code.side_by_side(end.code, setter.width, room.glyphs))
+    pairs = _together(cards_as_code.side_by_side(end.code, setter.width, room.glyphs))
     details: list[Block] = []
     if debrief is not None:
         told = debrief.small_star and debrief.small_star.why == "\n".join(end.notes)
@@ -306,7 +306,7 @@ def pages(
     margin = (" " * ((room.width - setter.width) // 2), "plain")
     story, code, details = (
         [[type(line)((margin, *line)) for line in block] for block in part if block]
-        for part in (story, [setter.section(_cards_as_code.TITLE, pairs)], details)
+        for part in (story, [setter.section(cards_as_code.TITLE, pairs)], details)
     )
     spaced = len(first) + sum(len(block) + 1 for block in story) <= height
     while story and len(first) + len(story[0]) <= height:

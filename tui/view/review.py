@@ -3,12 +3,12 @@
 from functools import singledispatch
 from typing import NamedTuple
 
-from engine.cached import cache_by_identity
-from levels.session.debrief import Debrief
+from engine.util.cached import cache_by_identity
+from levels.game.debrief import Debrief
 from levels.stage.snapshot import Snapshot
-from tui.view import boards
-from tui.view.panels.chronicle import Chronicle
-from tui.view.panels.pair import Pair
+from tui.view.draw.chronicle import Chronicle
+from tui.view.draw.pair import Pair
+from tui.view.stages import panels
 
 
 class Review(NamedTuple):
@@ -27,7 +27,7 @@ def review_of(debrief: Debrief) -> Review:
 @cache_by_identity()
 def review_snapshot(snapshot: Snapshot) -> Review:
     """The review for the last snapshot of a game. The war room, which has no goal, shows no worlds."""
-    bodies = [panel.body for panel in boards.board(snapshot).panels]
+    bodies = [panel.body for panel in panels.board(snapshot).panels]
     events = next((body.events for body in bodies if isinstance(body, Chronicle)), ())
     trace = tuple((f"{event.moment}  {event.text}".strip(), event.matters) for event in events)
     return Review(trace, next((body for body in bodies if isinstance(body, Pair) and snapshot.goal), None))

@@ -1,10 +1,10 @@
 """The story of a stage, for a player who wants to read it again."""
 
 from levels.format.level import Level
-from tui.view.board import Board
-from tui.view.panels.goal import Goal
-from tui.view.panels.prose import Prose
-from tui.view.scenes.orders.scene import OrdersScene
+from tui.view.board.model import Board
+from tui.view.draw.goal import Goal
+from tui.view.draw.prose import Prose
+from tui.view.stages.scenes.orders.scene import OrdersScene
 
 
 def story_text(board: Board, level: Level) -> list[str]:

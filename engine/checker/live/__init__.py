@@ -1,4 +1,4 @@
-"""Runs a compiled protocol in the simulated cluster (`engine.cluster`), for the player to watch and disturb.
+"""Runs a compiled protocol in the simulated cluster (`model.cluster`), for the player to watch and disturb.
 
 `cards` adapts a protocol made of cards, and `machine` a typed one. For a typed protocol, `surroundings` adds
 the clients, and `clock` decides what is due. `script` replays a counterexample, and `storm` plays a run with

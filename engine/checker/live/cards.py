@@ -1,23 +1,23 @@
-"""Adapts a protocol made of cards to the live cluster (`engine.cluster`)."""
+"""Adapts a protocol made of cards to the live cluster (`engine.model.cluster`)."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
 from math import ceil
 from typing import Any, Final, NamedTuple
 
-from engine.checker.parse.syntax import CodeError, Template
-from engine.checker.run.interpreter import fill
-from engine.checker.run.machine import LineResult, Variables
-from engine.checker.setup import DAWN, RESTART, START, TIMER, Clock, Goal, Letter, Orders, Setup
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
-from engine.cluster.clock import LATENCY
-from engine.configuration import Configuration
-from engine.events import Command, Event, Receive, Restart, RestartTimer, Send, Start, Timeout
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
-from engine.properties import Property, PropertyKind, Verdict
-from engine.timing.asynchronous import Asynchronous
+from engine.language.parse.syntax import CodeError, Template
+from engine.language.run.interpreter import fill
+from engine.language.run.machine import LineResult, Variables
+from engine.language.setup import DAWN, RESTART, START, TIMER, Clock, Goal, Letter, Orders, Setup
+from engine.model.cluster.clock import LATENCY
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Event, Receive, Restart, RestartTimer, Send, Start, Timeout
+from engine.model.machine import Machine, Timing
+from engine.model.properties import Property, PropertyKind, Verdict
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults, Model
 
 BELL: Final = "bell"
 ROUND: Final = 200

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Final
 
-from engine.actions import Delivery, Expiry, SchedulerEvent
 from engine.checker.live.machine import LiveProtocol, Retry, Timer
-from engine.cluster.clock import Clock
-from engine.cluster.moment import Moment
-from engine.configuration import Configuration
-from engine.fast_replace import replace
+from engine.model.actions import Delivery, Expiry, SchedulerEvent
+from engine.model.cluster.clock import Clock
+from engine.model.cluster.moment import Moment
+from engine.model.configuration import Configuration
+from engine.util.fast_replace import replace
 
 MAX_WAIT: Final = 200
 """How many milliseconds a timer without a length waits for messages that keep coming."""

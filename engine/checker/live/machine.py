@@ -4,23 +4,23 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, NamedTuple
 
-from engine.checker._readable import field_texts, readable
 from engine.checker.live.cards import MAX_IN_FLIGHT, LiveOrders, Local, Step
-from engine.checker.parse.program import Program, calls_in
-from engine.checker.parse.syntax import Template
-from engine.checker.run.machine import LineResult
-from engine.checker.run.prints import printed
-from engine.checker.run.typed_machine import TimerOfLength, TypedMachine
-from engine.checker.setup import CLIENT, ERROR, HISTORY_NAMES, TIMER, Block, Goal, Letter, Setup
 from engine.checker.world.history import History
 from engine.checker.world.history_records import Entry
 from engine.checker.world.lies import overheard
 from engine.checker.world.state import Reaction
-from engine.configuration import Configuration
-from engine.events import CancelTimer, Command, Event, Receive, RestartTimer, Send, Timeout
-from engine.grammar import full_stop
-from engine.model import Model
-from engine.properties import Property, Verdict
+from engine.language.parse.syntax import Template
+from engine.language.program import Program, calls_in
+from engine.language.readable import field_texts, readable
+from engine.language.run.machine import LineResult
+from engine.language.run.prints import printed
+from engine.language.run.typed_machine import TimerOfLength, TypedMachine
+from engine.language.setup import CLIENT, ERROR, HISTORY_NAMES, TIMER, Block, Goal, Letter, Setup
+from engine.model.configuration import Configuration
+from engine.model.events import CancelTimer, Command, Event, Receive, RestartTimer, Send, Timeout
+from engine.model.properties import Property, Verdict
+from engine.model.transitions import Model
+from engine.util.grammar import full_stop
 
 HOUR: Final = 20
 """The milliseconds for each unit of a timer's length. A message takes as long, on average."""

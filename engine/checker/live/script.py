@@ -10,15 +10,15 @@ from engine.checker.live.cards import BELL
 from engine.checker.live.clock import ProtocolClock
 from engine.checker.live.machine import Timer
 from engine.checker.live.surroundings import request_event
-from engine.checker.setup import CLIENT_EVENTS, DAWN, DONE, RESTART, START, TIMER, Letter
 from engine.checker.world.acts import DEATH, PARTITION
-from engine.cluster.moment import Moment, Poke, Span
-from engine.cluster.pokes import poke
-from engine.configuration import Configuration
-from engine.events import Event, Message, Receive, Restart, Start, Timeout
-from engine.fast_replace import replace
-from engine.journal import Entry
-from engine.timing.asynchronous import Asynchronous
+from engine.language.setup import CLIENT_EVENTS, DAWN, DONE, RESTART, START, TIMER, Letter
+from engine.model.cluster.moment import Moment, Poke, Span
+from engine.model.cluster.pokes import poke
+from engine.model.configuration import Configuration
+from engine.model.events import Event, Message, Receive, Restart, Start, Timeout
+from engine.model.journal import Entry
+from engine.model.timing.asynchronous import Asynchronous
+from engine.util.fast_replace import replace
 
 STEP: Final = 40
 """The milliseconds between two cues."""

@@ -8,11 +8,11 @@ from typing import Final, Literal
 from engine.checker.live.cards import ROUND
 from engine.checker.live.clock import ProtocolClock
 from engine.checker.live.machine import NewRequest
-from engine.checker.setup import Setup
-from engine.cluster.moment import ImpossiblePoke, Moment, Poke, PokeKind
-from engine.cluster.pokes import poke
-from engine.configuration import Phase
-from engine.fast_replace import replace
+from engine.language.setup import Setup
+from engine.model.cluster.moment import ImpossiblePoke, Moment, Poke, PokeKind
+from engine.model.cluster.pokes import poke
+from engine.model.configuration import Phase
+from engine.util.fast_replace import replace
 
 Fault = PokeKind | Literal["lie"]
 Plan = tuple[tuple[int, Fault], ...]

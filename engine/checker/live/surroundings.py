@@ -9,14 +9,14 @@ from sys import maxsize
 from typing import Any, Final
 
 from engine.checker.live.machine import LiveProtocol, NewRequest, Retry
-from engine.checker.setup import CLIENT, READ, REQUEST, Letter, Setup
 from engine.checker.world.lies import writable
-from engine.configuration import Configuration
-from engine.events import Message, Receive, Timeout
-from engine.fast_replace import replace
-from engine.model import Faults
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.surroundings import Events, Surroundings
+from engine.language.setup import CLIENT, READ, REQUEST, Letter, Setup
+from engine.model.configuration import Configuration
+from engine.model.events import Message, Receive, Timeout
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.surroundings import Events, Surroundings
+from engine.model.transitions import Faults
+from engine.util.fast_replace import replace
 
 MAX_REQUESTS: Final = 64
 """The most clients of a live run. The goals read the whole history after every step."""

@@ -7,19 +7,19 @@ from operator import itemgetter
 from sys import maxsize
 from typing import NamedTuple
 
-from engine.checker.replay._harassment import harassed
-from engine.checker.replay._replay import replayed, replayed_once
-from engine.checker.replay._run import RunEnd
+from engine.checker.replay.harassment import harassed
 from engine.checker.replay.plans import Plan, PlannedStep
 from engine.checker.replay.recovery import calm_rest, possible_deaths
+from engine.checker.replay.replay import replayed, replayed_once
+from engine.checker.replay.run import RunEnd
 from engine.checker.search.asynchronous.progress import PATIENCE
 from engine.checker.search.calm_runs import abridged
-from engine.checker.setup import Letter, Orders, Setup
 from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
 from engine.checker.world.replay import carried_out
 from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
+from engine.language.setup import Letter, Orders, Setup
 
 
 class Counterexample(NamedTuple):

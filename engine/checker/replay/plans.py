@@ -8,14 +8,14 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from engine.checker.replay._requests import allows_bursts, new_request
-from engine.checker.replay._run import FailingRunError, Run
+from engine.checker.replay.requests import allows_bursts, new_request
+from engine.checker.replay.run import FailingRunError, Run
 from engine.checker.search.asynchronous.progress import MAX_LETTERS
 from engine.checker.search.fault_models import is_timely
-from engine.checker.setup import CLIENT, DONE, TIMER, Letter
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
+from engine.language.setup import CLIENT, DONE, TIMER, Letter
 
 
 class PlannedStep(NamedTuple):

@@ -7,9 +7,9 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.replay._instructions import Instruction
-from engine.checker.setup import Service
+from engine.checker.replay.instructions import Instruction
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Service
 
 _VERBS: Final = {
     "delay": 0,

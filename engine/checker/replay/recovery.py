@@ -8,16 +8,16 @@ from collections.abc import Iterator
 from itertools import combinations
 from typing import Final
 
-from engine.checker.replay._run import LONG_RUN, FailingRunError, Run, RunEnd
+from engine.checker.replay.run import LONG_RUN, FailingRunError, Run, RunEnd
 from engine.checker.search.asynchronous.progress import (
     MAX_LETTERS,
     MAX_TIMEOUTS,
     PATIENCE,
     PATIENT_STEPS,
 )
-from engine.checker.world._calm import WATCHED_STEPS, follow
-from engine.checker.world._calm_run import CalmRun, Limits
 from engine.checker.world.acts import DEATH, Act, act_of
+from engine.checker.world.calm import WATCHED_STEPS, follow
+from engine.checker.world.calm_run import CalmRun, Limits
 from engine.checker.world.goals import MAX_TIMERS
 from engine.checker.world.state import State
 from engine.checker.world.trace import Trace

@@ -1,6 +1,6 @@
 """The model checker: searches a protocol's runs, and returns a verdict with any run that fails.
 
-Start with `driver` for a typed protocol. It alternates between the random runs of `engine.checker._simulator`
+Start with `driver` for a typed protocol. It alternates between the random runs of `engine.simulator`
 and the exact search that `prover` chooses. For cards, start with `verdicts`. The exact searches are:
 
 - `simplest_attack`, the general one for cards, with `graph` and `reductions`.

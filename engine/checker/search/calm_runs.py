@@ -3,15 +3,15 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from engine.checker.search._judging import judged_from
 from engine.checker.search.asynchronous.progress import (
     MAX_LETTERS,
     MAX_TIMEOUTS,
     PATIENT_STEPS,
     SHOWN_TIMEOUTS,
 )
-from engine.checker.world._calm import follow, relapses, up_to
-from engine.checker.world._calm_run import Limits
+from engine.checker.search.judging import judged_from
+from engine.checker.world.calm import follow, relapses, up_to
+from engine.checker.world.calm_run import Limits
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World

@@ -6,12 +6,12 @@ from typing import Any, Final, NamedTuple
 
 from engine.checker.search.asynchronous.progress import MAX_LETTERS, PATIENCE
 from engine.checker.search.calm_runs import calm_run, judged_run
-from engine.checker.setup import CLIENT, CLIENT_EVENTS, REPLY, REQUEST, TIMER, Letter
-from engine.checker.values import FrozenDict
 from engine.checker.world.state import Envelope, Move, State
 from engine.checker.world.trace import Trace, calm_steps
 from engine.checker.world.transitions import World
-from engine.events import Send
+from engine.language.setup import CLIENT, CLIENT_EVENTS, REPLY, REQUEST, TIMER, Letter
+from engine.language.values import FrozenDict
+from engine.model.events import Send
 
 TIMEOUT_HOURS: Final = 10
 """What a timeout costs in a service, whatever the length of its timer."""

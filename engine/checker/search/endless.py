@@ -5,9 +5,9 @@ from typing import Final
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.search.calm_runs import calm_run
 from engine.checker.search.giving_up import is_exhausted
-from engine.checker.setup import TIMER
 from engine.checker.world.acts import Event, act_of
 from engine.checker.world.transitions import World
+from engine.language.setup import TIMER
 
 REPEATS: Final = 2_000
 """The repeats after which a counter is taken to be unbounded. The simulator's longest outage is longer."""

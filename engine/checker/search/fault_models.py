@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from engine.checker.setup import Enemy, Setup
+from engine.language.setup import Enemy, Setup
 
 
 def is_calm(setup: Setup) -> bool:

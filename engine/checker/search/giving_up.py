@@ -3,8 +3,8 @@
 from collections import defaultdict
 from typing import Final
 
-from engine.checker.setup import ANY
 from engine.checker.world.transitions import World
+from engine.language.setup import ANY
 
 TOO_MANY_LIES: Final = f"the search tries at most {ANY} lies in a run, and more could matter"
 

@@ -18,9 +18,9 @@ from engine.checker.search.reductions import (
     take_turns,
     twins,
 )
-from engine.checker.setup import ANY
 from engine.checker.world.state import ON_ROAD, Envelope, Move, Numbering, State
 from engine.checker.world.transitions import World
+from engine.language.setup import ANY
 
 _BITS: Final = 30
 """The width of a field. Memory runs out long before a search has numbered so many values."""

@@ -7,9 +7,6 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final
 
-from engine.checker.parse.syntax import CARD_LIMITS, Code
-from engine.checker.replay._replay import replayed_once
-from engine.checker.replay._run import AbandonedRunError
 from engine.checker.replay.counterexample import (
     Counterexample,
     simulated_world,
@@ -17,6 +14,8 @@ from engine.checker.replay.counterexample import (
     with_deaths,
 )
 from engine.checker.replay.plans import plan_of
+from engine.checker.replay.replay import replayed_once
+from engine.checker.replay.run import AbandonedRunError
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH, WITHOUT_GRAPH, ExactSearch
 from engine.checker.search.endless import has_endless_states
@@ -25,9 +24,10 @@ from engine.checker.search.reliable_links import ReliableSearch
 from engine.checker.search.renamed_inputs import is_renaming
 from engine.checker.search.rounds.typed_search import verdict_in_rounds
 from engine.checker.search.slicing import sliced, unsliced
-from engine.checker.setup import Orders, Setup
 from engine.checker.world.acts import DEATH, Act, act_of
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CARD_LIMITS, Code
+from engine.language.setup import Orders, Setup
 from engine.oracle.question import SearchLimits
 
 SHORTENING: Final = 1_500

@@ -7,9 +7,9 @@ from collections.abc import Collection, Iterator
 from dataclasses import fields
 from typing import Final
 
-from engine.checker.parse.syntax import Code
-from engine.checker.setup import SEALS, Enemy
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import Code
+from engine.language.setup import SEALS, Enemy
 
 _SENDER: Final = "sender"
 _ALWAYS_SAFE: Final = ("captures", "reorders", "channels", "crashes", "victims", "restarts", "cuts", "repeats")

@@ -9,12 +9,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from typing import Any
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.run.call_frame import Statement
-from engine.checker.run.handler_cache import HandlerRun, run_handler
-from engine.checker.run.typed_machine import TypedMachine
-from engine.checker.values import FrozenDict
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.run.call_frame import Statement
+from engine.language.run.handler_cache import HandlerRun, run_handler
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.values import FrozenDict
 
 
 def is_renaming(searched: World, other: World) -> bool:

@@ -10,12 +10,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from engine.checker._origins import level_variables
-from engine.checker.replay._run import FailingRunError, Run
 from engine.checker.replay.counterexample import translated
-from engine.checker.setup import Role, Setup
+from engine.checker.replay.run import FailingRunError, Run
 from engine.checker.world.acts import Act
 from engine.checker.world.transitions import World
+from engine.language.origins import level_variables
+from engine.language.setup import Role, Setup
 
 
 def sliced(setup: Setup) -> Setup:

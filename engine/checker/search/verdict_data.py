@@ -4,19 +4,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final, get_args
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.run.booleans import unboxed
-from engine.checker.run.typed_machine import TypedMachine
-from engine.checker.seals import Seal
-from engine.checker.search._edge_cases import EdgeSetup, edge_weather
-from engine.checker.search._few_clients import FewClients, with_clients
-from engine.checker.search._reach import Reach
+from engine.checker.search.edge_cases import EdgeSetup, edge_weather
+from engine.checker.search.few_clients import FewClients, with_clients
+from engine.checker.search.reach import Reach
 from engine.checker.search.verdicts import Result, Verdict
-from engine.checker.setup import Letter, Narrow, Orders, Setup
-from engine.checker.values import FrozenDict, items_of
 from engine.checker.world.state import Failure, Move
 from engine.checker.world.trace import IDLE, Ending, Trace
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.run.booleans import unboxed
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.seals import Seal
+from engine.language.setup import Letter, Narrow, Orders, Setup
+from engine.language.values import FrozenDict, items_of
 
 _TYPES: Final[Mapping[str, Any]] = {
     "list": tuple,

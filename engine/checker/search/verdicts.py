@@ -7,18 +7,18 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final, Literal
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.search._helpers import Helpers, has_helpers
-from engine.checker.search._reach import Reach
-from engine.checker.search._symmetry import is_mirror_image
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
+from engine.checker.search.helpers import Helpers, has_helpers
 from engine.checker.search.random_runs import random_attack
+from engine.checker.search.reach import Reach
 from engine.checker.search.rounds.tallies import TallySearch, only_tallies
 from engine.checker.search.simplest_attack import SimplestSearch
-from engine.checker.setup import Narrow, Orders, Setup
+from engine.checker.search.symmetry import is_mirror_image
 from engine.checker.world.replay import lifted
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Narrow, Orders, Setup
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 
 STATE_FACTOR: Final = 5

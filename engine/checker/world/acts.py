@@ -8,10 +8,10 @@ acts, because the adversary would have to duplicate or delay a message long befo
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from engine.checker.setup import CLIENT, TIMER
 from engine.checker.world.goals import JAM
 from engine.checker.world.state import Kind, Move, State
 from engine.checker.world.transitions import World
+from engine.language.setup import CLIENT, TIMER
 
 Event = int | str
 """The number of an envelope, or the name of any other event."""

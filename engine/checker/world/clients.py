@@ -9,9 +9,11 @@ from collections.abc import Callable, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from engine.cached import cached_property
-from engine.checker.run.machine import OrdersMachine
-from engine.checker.setup import (
+from engine.checker.world.history import History
+from engine.checker.world.history_records import Entry
+from engine.checker.world.state import Envelope, Move, State
+from engine.language.run.machine import OrdersMachine
+from engine.language.setup import (
     CANCEL,
     CLIENT,
     DONE,
@@ -21,9 +23,7 @@ from engine.checker.setup import (
     Service,
     Setup,
 )
-from engine.checker.world.history import History
-from engine.checker.world.history_records import Entry
-from engine.checker.world.state import Envelope, Move, State
+from engine.util.cached import cached_property
 
 
 class _Outputs(NamedTuple):

@@ -7,10 +7,10 @@ bound is strict, rounding the times of any run to ticks gives another run, so no
 import ast
 from math import gcd
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.run.machine import OrdersMachine, Variables
-from engine.checker.setup import TIMER, Clock, Letter
 from engine.checker.world.state import Envelope, Numbering, State
+from engine.language.parse.syntax import CodeError
+from engine.language.run.machine import OrdersMachine, Variables
+from engine.language.setup import TIMER, Clock, Letter
 
 Letters = Numbering[tuple[Envelope, int]]
 """Numbers each envelope together with the time by which it arrives. That is 0 if there is no clock."""

@@ -5,20 +5,6 @@ from functools import cache
 from itertools import count
 from typing import Any, Final
 
-from engine.cached import cached_property
-from engine.checker._origins import level_variables
-from engine.checker.parse.program import calls_in
-from engine.checker.parse.syntax import CodeError
-from engine.checker.run.machine import Variables
-from engine.checker.run.typed_machine import TypedMachine
-from engine.checker.setup import (
-    CRASHES,
-    DEED_LOG,
-    ERROR,
-    HISTORY_NAMES,
-    Orders,
-    Setup,
-)
 from engine.checker.world.clients import Clients
 from engine.checker.world.history import History
 from engine.checker.world.moments import moments
@@ -27,6 +13,20 @@ from engine.checker.world.state import (
     Failure,
     State,
 )
+from engine.language.origins import level_variables
+from engine.language.parse.syntax import CodeError
+from engine.language.program import calls_in
+from engine.language.run.machine import Variables
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.setup import (
+    CRASHES,
+    DEED_LOG,
+    ERROR,
+    HISTORY_NAMES,
+    Orders,
+    Setup,
+)
+from engine.util.cached import cached_property
 
 JAM: Final = "jam"
 """The failure in which more messages are in flight than the network can hold."""

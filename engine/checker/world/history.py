@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from engine.cached import cached_property
-from engine.checker.run.booleans import unboxed
-from engine.checker.setup import DONE, REPLY, REQUEST, Letter, Setup
-from engine.checker.values import Record
 from engine.checker.world.history_records import Entry, HistoryRecords
 from engine.checker.world.linearizability import Operation, conflict, is_linearizable
+from engine.language.run.booleans import unboxed
+from engine.language.setup import DONE, REPLY, REQUEST, Letter, Setup
+from engine.language.values import Record
+from engine.util.cached import cached_property
 
 
 class History:

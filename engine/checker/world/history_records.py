@@ -3,9 +3,9 @@
 from functools import cache
 from typing import NamedTuple
 
-from engine.checker.run.booleans import unboxed
-from engine.checker.setup import DONE, REPLY, REQUEST, Letter, Setup
-from engine.checker.values import Record
+from engine.language.run.booleans import unboxed
+from engine.language.setup import DONE, REPLY, REQUEST, Letter, Setup
+from engine.language.values import Record
 
 
 class Entry(NamedTuple):

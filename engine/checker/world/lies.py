@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations, product
 from typing import Any, Final
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.run.interpreter import evaluate, items_of
-from engine.checker.run.machine import OrdersMachine
-from engine.checker.seals import can_make, seals_in
-from engine.checker.setup import SEALS, Block, Letter, Setup
 from engine.checker.world.state import Envelope
+from engine.language.parse.syntax import CodeError
+from engine.language.run.interpreter import evaluate, items_of
+from engine.language.run.machine import OrdersMachine
+from engine.language.seals import can_make, seals_in
+from engine.language.setup import SEALS, Block, Letter, Setup
 
 MAX_LIES: Final = 500
 """The most messages that the traitors may have to choose from."""

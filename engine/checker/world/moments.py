@@ -10,9 +10,9 @@ from itertools import product
 from math import prod
 from typing import Final
 
-from engine.checker.parse.syntax import CodeError
-from engine.checker.run.machine import Variables
-from engine.checker.setup import DEED_LOG, Role, Setup
+from engine.language.parse.syntax import CodeError
+from engine.language.run.machine import Variables
+from engine.language.setup import DEED_LOG, Role, Setup
 
 MAX_MOMENTS: Final = 5_000
 """The most ways in which the outputs of one round can overlap. That is 7 outputs each for four processes."""

@@ -4,16 +4,6 @@ from collections.abc import Collection, Hashable, Sequence
 from functools import cache
 from typing import Final, get_args
 
-from engine.checker.run.interpreter import evaluate
-from engine.checker.setup import (
-    ANY,
-    SEALS,
-    START,
-    TIMER,
-    Letter,
-    Orders,
-    Setup,
-)
 from engine.checker.world.clients import Clients
 from engine.checker.world.lies import possible_lies, writable
 from engine.checker.world.reactions import Cause, Reactions
@@ -23,6 +13,16 @@ from engine.checker.world.state import (
     Move,
     Reaction,
     State,
+)
+from engine.language.run.interpreter import evaluate
+from engine.language.setup import (
+    ANY,
+    SEALS,
+    START,
+    TIMER,
+    Letter,
+    Orders,
+    Setup,
 )
 
 _KINDS: Final = get_args(Kind)

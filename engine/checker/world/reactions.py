@@ -4,17 +4,6 @@ from collections.abc import Mapping
 from functools import cache, lru_cache
 from typing import Any, Final, NamedTuple
 
-from engine.checker.run.machine import LineResult, Variables, machine_of, outcome_of
-from engine.checker.run.typed_machine import CACHED_RUNS, TypedMachine
-from engine.checker.setup import (
-    CANCEL,
-    SEALS,
-    START,
-    TIMER,
-    Letter,
-    Orders,
-    Setup,
-)
 from engine.checker.world.clock import Letters, Timeline
 from engine.checker.world.lies import overheard
 from engine.checker.world.state import (
@@ -23,7 +12,18 @@ from engine.checker.world.state import (
     Reaction,
     State,
 )
-from engine.events import CancelTimer, RestartTimer, Send
+from engine.language.run.machine import LineResult, Variables, machine_of, outcome_of
+from engine.language.run.typed_machine import CACHED_RUNS, TypedMachine
+from engine.language.setup import (
+    CANCEL,
+    SEALS,
+    START,
+    TIMER,
+    Letter,
+    Orders,
+    Setup,
+)
+from engine.model.events import CancelTimer, RestartTimer, Send
 
 _NO_LETTERS: Final = frozenset[Letter]()
 

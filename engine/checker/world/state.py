@@ -3,10 +3,10 @@
 from collections.abc import Hashable
 from typing import Any, Final, Generic, Literal, NamedTuple, Self, TypeVar
 
-from engine.checker.run.machine import LineResult
-from engine.checker.setup import Letter
 from engine.checker.world.history import History
-from engine.events import Send
+from engine.language.run.machine import LineResult
+from engine.language.setup import Letter
+from engine.model.events import Send
 
 T = TypeVar("T", bound=Hashable)
 

@@ -7,17 +7,6 @@ runs out while messages are in flight counts as a fault.
 from collections.abc import Collection
 from functools import cache
 
-from engine.actions import Choose
-from engine.cached import cached_property
-from engine.checker.setup import (
-    DAWN,
-    RESTART,
-    START,
-    Block,
-    Narrow,
-    Orders,
-    Setup,
-)
 from engine.checker.world.goals import Goals
 from engine.checker.world.history import History
 from engine.checker.world.moves import Moves
@@ -28,10 +17,21 @@ from engine.checker.world.state import (
     Reaction,
     State,
 )
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
-from engine.model import Transitions
-from engine.owner import SCHEDULER
+from engine.language.setup import (
+    DAWN,
+    RESTART,
+    START,
+    Block,
+    Narrow,
+    Orders,
+    Setup,
+)
+from engine.model.actions import Choose
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.owner import SCHEDULER
+from engine.model.transitions import Transitions
+from engine.util.cached import cached_property
 
 
 def _without(items: tuple[int, ...], at: int) -> tuple[int, ...]:

@@ -25,7 +25,7 @@ from functools import lru_cache
 from itertools import combinations_with_replacement, product
 from typing import Final, NamedTuple
 
-from engine.cached import cached_property
+from engine.model.orders import ORDERS, Order
 from engine.oracle.ben_or.phase_votes import (
     NONE,
     Counts,
@@ -37,7 +37,7 @@ from engine.oracle.ben_or.phase_votes import (
     second_phase,
     subtract_counts,
 )
-from engine.orders import ORDERS, Order
+from engine.util.cached import cached_property
 
 Valence = frozenset[Order]
 """The decisions that have been made or can still be made: none, one, or both."""

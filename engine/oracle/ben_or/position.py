@@ -5,18 +5,18 @@ from functools import lru_cache
 from itertools import product
 from typing import Any, NamedTuple
 
-from engine.actions import Crash, Delivery
-from engine.configuration import Configuration, Phase
-from engine.events import Answer, Ask, Decide, Message, Receive, Send
-from engine.model import Model
-from engine.network_faults import PERFECT
+from engine.model.actions import Crash, Delivery
+from engine.model.configuration import Configuration, Phase
+from engine.model.events import Answer, Ask, Decide, Message, Receive, Send
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ORDERS, Order
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Model
 from engine.oracle.ben_or.phase_graph import ActiveProcess, Graph, GraphNode, instant
 from engine.oracle.ben_or.phase_votes import NONE, Counts, Rules, add_counts
 from engine.oracle.question import Unanswerable
-from engine.orders import ORDERS, Order
 from engine.protocols.asynchronous.ben_or import DONE, UNSURE, BenOr, BenOrState, Vote
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 
 VALUES = (*ORDERS, UNSURE)
 """The vote values, indexed as in the phase graph."""

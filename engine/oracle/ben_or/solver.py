@@ -14,8 +14,9 @@ It supports crashes and delays with n > 2f. The protocol needs a round limit, so
 
 from collections.abc import Callable, Iterator
 
-from engine.configuration import Phase
-from engine.oracle._answers import gave_up, impossible, not_applicable
+from engine.model.configuration import Phase
+from engine.model.properties import find_property
+from engine.oracle.answers import gave_up, impossible, not_applicable
 from engine.oracle.ben_or.phase_graph import Graph, GraphNode, graph
 from engine.oracle.ben_or.position import Board, Event, InTransit, apply_events, rules_of
 from engine.oracle.question import (
@@ -28,7 +29,6 @@ from engine.oracle.question import (
     Unanswerable,
 )
 from engine.oracle.search import CHANCE
-from engine.properties import find_property
 from engine.protocols.asynchronous.ben_or import DONE, BenOr
 
 

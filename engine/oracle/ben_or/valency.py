@@ -4,15 +4,15 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.actions import Crash, Delivery
-from engine.configuration import Configuration, Phase
-from engine.model import Model
+from engine.model.actions import Crash, Delivery
+from engine.model.configuration import Configuration, Phase
+from engine.model.orders import ORDERS
+from engine.model.transitions import Model
 from engine.oracle.ben_or.phase_graph import BOTH, Valence, graph
 from engine.oracle.ben_or.phase_votes import Rules
 from engine.oracle.ben_or.position import Board, Event, InTransit, rules_of
 from engine.oracle.possible_decisions import Valences
 from engine.oracle.question import Unanswerable
-from engine.orders import ORDERS
 from engine.protocols.asynchronous.ben_or import MAX_ROUNDS, BenOr
 
 _NOTHING: Final[Valence] = frozenset()

@@ -13,13 +13,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final
 
-from engine.configuration import Configuration
-from engine.events import Message
+from engine.model.configuration import Configuration
+from engine.model.events import Message
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import Injection, Plan, ScriptedRun, first_scripted_attack
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.protocols.asynchronous.ben_or import BenOr, Vote
-from engine.run import Run
 
 TOO_MANY_TRAITORS: Final = "too many traitors"
 """The rule name: the traitors can give each loyal general a different order."""

@@ -8,12 +8,12 @@ In a period the member sends one ping and k requests, and answers at most n - 1 
 them. So (k + 1)(1 + n * patience) captures are always enough.
 """
 
-from engine.agents import agent_for
-from engine.configuration import Configuration, Phase
-from engine.network_faults import PERFECT
+from engine.model.agents import agent_for
+from engine.model.configuration import Configuration, Phase
+from engine.model.network_faults import PERFECT
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.protocols.middleware.gossip_membership import GossipMembership
-from engine.run import Run
 
 
 def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answer:

@@ -9,14 +9,14 @@ from functools import partial
 from itertools import combinations
 from typing import Final
 
-from engine.actions import Crash, Recovery
-from engine.configuration import Configuration
-from engine.events import Message
+from engine.model.actions import Crash, Recovery
+from engine.model.configuration import Configuration
+from engine.model.events import Message
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import Plan, ScriptedRun, first_scripted_attack
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accept, Accepted, Prepare, Promise
-from engine.run import Run
 
 DISJOINT_QUORUMS: Final = "quorums apart"
 """The rule name: no acceptor remembers both proposals."""

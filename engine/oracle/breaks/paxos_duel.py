@@ -7,13 +7,13 @@ proposers have no ballots left with which to learn its value, which violates ter
 from functools import partial
 from typing import Any
 
-from engine.actions import Expiry
-from engine.configuration import Configuration
+from engine.model.actions import Expiry
+from engine.model.configuration import Configuration
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import ScriptedRun, first_scripted_attack
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accept, Prepare, Promise
-from engine.run import Run
 
 
 def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answer:

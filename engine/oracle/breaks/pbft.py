@@ -9,14 +9,14 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
-from engine.actions import Expiry
-from engine.configuration import Configuration, Slot
-from engine.fast_replace import replace
+from engine.model.actions import Expiry
+from engine.model.configuration import Configuration, Slot
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import Plan, ScriptedRun, first_scripted_attack
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare
-from engine.run import Run
+from engine.util.fast_replace import replace
 
 LOST_COMMIT: Final = "a forgotten request"
 """The rule name: the next view does not know about a committed request."""

@@ -8,12 +8,12 @@ from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
 
-from engine.actions import Expiry
-from engine.configuration import Configuration
+from engine.model.actions import Expiry
+from engine.model.configuration import Configuration
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import Plan, ScriptedRun, first_scripted_attack
 from engine.protocols.pbft.machine import Pbft
-from engine.run import Run
 
 _TIMEOUTS = Explanation(
     "early timeouts", "Messages are delayed until replicas time out and leave the first view."

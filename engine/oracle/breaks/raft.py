@@ -2,13 +2,13 @@
 
 from functools import partial
 
-from engine.actions import Expiry
-from engine.configuration import Configuration
+from engine.model.actions import Expiry
+from engine.model.configuration import Configuration
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import ScriptedRun, first_scripted_attack
 from engine.protocols.raft.machine import Raft
 from engine.protocols.raft.state import AppendEntries
-from engine.run import Run
 
 
 def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answer:

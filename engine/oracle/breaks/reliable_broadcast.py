@@ -9,13 +9,13 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Final
 
-from engine.configuration import Configuration, Slot
-from engine.fast_replace import replace
+from engine.model.configuration import Configuration, Slot
+from engine.model.orders import ATTACK, ORDERS, Order
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import Plan, ScriptedRun, first_scripted_attack
-from engine.orders import ATTACK, ORDERS, Order
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast, Word
-from engine.run import Run
+from engine.util.fast_replace import replace
 
 TOO_MANY_TRAITORS: Final = "too many traitors"
 """The rule name: f+1 traitors can make any general send READY."""

@@ -11,16 +11,16 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, _winner, received
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.epistemic.possible_traitors import Heard
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits
-from engine.orders import ATTACK, ORDERS, RETREAT, Order, _winner, received
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 
 TraitorMessages = Mapping[tuple[int, Path, int], Order | None]
 """(speaker, path by which the speaker heard it, receiver) -> the order sent; None for silence."""

@@ -10,13 +10,13 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.events import RoundEnd
-from engine.model import Model
+from engine.model.configuration import Configuration
+from engine.model.events import RoundEnd
+from engine.model.orders import ATTACK, ORDERS
+from engine.model.run import Run, View
+from engine.model.transitions import Model
 from engine.oracle.two_generals.knowledge_level import is_message_plan, knowledge_depth
-from engine.orders import ATTACK, ORDERS
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run, View
 
 Fact = Callable[[Run[Any]], bool]
 

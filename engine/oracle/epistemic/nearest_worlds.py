@@ -2,8 +2,9 @@
 
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.fast_replace import replace
+from engine.model.configuration import Configuration
+from engine.model.orders import Order
+from engine.model.run import Run
 from engine.oracle.epistemic.obligations import Duty, duty
 from engine.oracle.epistemic.possible_traitors import (
     consistent_sets,
@@ -16,8 +17,7 @@ from engine.oracle.epistemic.worlds import World, WorldQuery, Worlds, WorldSearc
 from engine.oracle.epistemic.worlds_by_count import counted_worlds
 from engine.oracle.epistemic.worlds_by_search import searched_worlds
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.orders import Order
-from engine.run import Run
+from engine.util.fast_replace import replace
 
 ENOUGH_WORLDS: Final = 8
 """The number of worlds after which the search may stop; a panel shows fewer."""

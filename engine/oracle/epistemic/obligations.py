@@ -7,12 +7,12 @@ require different decisions. That is what makes agreement impossible (Lamport, S
 from dataclasses import dataclass
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.fast_replace import replace
-from engine.model import Model
-from engine.properties import Verdict, describe_decisions, find_property
+from engine.model.configuration import Configuration
+from engine.model.properties import Verdict, describe_decisions, find_property
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
-from engine.run import Run
+from engine.util.fast_replace import replace
 
 
 @dataclass(frozen=True, slots=True)

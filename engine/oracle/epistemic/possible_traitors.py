@@ -20,15 +20,15 @@ from itertools import combinations
 from math import comb
 from typing import Any, Literal
 
-from engine.configuration import Configuration
-from engine.events import RoundEnd
-from engine.model import Faults, Model
+from engine.model.configuration import Configuration
+from engine.model.events import RoundEnd
+from engine.model.orders import Order
+from engine.model.run import Run
+from engine.model.transitions import Faults, Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
-from engine.orders import Order
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
 
 Heard = Mapping[Path, Order | None]
 """What a general heard: path (ending with the speaker) -> order, or None if the speaker was silent."""

@@ -1,11 +1,11 @@
 """Reconstruct a run from only the messages that one general received."""
 
-from engine.configuration import Configuration
+from engine.model.configuration import Configuration
+from engine.model.run import Run
 from engine.oracle.epistemic.fewest_explaining_lies import LieExplainer
 from engine.oracle.epistemic.possible_traitors import Heard, sets_explaining
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
 
 
 def reconstruct_run(

@@ -12,16 +12,16 @@ from heapq import heappop, heappush
 from itertools import count, product
 from typing import Any, Final
 
-from engine.configuration import Choice, Configuration, Slot
-from engine.events import Ask, Message, RoundEnd, Send
-from engine.fast_replace import replace
-from engine.machine import Timing
-from engine.model import MessageGroup, Model
-from engine.network_faults import PERFECT
+from engine.model.configuration import Choice, Configuration, Slot
+from engine.model.events import Ask, Message, RoundEnd, Send
+from engine.model.machine import Timing
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ORDERS
+from engine.model.run import Run, View
+from engine.model.transitions import MessageGroup, Model
 from engine.oracle.epistemic.knowledge import _until, completed_rounds
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
-from engine.orders import ORDERS
-from engine.run import Run, View
+from engine.util.fast_replace import replace
 
 
 def view_until(run: Run[Any], general: int, rounds: int) -> View:

@@ -17,20 +17,20 @@ from itertools import combinations
 from math import prod
 from typing import Any
 
-from engine.cached import cached_property
-from engine.configuration import Configuration
-from engine.fast_replace import replace
-from engine.grammar import with_verb
-from engine.machine import Machine
-from engine.model import Faults, Model
+from engine.model.configuration import Configuration
+from engine.model.machine import Machine
+from engine.model.orders import ORDERS, RETREAT, Order
+from engine.model.properties import Verdict, find_property
+from engine.model.run import Run, View
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.knowledge import _all_runs, completed_rounds
 from engine.oracle.epistemic.obligations import Duty, duty
 from engine.oracle.question import SearchLimits
-from engine.orders import ORDERS, RETREAT, Order
-from engine.properties import Verdict, find_property
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run, View
-from engine.timing.synchronous import Rounds
+from engine.util.cached import cached_property
+from engine.util.fast_replace import replace
+from engine.util.grammar import with_verb
 
 MAX_BEHAVIOURS = 20_000
 """The maximum number of behaviours to enumerate."""

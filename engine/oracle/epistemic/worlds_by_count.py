@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from functools import partial
 
+from engine.model.orders import ORDERS, Order, majority
 from engine.oracle.epistemic.fewest_explaining_lies import LieExplainer, LieExplanation
 from engine.oracle.epistemic.possible_traitors import oral_machine, received_orders
 from engine.oracle.epistemic.worlds import World, WorldQuery, WorldSearchResult, by_size
 from engine.oracle.question import SearchLimitExceeded
-from engine.orders import ORDERS, Order, majority
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 
 

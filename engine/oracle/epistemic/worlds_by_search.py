@@ -3,11 +3,11 @@
 from itertools import chain, combinations, filterfalse
 from typing import Any
 
-from engine.configuration import Configuration
+from engine.model.configuration import Configuration
+from engine.model.run import Run
 from engine.oracle.epistemic.search_runs import IndistinguishableRuns
 from engine.oracle.epistemic.worlds import World, WorldQuery, WorldSearchResult, by_size, world_of_run
 from engine.oracle.question import SearchLimitExceeded
-from engine.run import Run
 
 
 def searched_worlds(sought: WorldQuery) -> WorldSearchResult:

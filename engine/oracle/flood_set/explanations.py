@@ -7,14 +7,14 @@ live processes hold the same orders (Lynch 1996, section 6.2).
 from dataclasses import dataclass
 from typing import Final
 
-from engine.actions import CrashSending
-from engine.configuration import Configuration
-from engine.grammar import join_names, quantity, upper
+from engine.model.actions import CrashSending
+from engine.model.configuration import Configuration
+from engine.model.orders import Order
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.oracle.question import Explanation, Question
-from engine.orders import Order
-from engine.properties import find_property
 from engine.protocols.synchronous.flood_set import FloodSet, FloodSetState
-from engine.run import Run
+from engine.util.grammar import join_names, quantity, upper
 
 INVARIANTS: Final = ("validity", "termination", "promptness")
 """The properties that no crash can violate."""

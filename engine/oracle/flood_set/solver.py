@@ -15,9 +15,13 @@ in these cases:
 
 from typing import Final
 
-from engine.configuration import Configuration, Phase
-from engine.network_faults import PERFECT
-from engine.oracle._answers import gave_up, impossible, not_applicable, reported_cost
+from engine.model.configuration import Configuration, Phase
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ORDERS, Order
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import subsets
+from engine.oracle.answers import gave_up, impossible, not_applicable, reported_cost
 from engine.oracle.best_first import BestFirst
 from engine.oracle.flood_set.explanations import (
     INVARIANTS,
@@ -30,11 +34,7 @@ from engine.oracle.flood_set.explanations import (
 from engine.oracle.flood_set.symmetry import BITS, FloodTransitions, Groups, Move
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import EXHAUSTIVE_SEARCH
-from engine.orders import ORDERS, Order
-from engine.properties import find_property
 from engine.protocols.synchronous.flood_set import FloodSet
-from engine.run import Run
-from engine.timing.synchronous import subsets
 
 SEARCHED_PROPERTIES: Final = ("agreement", "uniform-agreement")
 

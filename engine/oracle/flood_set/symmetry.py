@@ -14,11 +14,11 @@ from collections.abc import Iterator, Sequence
 from itertools import product
 from typing import Final, NamedTuple
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.orders import ATTACK, RETREAT, Order
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.model.timing.synchronous import subsets
+from engine.model.transitions import Model
 from engine.protocols.synchronous.flood_set import FloodSet, FloodSetState
-from engine.timing.synchronous import subsets
 
 BITS: Final = {ATTACK: 1, RETREAT: 2}
 """The bit for each order, for representing a set of orders as a bit mask."""

@@ -11,13 +11,13 @@ from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from engine.actions import Capture, Crash, Delivery, Expiry, Recovery
-from engine.agents import Cast, agent_for
-from engine.configuration import Choice, Configuration
-from engine.events import Message
-from engine.machine import Timing
-from engine.model import MessageGroup, Model
-from engine.run import Run
+from engine.model.actions import Capture, Crash, Delivery, Expiry, Recovery
+from engine.model.agents import Cast, agent_for
+from engine.model.configuration import Choice, Configuration
+from engine.model.events import Message
+from engine.model.machine import Timing
+from engine.model.run import Run
+from engine.model.transitions import MessageGroup, Model
 
 FAULTS: Final = frozenset(
     ("seated", "altered", "captured", "late", "rewritten", "replayed", "crashed", "timeout", "restarted")

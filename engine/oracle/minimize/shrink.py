@@ -15,13 +15,14 @@ from copy import copy
 from dataclasses import dataclass
 from typing import Any, Final
 
-from engine.agents import Cast, Seeded, owner_matches
-from engine.configuration import Choice, Configuration
-from engine.events import Message
-from engine.fast_replace import replace
-from engine.journal import Entry
-from engine.machine import Timing
-from engine.model import Model
+from engine.model.agents import Cast, Seeded, owner_matches
+from engine.model.configuration import Choice, Configuration
+from engine.model.events import Message
+from engine.model.journal import Entry
+from engine.model.machine import Timing
+from engine.model.run import Run
+from engine.model.scripted_agents import Script
+from engine.model.transitions import Model
 from engine.oracle.minimize.named_picks import (
     Deviation,
     DeviationRecorder,
@@ -30,8 +31,7 @@ from engine.oracle.minimize.named_picks import (
     message_key,
 )
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
-from engine.run import Run
-from engine.scripted_agents import Script
+from engine.util.fast_replace import replace
 
 Outcome = Callable[[Configuration], bool]
 

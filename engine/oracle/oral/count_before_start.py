@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Literal
 
+from engine.model.orders import ATTACK, RETREAT, Order
 from engine.oracle.oral.knapsack import (
     IMPOSSIBLE_COSTS,
     INFINITE_COST,
@@ -22,7 +23,6 @@ from engine.oracle.oral.knapsack import (
     min_costs,
     votes_needed,
 )
-from engine.orders import ATTACK, RETREAT, Order
 
 Condition = Literal["agreement", "validity", "consistency"]
 

@@ -12,8 +12,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import combinations
 
-from engine.agents import Agent
-from engine.configuration import Configuration
+from engine.model.agents import Agent
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.model.scripted_agents import Says
 from engine.oracle.oral.count_before_start import SEND_COSTS, costs
 from engine.oracle.oral.knapsack import (
     CERTAIN_COSTS,
@@ -27,10 +29,8 @@ from engine.oracle.oral.knapsack import (
 )
 from engine.oracle.oral.other_traitors import TraitorStrategy, scripted_paths, sent_orders, strategy_of
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits
-from engine.orders import ATTACK, RETREAT, Order
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.scripted_agents import Says
 
 NOBODY = -1
 """Placeholder for a watched lieutenant that is already on the path, or for an unused second one."""

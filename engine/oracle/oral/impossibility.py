@@ -1,8 +1,8 @@
 """Proofs that an instance of oral messages is safe for every possible set of traitors."""
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.network_faults import PERFECT
+from engine.model.configuration import Configuration
+from engine.model.network_faults import PERFECT
+from engine.model.transitions import Model
 from engine.oracle.oral.lemmas import Proof, Step, prove
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.seatings import seatings

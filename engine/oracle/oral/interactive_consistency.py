@@ -14,11 +14,12 @@ Within an instance the commander is process 0, and the others keep their relativ
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass
 
-from engine.agents import Agent, agent_for
-from engine.configuration import Configuration, Phase, Slot
-from engine.fast_replace import replace
-from engine.network_faults import PERFECT
-from engine.oracle._answers import finish_run, first_lie, gave_up, impossible, not_applicable, reported_cost
+from engine.model.agents import Agent, agent_for
+from engine.model.configuration import Configuration, Phase, Slot
+from engine.model.network_faults import PERFECT
+from engine.model.properties import find_property
+from engine.model.scripted_agents import Says, Script
+from engine.oracle.answers import finish_run, first_lie, gave_up, impossible, not_applicable, reported_cost
 from engine.oracle.lazy_run import LazyRun
 from engine.oracle.oral.count_by_path import Tables, Violation
 from engine.oracle.oral.lemmas import Step, prove
@@ -33,11 +34,10 @@ from engine.oracle.question import (
     Unanswerable,
 )
 from engine.oracle.seatings import seatings
-from engine.properties import find_property
 from engine.protocols.oral.eig_tree import Saying
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.scripted_agents import Says, Script
+from engine.util.fast_replace import replace
 
 
 def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answer:

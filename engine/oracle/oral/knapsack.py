@@ -47,7 +47,7 @@ def min_costs(one: Costs, other: Costs) -> Costs:
 def votes_needed(votes: int, tie: int) -> int:
     """The number of ATTACK votes, out of `votes`, needed for a majority if ties go to `tie`.
 
-    This is the inverse of the rule in `engine.orders._winner`.
+    This is the inverse of the rule in `engine.model.orders._winner`.
     """
     return (votes + 1) // 2 if tie else votes // 2 + 1
 

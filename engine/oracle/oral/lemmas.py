@@ -14,8 +14,8 @@ If an attack exists, the first step whose inequality fails shows where.
 
 from dataclasses import dataclass
 
-from engine.grammar import quantity, upper
-from engine.orders import ATTACK, RETREAT, Order
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.util.grammar import quantity, upper
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable, Collection, Sequence
 
-from engine.agents import Agent, Flip, Loyal, Silent, Split
-from engine.configuration import Configuration, Phase
+from engine.model.agents import Agent, Flip, Loyal, Silent, Split
+from engine.model.configuration import Configuration, Phase
+from engine.model.orders import ATTACK, RETREAT, Order, received
+from engine.model.scripted_agents import Script
 from engine.oracle.question import Unanswerable
-from engine.orders import ATTACK, RETREAT, Order, received
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.scripted_agents import Script
 
 TraitorStrategy = Callable[[Path, int, int], int]
 """(path ending with the traitor, receiver, order held) -> the order received; 1 is ATTACK."""

@@ -9,11 +9,14 @@ from dataclasses import dataclass
 from typing import Final, Literal
 from weakref import WeakKeyDictionary
 
-from engine.agents import Agent, Cast, agent_for
-from engine.configuration import Configuration, Phase
-from engine.fast_replace import replace
-from engine.model import Model
-from engine.oracle._answers import finish_run, first_lie, gave_up, impossible, not_applicable, reported_cost
+from engine.model.agents import Agent, Cast, agent_for
+from engine.model.configuration import Configuration, Phase
+from engine.model.owner import Owner
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.transitions import Model
+from engine.oracle.answers import finish_run, first_lie, gave_up, impossible, not_applicable, reported_cost
 from engine.oracle.lazy_run import LazyRun
 from engine.oracle.oral.count_before_start import Condition
 from engine.oracle.oral.count_by_path import Tables
@@ -29,10 +32,7 @@ from engine.oracle.question import (
     Unanswerable,
 )
 from engine.oracle.seatings import seatings
-from engine.owner import Owner
-from engine.properties import find_property
-from engine.run import Run
-from engine.scripted_agents import Says, Script
+from engine.util.fast_replace import replace
 
 CONDITIONS: Final[tuple[Condition, ...]] = ("agreement", "validity", "consistency")
 

@@ -1,11 +1,11 @@
 """Count the votes that the player cannot influence, as evidence that a goal is impossible."""
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.orders import Order
+from engine.model.configuration import Configuration
+from engine.model.orders import Order
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
 
 
 def sure_votes(

@@ -7,13 +7,12 @@ from itertools import combinations, product
 from math import comb, prod
 from typing import Literal
 
-from engine.fast_replace import replace
-from engine.machine import Machine, Measure
-from engine.model import Faults, Model
-from engine.network_faults import PERFECT, Cut
+from engine.model.machine import Machine, Measure
+from engine.model.network_faults import PERFECT, Cut
+from engine.model.orders import ORDERS, Order
+from engine.model.properties import Property
+from engine.model.transitions import Faults, Model
 from engine.oracle.plans.plan import Plan, inputs_for, roads_of
-from engine.orders import ORDERS, Order
-from engine.properties import Property
 from engine.protocols import PROTOCOLS
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
@@ -21,6 +20,7 @@ from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.synchronous.flood_set import FloodSet
 from engine.protocols.synchronous.majority_vote import MajorityVote
 from engine.protocols.synchronous.phase_king import PhaseKing
+from engine.util.fast_replace import replace
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,11 +10,11 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Final, Literal
 
-from engine.fast_replace import replace
-from engine.grammar import join_names, quantity
-from engine.machine import Timing
-from engine.model import Model
-from engine.network_faults import Cut
+from engine.model.machine import Timing
+from engine.model.network_faults import Cut
+from engine.model.orders import ORDERS
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.plans.adversary import Case, Enemy, class_size, inputs, link_failures, placements
 from engine.oracle.plans.attacks import attack, attack_phase_king, proof
 from engine.oracle.plans.narrow_roads import describe_congestion, flipping_attack, without_capacity_limit
@@ -22,11 +22,11 @@ from engine.oracle.plans.outcomes import Attack, CaseResult, SearchBudget
 from engine.oracle.plans.plan import Plan, Price, bill
 from engine.oracle.plans.risk import Risk, risk
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits
-from engine.orders import ORDERS
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.synchronous.phase_king import PhaseKing
-from engine.run import Run
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names, quantity
 
 Verdict = Literal["holds", "broken", "unknown"]
 

@@ -3,12 +3,16 @@
 from collections.abc import Iterator
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.day import Fault, day
-from engine.fast_replace import replace
-from engine.machine import Timing
-from engine.model import Model
-from engine.network_faults import PERFECT
+from engine.model.configuration import Configuration
+from engine.model.day import Fault, day
+from engine.model.machine import Timing
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.model.play_out import play
+from engine.model.properties import Property, find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Sealed
+from engine.model.transitions import Model
 from engine.oracle.agent import ENEMIES
 from engine.oracle.ask import ask
 from engine.oracle.oral.count_before_start import Condition
@@ -19,14 +23,10 @@ from engine.oracle.plans.outcomes import Attack, CaseResult, Outcome, SearchBudg
 from engine.oracle.plans.phase_king import cheapest_attack, is_provably_safe
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import Question, Verdict
-from engine.orders import ATTACK, RETREAT, Order
-from engine.play_out import play
-from engine.properties import Property, find_property
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.synchronous.phase_king import PhaseKing
-from engine.run import Run
-from engine.scripted_agents import Script, Sealed
+from engine.util.fast_replace import replace
 
 BOTH: Final = frozenset(("agreement", "validity"))
 

@@ -7,15 +7,15 @@ overflow, searching all lies takes too long, but a few traitors who flip every o
 from collections import Counter
 from math import perm
 
-from engine.agents import Flip
-from engine.configuration import Configuration
-from engine.fast_replace import replace
+from engine.model.agents import Flip
+from engine.model.configuration import Configuration
+from engine.model.play_out import play
+from engine.model.run import Run
 from engine.oracle.plans.adversary import Case, Enemy, conditions_of, inputs
 from engine.oracle.plans.outcomes import Attack
 from engine.oracle.plans.plan import Plan
-from engine.play_out import play
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
+from engine.util.fast_replace import replace
 
 
 def max_link_load(machine: OralMessages) -> int:

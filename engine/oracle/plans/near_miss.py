@@ -7,16 +7,16 @@ from collections.abc import Iterator
 from itertools import product
 from typing import Any, Final
 
-from engine.agents import Agent, Flip, Silent, Split
-from engine.configuration import Choice
-from engine.machine import Timing
+from engine.model.agents import Agent, Flip, Silent, Split
+from engine.model.configuration import Choice
+from engine.model.machine import Timing
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run
 from engine.oracle.plans.adversary import Case, Enemy, inputs, link_failures, placements
 from engine.oracle.plans.plan import Plan, inputs_for
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run
 
 MAX_EVENTS: Final = 12_000
 """No further attack is tried once the journals of the earlier ones have this many entries."""

@@ -3,11 +3,11 @@
 from dataclasses import dataclass, field
 from typing import Literal
 
-from engine.configuration import Configuration
-from engine.network_faults import Cut
+from engine.model.configuration import Configuration
+from engine.model.network_faults import Cut
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.oracle.question import Explanation, Limit, SearchLimits, stopped_after
-from engine.properties import find_property
-from engine.run import Run
 
 Outcome = Literal["broken", "holds", "vacuous", "dearer", "unknown"]
 """The result of a case. "dearer" means that it has no attack cheaper than one already found."""

@@ -12,12 +12,12 @@ from dataclasses import dataclass
 from itertools import combinations_with_replacement, product
 from typing import Any, Literal
 
-from engine.events import Message, RoundEnd, Start
+from engine.model.events import Message, RoundEnd, Start
+from engine.model.orders import ORDERS, Order
+from engine.model.scripted_agents import Tells
 from engine.oracle.best_first import BestFirst
 from engine.oracle.question import SearchLimits
-from engine.orders import ORDERS, Order
 from engine.protocols.synchronous.phase_king import NOTHING, PROPOSES, RULES, PhaseKing, PhaseKingState, Voice
-from engine.scripted_agents import Tells
 
 SentLies = tuple[tuple[int, Voice], ...]
 """The lies sent to one process, as (sender index, value)."""

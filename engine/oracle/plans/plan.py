@@ -11,21 +11,21 @@ from functools import lru_cache
 from itertools import combinations, product
 from typing import Any, Final, NamedTuple
 
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
-from engine.network_faults import PERFECT, NetworkFaults
+from engine.model.machine import Machine, Timing
+from engine.model.network_faults import PERFECT, NetworkFaults
+from engine.model.orders import ATTACK
+from engine.model.protocol_spec import InvalidParameters, Parameter
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.message_counts import message_count
-from engine.orders import ATTACK
-from engine.protocol_spec import InvalidParameters, Parameter
 from engine.protocols import PROTOCOLS
 from engine.protocols.middleware.naming import Naming
 from engine.protocols.oral.eig_tree import values_sent
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.synchronous.phase_king import PhaseKing
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 
 Amounts = tuple[tuple[str, int], ...]
 """(name, quantity) pairs, sorted by name."""

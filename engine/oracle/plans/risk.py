@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from fractions import Fraction
 
-from engine.model import Faults
+from engine.model.orders import ATTACK
+from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.plan import Plan, inputs_for
 from engine.oracle.two_generals.odds import Odds, exact_odds
 from engine.oracle.two_generals.odds import plan as odds_of
-from engine.orders import ATTACK
 from engine.protocols.asynchronous.double_spend_odds import FORMULAS, percent
 from engine.protocols.asynchronous.longest_chain import LongestChain
 from engine.protocols.two_generals.information_levels import InformationLevels

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Final
 
-from engine.configuration import Configuration
+from engine.model.configuration import Configuration
 from engine.oracle.plans.adversary import Case, Enemy, conditions_of, inputs, placements
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits

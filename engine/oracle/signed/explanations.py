@@ -1,10 +1,10 @@
 """Explanations for the player: why lies cannot break signed messages, or why they can."""
 
-from engine.grammar import join_names
+from engine.model.properties import find_property
 from engine.oracle.question import Question
 from engine.oracle.signed.final_orders import BOTH, GoalOutcomes, Mask, orders_in
 from engine.oracle.signed.position import Roles, signed_machine
-from engine.properties import find_property
+from engine.util.grammar import join_names
 
 
 def reasons(

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.protocols.signed.signed_messages import SignedMessages
 
 Mask = int

@@ -13,13 +13,13 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final
 
-from engine.agents import Agent, Loyal, Silent, agent_for
-from engine.configuration import Configuration
+from engine.model.agents import Agent, Loyal, Silent, agent_for
+from engine.model.configuration import Configuration
+from engine.model.orders import ORDERS
+from engine.model.scripted_agents import Script
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.signed.final_orders import BITS, Mask, orders_in
-from engine.orders import ORDERS
 from engine.protocols.signed.signed_messages import SignedMessages
-from engine.scripted_agents import Script
 
 Signers = tuple[int, ...]
 OrderKnowledge = Signers | None

@@ -7,7 +7,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from engine.agents import Loyal
+from engine.model.agents import Loyal
+from engine.model.scripted_agents import Script
 from engine.oracle.question import Unanswerable
 from engine.oracle.signed.final_orders import Mask
 from engine.oracle.signed.position import (
@@ -20,7 +21,6 @@ from engine.oracle.signed.position import (
     TraitorKnowledge,
     predicted_orders,
 )
-from engine.scripted_agents import Script
 
 SlotKey = tuple[int, int, int]
 """(round, speaker, receiver)."""

@@ -15,12 +15,12 @@ from functools import lru_cache
 from heapq import heappop, heappush
 from itertools import product
 
-from engine.agents import Loyal
+from engine.model.agents import Loyal
+from engine.model.scripted_agents import Script
 from engine.oracle.question import SearchLimits
 from engine.oracle.signed.final_orders import BOTH, INFINITE_COST, GoalOutcomes, Mask
 from engine.oracle.signed.position import Position, Roles, TraitorKnowledge, without_revealed
 from engine.oracle.signed.round_moves import BIT, Lies, RoundStart, SlotKey, TraitorMoves
-from engine.scripted_agents import Script
 
 
 @dataclass(frozen=True, slots=True)

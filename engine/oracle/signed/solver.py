@@ -5,12 +5,13 @@ individual signatures (`signed.position`, `signed.search`). Its result is then r
 with the real signatures.
 """
 
-from engine.agents import agent_for
-from engine.configuration import Choice, Configuration, Phase
-from engine.fast_replace import replace
-from engine.grammar import join_names
-from engine.network_faults import PERFECT
-from engine.oracle._answers import finish_run, gave_up, impossible, not_applicable, reported_cost
+from engine.model.agents import agent_for
+from engine.model.configuration import Choice, Configuration, Phase
+from engine.model.network_faults import PERFECT
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import ScriptError
+from engine.oracle.answers import finish_run, gave_up, impossible, not_applicable, reported_cost
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.seatings import seatings
 from engine.oracle.signed.explanations import attack_hint, reasons
@@ -18,9 +19,8 @@ from engine.oracle.signed.final_orders import goal_outcomes
 from engine.oracle.signed.position import LABELS, check_predictable, position_of, roles_of, signed_machine
 from engine.oracle.signed.round_moves import Lies
 from engine.oracle.signed.search import SignedSearch
-from engine.properties import find_property
-from engine.run import Run
-from engine.scripted_agents import ScriptError
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names
 
 
 def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answer:

@@ -17,14 +17,14 @@ These proofs hold for every schedule, all coins, every behaviour of the traitors
 
 from typing import Final
 
-from engine.grammar import quantity
-from engine.model import Faults, Model
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ORDERS
+from engine.model.properties import find_property
+from engine.model.transitions import Faults, Model
+from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
-from engine.orders import ORDERS
-from engine.properties import find_property
 from engine.protocols.asynchronous.ben_or import BenOr
+from engine.util.grammar import quantity
 
 ONE_MAJORITY: Final = "one majority"
 """The rule name: two majorities in one round would share a loyal general."""

@@ -23,20 +23,20 @@ bound on its steps (A*).
 
 from typing import Any, Final
 
-from engine.actions import Expiry
-from engine.configuration import Configuration
-from engine.machine import Machine
-from engine.model import Model
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible
+from engine.model.actions import Expiry
+from engine.model.configuration import Configuration
+from engine.model.machine import Machine
+from engine.model.network_faults import PERFECT
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Model
+from engine.oracle.answers import impossible
 from engine.oracle.explore import explore
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import build_answer, cast_is_random
 from engine.protocols.middleware.mutex.common import LEAVE, WANT, CriticalSection
 from engine.protocols.middleware.mutex.lamport import LamportMutex
 from engine.protocols.middleware.mutex.ricart_agrawala import RicartAgrawala
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 
 OLDEST_FIRST: Final = "oldest request first"
 """The rule name: of any two requests, the newer one waits for the older."""

@@ -16,10 +16,10 @@ inconclusive.
 
 from typing import Final
 
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible
+from engine.model.network_faults import PERFECT
+from engine.model.properties import find_property
+from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
-from engine.properties import find_property
 from engine.protocols.oral.oral_messages_on_graph import OralMessagesOnGraph
 
 DISJOINT_PATHS: Final = "separate ways"

@@ -23,9 +23,9 @@ more acceptors than can forget.
 
 from typing import Final
 
-from engine.model import Faults
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible
+from engine.model.network_faults import PERFECT
+from engine.model.transitions import Faults
+from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
 from engine.protocols.paxos.machine import Paxos
 

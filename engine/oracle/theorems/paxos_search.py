@@ -26,22 +26,22 @@ from collections.abc import Hashable
 from functools import lru_cache
 from typing import Any
 
-from engine._versions import RulesVersion
-from engine.actions import Delivery, Expiry
-from engine.configuration import Configuration, Phase
-from engine.events import Message, Receive
-from engine.fast_replace import replace
-from engine.model import Model
-from engine.network_faults import PERFECT
-from engine.oracle._answers import gave_up, impossible
+from engine.model.actions import Delivery, Expiry
+from engine.model.configuration import Configuration, Phase
+from engine.model.events import Message, Receive
+from engine.model.network_faults import PERFECT
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Model
+from engine.model.versions import RulesVersion
+from engine.oracle.answers import gave_up, impossible
 from engine.oracle.best_first import BestFirst
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import EXHAUSTIVE_SEARCH, LEAST_COST
-from engine.properties import find_property
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accepted
 from engine.protocols.paxos.properties import normalize_ballots
-from engine.run import Run
+from engine.util.fast_replace import replace
 
 
 def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answer:

@@ -29,17 +29,17 @@ measure.
 from dataclasses import replace
 from typing import Final
 
-from engine.actions import Say
-from engine.configuration import Choice, Configuration
-from engine.grammar import quantity
-from engine.model import Faults
-from engine.network_faults import PERFECT
-from engine.oracle._answers import finish_run, for_each_seating, impossible
+from engine.model.actions import Say
+from engine.model.configuration import Choice, Configuration
+from engine.model.network_faults import PERFECT
+from engine.model.run import Run
+from engine.model.transitions import Faults
+from engine.oracle.answers import finish_run, for_each_seating, impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import cast_is_random
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare
-from engine.run import Run
+from engine.util.grammar import quantity
 
 QUORUMS: Final = "quorums"
 """The rule name: any two quorums share a loyal replica."""

@@ -13,11 +13,11 @@ counted n - f proposals. The king then counted at least n - 2f > f of them, and 
 No step depends on the default orders. Every step needs the messages of loyal processes to arrive unchanged.
 """
 
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible, not_applicable
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ORDERS
+from engine.oracle.answers import impossible, not_applicable
 from engine.oracle.plans.phase_king import is_provably_safe
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
-from engine.orders import ORDERS
 from engine.protocols.synchronous.phase_king import PhaseKing
 
 

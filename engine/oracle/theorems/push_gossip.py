@@ -10,14 +10,14 @@ targets can always avoid one uninformed process, without losing any message.
 from functools import partial
 from typing import Final
 
-from engine.configuration import Choice, Configuration
-from engine.network_faults import PERFECT
-from engine.oracle._answers import finish_run, impossible, reported_cost
+from engine.model.configuration import Choice, Configuration
+from engine.model.network_faults import PERFECT
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.oracle.answers import finish_run, impossible, reported_cost
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import cast_is_random
-from engine.properties import find_property
 from engine.protocols.middleware.push_gossip import PushGossip
-from engine.run import Run
 
 ONE_RUMOUR: Final = "one rumour"
 NEVER_TARGETED: Final = "passed by"

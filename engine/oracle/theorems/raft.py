@@ -3,9 +3,9 @@
 from itertools import takewhile
 from typing import Final
 
-from engine.configuration import Configuration
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible
+from engine.model.configuration import Configuration
+from engine.model.network_faults import PERFECT
+from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
 from engine.protocols.raft.machine import Raft
 

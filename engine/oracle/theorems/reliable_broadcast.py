@@ -20,13 +20,13 @@ fails, they are inconclusive.
 
 from typing import Final
 
-from engine.grammar import quantity
-from engine.model import Faults
-from engine.network_faults import PERFECT
-from engine.oracle._answers import impossible
+from engine.model.network_faults import PERFECT
+from engine.model.properties import find_property
+from engine.model.transitions import Faults
+from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
-from engine.properties import find_property
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
+from engine.util.grammar import quantity
 
 QUORUMS: Final = "quorums"
 """The rule name: any two large enough groups share a loyal general."""

@@ -16,7 +16,7 @@ each pair of counts, that is, how many messages each general holds. Some capture
 from dataclasses import dataclass
 from typing import Literal
 
-from engine.configuration import Configuration, Phase
+from engine.model.configuration import Configuration, Phase
 from engine.oracle.question import SearchLimits
 from engine.protocols.two_generals.messengers import Messengers
 

@@ -2,12 +2,12 @@
 
 from collections.abc import Sequence
 
-from engine.configuration import Configuration
-from engine.grammar import quantity
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK
+from engine.model.run import Run
 from engine.oracle.question import Explanation, Question
-from engine.orders import ATTACK
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run
+from engine.util.grammar import quantity
 
 
 def captures(number: int) -> str:

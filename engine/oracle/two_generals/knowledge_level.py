@@ -16,8 +16,8 @@ holds in these pairs, from there to what general 1 holds, and so on.
 
 from collections.abc import Iterator
 
-from engine.model import Model
-from engine.network_faults import PERFECT
+from engine.model.network_faults import PERFECT
+from engine.model.transitions import Model
 from engine.protocols.two_generals.messengers import Messengers
 
 Counts = tuple[int, ...]

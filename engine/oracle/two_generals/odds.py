@@ -14,13 +14,13 @@ from math import comb, log, sqrt
 from random import Random
 from typing import Any
 
-from engine.agents import Agent, Seeded
-from engine.configuration import Choice, Configuration
-from engine.model import Model
-from engine.orders import ATTACK
-from engine.play_out import play
+from engine.model.agents import Agent, Seeded
+from engine.model.configuration import Choice, Configuration
+from engine.model.orders import ATTACK
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run
 
 Decisions = tuple[Any, ...]
 """Each general's decision."""

@@ -11,9 +11,12 @@ captures only "never attacks" and "always attacks" are safe plans.
 
 from typing import Final
 
-from engine.configuration import Configuration
-from engine.network_faults import PERFECT
-from engine.oracle._answers import gave_up, impossible, not_applicable, reported_cost
+from engine.model.configuration import Configuration
+from engine.model.network_faults import PERFECT
+from engine.model.orders import ATTACK
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.oracle.answers import gave_up, impossible, not_applicable, reported_cost
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.two_generals.count import BundleTree, Tables, TargetDecisions
 from engine.oracle.two_generals.explanations import (
@@ -22,10 +25,7 @@ from engine.oracle.two_generals.explanations import (
     explain_no_captures,
     explain_safe_plan,
 )
-from engine.orders import ATTACK
-from engine.properties import find_property
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run
 
 DISAGREEMENTS: Final[tuple[tuple[TargetDecisions, TargetDecisions], ...]] = (
     ("march", "stay"),

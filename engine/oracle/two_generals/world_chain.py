@@ -14,14 +14,14 @@ Source: Akkoyunlu, Ekanadham, Huber 1975; Gray 1978; Halpern, Moses 1990.
 
 from dataclasses import dataclass
 
-from engine.configuration import Configuration
-from engine.grammar import join_names
-from engine.model import Faults, Model
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.model.run import Run, View, indistinguishable
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.question import Unanswerable
-from engine.orders import ATTACK, RETREAT, Order
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run, View, indistinguishable
-from engine.timing.synchronous import Rounds
+from engine.util.grammar import join_names
 
 REQUIRED_DECISION = (ATTACK, ATTACK)
 """What both generals must do in every world of the chain."""

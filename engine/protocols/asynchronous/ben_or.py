@@ -9,15 +9,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
-from engine.configuration import Configuration
-from engine.events import Answer, Ask, Command, Decide, Event, Receive, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import join_names, quantity, with_verb
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.properties import Property, Verdict, agreement, describe_decisions
-from engine.protocol_spec import (
+from engine.model.configuration import Configuration
+from engine.model.events import Answer, Ask, Command, Decide, Event, Receive, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.properties import Property, Verdict, agreement, describe_decisions
+from engine.model.protocol_spec import (
     CRASHES,
     FAIR,
     INPUTS,
@@ -29,7 +26,10 @@ from engine.protocol_spec import (
     Protocol,
     generals,
 )
+from engine.model.transitions import Model
 from engine.protocols.peer_properties import unanimity
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names, quantity, with_verb
 
 Coin = Literal["fair", "zero", "parity", "keep"]
 Faulty = Literal["crash", "byzantine"]

@@ -15,14 +15,25 @@ from dataclasses import dataclass
 from sys import maxsize
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, Receive, Restart, RestartTimer, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.grammar import join_names, with_verb
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict, termination
-from engine.protocol_spec import CAPTURES, CRASHES, FAIR, SEED, VERSION, Parameter, Protocol, generals
+from engine.model.configuration import Configuration
+from engine.model.events import (
+    Command,
+    Decide,
+    Event,
+    Receive,
+    Restart,
+    RestartTimer,
+    Send,
+    SetTimer,
+    Start,
+    Timeout,
+)
+from engine.model.machine import Machine, Timing
+from engine.model.properties import Property, Verdict, termination
+from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, SEED, VERSION, Parameter, Protocol, generals
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names, with_verb
 
 OUTPOST: Final = 0
 LOOK: Final = "look"

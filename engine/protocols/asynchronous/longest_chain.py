@@ -7,15 +7,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import quantity
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict
-from engine.protocol_spec import SEED, InvalidParameters, Parameter, Protocol
+from engine.model.configuration import Configuration
+from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.properties import Property, Verdict
+from engine.model.protocol_spec import SEED, InvalidParameters, Parameter, Protocol
+from engine.model.transitions import Model
 from engine.protocols.asynchronous.double_spend_odds import FORMULAS, percent
+from engine.util.fast_replace import replace
+from engine.util.grammar import quantity
 
 ATTACKER: Final = 0
 MERCHANT: Final = 1

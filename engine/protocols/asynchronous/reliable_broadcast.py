@@ -7,16 +7,12 @@ A traitorous commander can prevent anyone from delivering.
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
-from engine._versions import RulesVersion
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, Receive, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import quantity, with_verb
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.properties import Property, Verdict, agreement, describe_decisions
-from engine.protocol_spec import (
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, Receive, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.properties import Property, Verdict, agreement, describe_decisions
+from engine.model.protocol_spec import (
     CRASHES,
     FAIR,
     ORDER,
@@ -27,6 +23,10 @@ from engine.protocol_spec import (
     Protocol,
     generals,
 )
+from engine.model.transitions import Faults, Model
+from engine.model.versions import RulesVersion
+from engine.util.fast_replace import replace
+from engine.util.grammar import quantity, with_verb
 
 Kind = Literal["send", "echo", "ready"]
 KINDS: Final[tuple[Kind, ...]] = ("send", "echo", "ready")

@@ -22,14 +22,14 @@ the network recovers.
 from dataclasses import dataclass
 from typing import Any, ClassVar, Final, Literal
 
-from engine.configuration import Configuration, Phase
-from engine.events import Answer, Ask, Command, Event, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import with_verb
-from engine.machine import Machine, Measure, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict
-from engine.protocol_spec import CAPTURES, CRASHES, SEED, Parameter, Protocol
+from engine.model.configuration import Configuration, Phase
+from engine.model.events import Answer, Ask, Command, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.properties import Property, Verdict
+from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, Parameter, Protocol
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
+from engine.util.grammar import with_verb
 
 PROPERTY_NAMES: Final = ("accuracy", "completeness")
 TARGETS: Final = ("random", "round-robin")

@@ -9,13 +9,13 @@ that a plane may wait although the other tower has a free slot (fixed shares or 
 from dataclasses import dataclass
 from typing import Any, ClassVar, Final, Literal
 
-from engine.configuration import Configuration
-from engine.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.machine import Machine, Measure, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict
-from engine.protocol_spec import CAPTURES, FAIR, FIFO, SEED, InvalidParameters, Parameter, Protocol
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.properties import Property, Verdict
+from engine.model.protocol_spec import CAPTURES, FAIR, FIFO, SEED, InvalidParameters, Parameter, Protocol
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
 
 NORTH: Final = 0
 SOUTH: Final = 1

@@ -9,14 +9,14 @@ its answers may be stale (Grapevine: Birrell and others 1982; leases: Gray, Cher
 from dataclasses import dataclass
 from typing import Any, ClassVar, Final, Literal
 
-from engine.configuration import Configuration
-from engine.events import Command, Event, Message, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import quantity, with_verb
-from engine.machine import Machine, Measure, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict
-from engine.protocol_spec import CAPTURES, CRASHES, SEED, InvalidParameters, Parameter, Protocol
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Event, Message, RoundEnd, Send, Start
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.properties import Property, Verdict
+from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, InvalidParameters, Parameter, Protocol
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
+from engine.util.grammar import quantity, with_verb
 
 DIRECTORY: Final = 0
 OLD: Final = 1

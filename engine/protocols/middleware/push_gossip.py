@@ -7,11 +7,11 @@ updates this way.
 
 from typing import Any, ClassVar
 
-from engine.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
-from engine.machine import Machine, Measure, Timing
-from engine.orders import Order
-from engine.properties import Property, agreement, termination, validity
-from engine.protocol_spec import CAPTURES, CRASHES, ORDER, SEED, Parameter, Protocol, generals
+from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.orders import Order
+from engine.model.properties import Property, agreement, termination, validity
+from engine.model.protocol_spec import CAPTURES, CRASHES, ORDER, SEED, Parameter, Protocol, generals
 
 
 class PushGossip(Machine):

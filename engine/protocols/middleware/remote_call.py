@@ -10,13 +10,23 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, ClassVar, Final, Literal
 
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, Receive, Restart, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.machine import Machine, Measure, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict
-from engine.protocol_spec import CAPTURES, CRASHES, FAIR, FIFO, RESTARTS, SEED, VERSION, Parameter, Protocol
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, Receive, Restart, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.properties import Property, Verdict
+from engine.model.protocol_spec import (
+    CAPTURES,
+    CRASHES,
+    FAIR,
+    FIFO,
+    RESTARTS,
+    SEED,
+    VERSION,
+    Parameter,
+    Protocol,
+)
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
 
 CLIENT: Final = 0
 SERVER: Final = 1

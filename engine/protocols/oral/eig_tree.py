@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-from engine.ballot import Ballot
-from engine.events import Message, Send
-from engine.orders import ATTACK, ORDERS, RETREAT, Order, _winner
+from engine.model.ballot import Ballot
+from engine.model.events import Message, Send
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, _winner
 
 Path = tuple[int, ...]
 Levels = tuple[tuple[Order, ...], ...]

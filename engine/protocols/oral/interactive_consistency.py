@@ -6,13 +6,12 @@ It runs one OM(m) with each process as the commander. Each process decides the m
 from dataclasses import replace
 from typing import Any
 
-from engine.ballot import Ballot
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, RoundEnd, Start
-from engine.model import Model
-from engine.orders import Order, majority
-from engine.properties import Property, Verdict, split
-from engine.protocol_spec import (
+from engine.model.ballot import Ballot
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, RoundEnd, Start
+from engine.model.orders import Order, majority
+from engine.model.properties import Property, Verdict, split
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     DEFAULT,
@@ -25,6 +24,7 @@ from engine.protocol_spec import (
     check_message_count,
     generals,
 )
+from engine.model.transitions import Model
 from engine.protocols.oral.eig_tree import Levels, values_sent
 from engine.protocols.oral.relaying import RelayingMachine
 

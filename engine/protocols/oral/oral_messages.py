@@ -2,11 +2,11 @@
 
 from typing import Any
 
-from engine.ballot import Ballot
-from engine.events import Command, Decide, Event, RoundEnd, Start
-from engine.orders import Order
-from engine.properties import Property, agreement, consistency, lone_attacker, split, validity
-from engine.protocol_spec import (
+from engine.model.ballot import Ballot
+from engine.model.events import Command, Decide, Event, RoundEnd, Start
+from engine.model.orders import Order
+from engine.model.properties import Property, agreement, consistency, lone_attacker, split, validity
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     DEFAULT,

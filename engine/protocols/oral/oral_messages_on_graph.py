@@ -5,14 +5,12 @@ from dataclasses import dataclass
 from math import perm
 from typing import Any
 
-from engine.ballot import Ballot
-from engine.cached import cached_property
-from engine.events import Command, Decide, Event, Payload, RoundEnd, Send, Start
-from engine.grammar import quantity
-from engine.machine import Machine, Timing
-from engine.orders import ATTACK, ORDERS, RETREAT, Order, majority, received
-from engine.properties import Property, agreement, consistency, split, validity
-from engine.protocol_spec import (
+from engine.model.ballot import Ballot
+from engine.model.events import Command, Decide, Event, Payload, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, majority, received
+from engine.model.properties import Property, agreement, consistency, split, validity
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     DEFAULT,
@@ -24,10 +22,12 @@ from engine.protocol_spec import (
     TooLarge,
     check_message_count,
 )
-from engine.protocol_spec import generals as how_many
+from engine.model.protocol_spec import generals as how_many
 from engine.protocols.graph import Neighbours, Route, harary_graph
 from engine.protocols.graph import neighbours as roads_of
 from engine.protocols.oral.disjoint_paths import instances as regular_instances
+from engine.util.cached import cached_property
+from engine.util.grammar import quantity
 
 
 @dataclass(frozen=True, slots=True, order=True)

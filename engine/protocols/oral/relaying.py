@@ -2,11 +2,11 @@
 
 from typing import Any
 
-from engine.cached import cached_property
-from engine.events import Payload
-from engine.machine import Machine, Timing, note_round
-from engine.orders import Order
+from engine.model.events import Payload
+from engine.model.machine import Machine, Timing, note_round
+from engine.model.orders import Order
 from engine.protocols.oral.eig_tree import Saying, Tree, possible_messages, values_sent
+from engine.util.cached import cached_property
 
 
 class RelayingMachine(Machine):

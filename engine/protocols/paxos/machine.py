@@ -19,8 +19,8 @@ from collections.abc import Mapping, Sequence
 from sys import maxsize
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.events import (
+from engine.model.configuration import Configuration
+from engine.model.events import (
     Command,
     Decide,
     Event,
@@ -33,12 +33,10 @@ from engine.events import (
     Start,
     Timeout,
 )
-from engine.fast_replace import replace
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.orders import ORDERS, Order
-from engine.properties import Property, termination
-from engine.protocol_spec import (
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ORDERS, Order
+from engine.model.properties import Property, termination
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     FAIR,
@@ -50,6 +48,7 @@ from engine.protocol_spec import (
     Parameter,
     Protocol,
 )
+from engine.model.transitions import Model
 from engine.protocols.paxos.messages import (
     Accept,
     Accepted,
@@ -69,6 +68,7 @@ from engine.protocols.paxos.properties import (
     proposals_safe,
     validity,
 )
+from engine.util.fast_replace import replace
 
 RETRY_TIMER: Final = "patience"
 _CLIENT: Final = "client"

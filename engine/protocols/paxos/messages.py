@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
-from engine.orders import Order
+from engine.model.orders import Order
 
 
 @dataclass(frozen=True, slots=True, order=True)

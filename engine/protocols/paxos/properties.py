@@ -5,11 +5,11 @@ from collections.abc import Hashable, Iterable, Sequence
 from itertools import combinations
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.fast_replace import replace
-from engine.grammar import join_names
-from engine.model import Model
-from engine.properties import Property, Verdict, describe_decisions
+from engine.model.configuration import Configuration
+from engine.model.properties import Property, Verdict, describe_decisions
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names
 
 Proposal = tuple[int, str]
 """A ballot and a value."""

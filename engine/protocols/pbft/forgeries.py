@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from engine.fast_replace import replace
 from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, ViewChange, proposals
+from engine.util.fast_replace import replace
 
 
 def substitute_payloads(process: int, payload: Any, requests: Sequence[str]) -> tuple[Any, ...]:

@@ -11,11 +11,11 @@ and its view change. Before rules version 5, the primary timed out like a backup
 from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from engine._versions import RulesVersion
-from engine.events import Command, Event, Receive, RestartTimer, SetTimer, Timeout
-from engine.fast_replace import replace
+from engine.model.events import Command, Event, Receive, RestartTimer, SetTimer, Timeout
+from engine.model.versions import RulesVersion
 from engine.protocols.pbft.messages import PrePrepare, Replica, Requests, ViewChange
 from engine.protocols.pbft.properties import executed
+from engine.util.fast_replace import replace
 
 if TYPE_CHECKING:
     from engine.protocols.pbft.machine import Pbft as _Pbft

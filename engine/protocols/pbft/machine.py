@@ -19,15 +19,11 @@ from collections.abc import Mapping
 from itertools import permutations
 from typing import Any, Final
 
-from engine._versions import RulesVersion
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.grammar import join_names
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
-from engine.properties import Property
-from engine.protocol_spec import (
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Timing
+from engine.model.properties import Property
+from engine.model.protocol_spec import (
     CRASHES,
     FAIR,
     SEED,
@@ -38,6 +34,8 @@ from engine.protocol_spec import (
     Protocol,
     generals,
 )
+from engine.model.transitions import Faults, Model
+from engine.model.versions import RulesVersion
 from engine.protocols.pbft.forgeries import injectable_payloads, substitute_payloads
 from engine.protocols.pbft.live import LiveMixin
 from engine.protocols.pbft.messages import (
@@ -53,6 +51,8 @@ from engine.protocols.pbft.messages import (
     words,
 )
 from engine.protocols.pbft.properties import executed, pbft_properties
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names
 
 MUTANTS: Final = ("none", "small-quorum", "forget-prepared")
 

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.grammar import join_names, with_verb
-from engine.model import Model
-from engine.properties import Property, Verdict
+from engine.model.configuration import Configuration
+from engine.model.properties import Property, Verdict
+from engine.model.transitions import Model
 from engine.protocols.pbft.messages import NULL
+from engine.util.grammar import join_names, with_verb
 
 
 def executed(committed: tuple[tuple[int, str], ...]) -> tuple[str, ...]:

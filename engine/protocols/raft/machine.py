@@ -12,13 +12,11 @@ from string import ascii_uppercase
 from sys import maxsize
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.events import Command, Event, Receive, Restart, RestartTimer, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.properties import Property
-from engine.protocol_spec import (
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Event, Receive, Restart, RestartTimer, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Timing
+from engine.model.properties import Property
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     FAIR,
@@ -29,6 +27,7 @@ from engine.protocol_spec import (
     Parameter,
     Protocol,
 )
+from engine.model.transitions import Model
 from engine.protocols.raft.properties import PROPERTIES, compacted, records
 from engine.protocols.raft.state import (
     Appended,
@@ -41,6 +40,7 @@ from engine.protocols.raft.state import (
     message_text,
     term_at,
 )
+from engine.util.fast_replace import replace
 
 MUTANTS: Final = (
     "none",

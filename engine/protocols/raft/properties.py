@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import combinations, product
 from typing import Final, Literal, NamedTuple
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.properties import Property, Verdict
+from engine.model.configuration import Configuration
+from engine.model.properties import Property, Verdict
+from engine.model.transitions import Model
 from engine.protocols.raft.state import Log, Server, log_text
 
 

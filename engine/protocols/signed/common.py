@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Final
 
-from engine.grammar import join_names, quantity
-from engine.machine import Machine, Timing, note_round
-from engine.orders import ORDERS
+from engine.model.machine import Machine, Timing, note_round
+from engine.model.orders import ORDERS
+from engine.model.signatures.chain import TODAY, Chain, SignatureScheme, flip_order, verify
 from engine.protocols.graph import Neighbours
-from engine.signatures.chain import TODAY, Chain, SignatureScheme, flip_order, verify
+from engine.util.grammar import join_names, quantity
 
 MAX_SIGNERS_WIDTH: Final = 14
 """The maximum length of a list of signers, in characters. Longer lists are shown as a count."""

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
-from engine.configuration import Configuration
-from engine.grammar import with_verb
-from engine.model import Model
-from engine.properties import Property, Verdict
+from engine.model.configuration import Configuration
+from engine.model.properties import Property, Verdict
+from engine.model.transitions import Model
+from engine.util.grammar import with_verb
 
 
 def proof(processes: Sequence[int]) -> Property:

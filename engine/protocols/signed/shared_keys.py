@@ -7,8 +7,8 @@ can also begin a new chain with either order.
 
 from collections.abc import Iterable
 
-from engine.orders import ORDERS, Order
-from engine.signatures.chain import Chain, SignatureScheme, countersign, signed_chain, truncated
+from engine.model.orders import ORDERS, Order
+from engine.model.signatures.chain import Chain, SignatureScheme, countersign, signed_chain, truncated
 
 
 class Pool:

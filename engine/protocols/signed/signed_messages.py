@@ -3,12 +3,11 @@
 from collections.abc import Collection, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
-from engine._nicknames import label_of
-from engine.events import Command, Decide, Event, RoundEnd, Send, Start
-from engine.model import Faults
-from engine.orders import RETREAT, Order
-from engine.properties import Property, agreement, consistency, split, validity
-from engine.protocol_spec import (
+from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.nicknames import label_of
+from engine.model.orders import RETREAT, Order
+from engine.model.properties import Property, agreement, consistency, split, validity
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     DEFAULT,
@@ -18,17 +17,18 @@ from engine.protocol_spec import (
     Parameter,
     Protocol,
 )
-from engine.protocol_spec import generals as how_many
+from engine.model.protocol_spec import generals as how_many
+from engine.model.signatures.chain import Chain, countersign, signature_scheme, signed_chain
+from engine.model.signatures.evidence import evidence
+from engine.model.transitions import Faults
 from engine.protocols.graph import neighbours
 from engine.protocols.signed.common import SignedState
 from engine.protocols.signed.equivocation import proof
 from engine.protocols.signed.traitor_moves import CollusionMachine
-from engine.signatures.chain import Chain, countersign, signature_scheme, signed_chain
-from engine.signatures.evidence import evidence
 
 if TYPE_CHECKING:
-    from engine.configuration import Configuration
-    from engine.model import Model
+    from engine.model.configuration import Configuration
+    from engine.model.transitions import Model
 
 CHOICES: Final = ("default", "retreat", "least", "median")
 """How a general who has accepted both orders decides: the general's default; RETREAT; the first in the

@@ -6,13 +6,10 @@ from functools import lru_cache
 from operator import is_
 from typing import Any
 
-from engine.events import Message, Payload
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.protocols.graph import Neighbours, path_between
-from engine.protocols.signed.common import Letters, SignedState, SigningMachine, count_seals
-from engine.protocols.signed.shared_keys import Pool
-from engine.scripted_agents import Sealed
-from engine.signatures.chain import (
+from engine.model.events import Message, Payload
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.scripted_agents import Sealed
+from engine.model.signatures.chain import (
     TODAY,
     Chain,
     SignatureScheme,
@@ -21,6 +18,9 @@ from engine.signatures.chain import (
     signed_chain,
     truncated,
 )
+from engine.protocols.graph import Neighbours, path_between
+from engine.protocols.signed.common import Letters, SignedState, SigningMachine, count_seals
+from engine.protocols.signed.shared_keys import Pool
 
 
 class CollusionMachine(SigningMachine):

@@ -9,16 +9,13 @@ Strong 1990 and Charron-Bost, Schiper 2004.
 from dataclasses import dataclass
 from typing import Any, ClassVar
 
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, Message, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import join_names, quantity
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.orders import choice as obeyed
-from engine.properties import Property, Verdict, agreement, termination
-from engine.protocol_spec import (
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, Message, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.orders import choice as obeyed
+from engine.model.properties import Property, Verdict, agreement, termination
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     DEFAULT,
@@ -30,7 +27,10 @@ from engine.protocol_spec import (
     Protocol,
     generals,
 )
+from engine.model.transitions import Faults, Model
 from engine.protocols.peer_properties import unanimity, uniformity
+from engine.util.fast_replace import replace
+from engine.util.grammar import join_names, quantity
 
 MAX_PROCESSES = 10
 """The maximum number of processes. A crash has 2^(n-1) options, one for each subset of the receivers."""

@@ -12,15 +12,24 @@ Sources: Driscoll, Hall, Sivencrona, Zumsteg 2003 for this kind of fault; NASA's
 from dataclasses import dataclass
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.grammar import with_verb
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.orders import ATTACK, ORDERS, RETREAT, Order, received
-from engine.properties import Property, Verdict, agreement, describe_decisions
-from engine.protocol_spec import CAPTURES, DEFAULT, MAX_GENERALS, ORDER, SEED, TRAITORS, Protocol, generals
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received
+from engine.model.properties import Property, Verdict, agreement, describe_decisions
+from engine.model.protocol_spec import (
+    CAPTURES,
+    DEFAULT,
+    MAX_GENERALS,
+    ORDER,
+    SEED,
+    TRAITORS,
+    Protocol,
+    generals,
+)
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
+from engine.util.grammar import with_verb
 
 READING: Final = "reading"
 OUTPUT: Final = "output"

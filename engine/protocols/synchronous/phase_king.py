@@ -16,13 +16,11 @@ Both variants have the rounds and bounds of their papers, but single runs can di
 from dataclasses import dataclass
 from typing import Any, Final
 
-from engine.events import Command, Decide, Event, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.machine import Machine, Timing
-from engine.model import Faults
-from engine.orders import ATTACK, ORDERS, RETREAT, Order, received
-from engine.properties import Property, agreement
-from engine.protocol_spec import (
+from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received
+from engine.model.properties import Property, agreement
+from engine.model.protocol_spec import (
     CAPTURES,
     DEFAULT,
     INPUTS,
@@ -35,7 +33,9 @@ from engine.protocol_spec import (
     Protocol,
     generals,
 )
+from engine.model.transitions import Faults
 from engine.protocols.peer_properties import unanimity
+from engine.util.fast_replace import replace
 
 NOTHING: Final = "nothing"
 """The proposal of a process that saw too few votes for either order."""

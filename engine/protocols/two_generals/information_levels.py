@@ -9,14 +9,14 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
-from engine.fast_replace import replace
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.orders import ATTACK, RETREAT, Order
-from engine.properties import Property, Verdict, agreement, termination
-from engine.protocol_spec import CAPTURES, INPUTS, RETREAT_ONLY, SEED, SHARED_INPUT, Parameter, Protocol
+from engine.model.configuration import Configuration
+from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.model.properties import Property, Verdict, agreement, termination
+from engine.model.protocol_spec import CAPTURES, INPUTS, RETREAT_ONLY, SEED, SHARED_INPUT, Parameter, Protocol
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
 
 MAX_ROUNDS = 20
 

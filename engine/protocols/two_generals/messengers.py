@@ -9,13 +9,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.events import Command, Decide, Event, RoundEnd, Send, Start
-from engine.machine import Machine, Timing
-from engine.model import Model
-from engine.orders import ATTACK, RETREAT, Order
-from engine.properties import Property, Verdict, agreement, termination
-from engine.protocol_spec import CAPTURES, RETREAT_ONLY, SEED, InvalidParameters, Parameter, Protocol
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, RETREAT, Order
+from engine.model.properties import Property, Verdict, agreement, termination
+from engine.model.protocol_spec import CAPTURES, RETREAT_ONLY, SEED, InvalidParameters, Parameter, Protocol
+from engine.model.transitions import Model
 
 
 @dataclass(frozen=True, slots=True, order=True)

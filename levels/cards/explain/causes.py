@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from engine.checker.search.asynchronous.steps import replaced
-from engine.checker.setup import DAWN, RESTART, START, TIMER, Block
 from engine.checker.world.state import Cut
 from engine.checker.world.trace import Trace
-from engine.events import Send
-from engine.grammar import join_names, upper
+from engine.language.setup import DAWN, RESTART, START, TIMER, Block
+from engine.model.events import Send
+from engine.util.grammar import join_names, upper
 from levels.cards.journeys import Journey, journeys_of, reactions_of, statements_of
 from levels.format.orders.night import Night
 from levels.phrases import number_word

@@ -7,15 +7,15 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Final
 
-from engine.checker.parse.syntax import Code, CodeError
-from engine.checker.run.interpreter import Meter, Record, evaluate, fill
-from engine.checker.run.machine import machine_of
-from engine.checker.setup import ERROR, START, Block, Line
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE, Trace, play
 from engine.checker.world.transitions import World
-from engine.events import Send
-from engine.grammar import full_stop
+from engine.language.parse.syntax import Code, CodeError
+from engine.language.run.interpreter import Meter, Record, evaluate, fill
+from engine.language.run.machine import machine_of
+from engine.language.setup import ERROR, START, Block, Line
+from engine.model.events import Send
+from engine.util.grammar import full_stop
 from levels.cards.explain.causes import facts_of
 from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.tricks import possible_part

@@ -5,11 +5,11 @@ from functools import partial
 from itertools import pairwise
 from typing import Final
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import RESTART, SEALS, Goal, Orders
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import RESTART, SEALS, Goal, Orders
 from engine.oracle.question import SearchLimits
 from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.portraits import portraits

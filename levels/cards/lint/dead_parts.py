@@ -4,13 +4,13 @@ import ast
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from engine.checker.parse.syntax import Code
-from engine.checker.setup import DAWN, RESTART, START, TIMER, Block, Setup
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
+from engine.language.parse.syntax import Code
+from engine.language.setup import DAWN, RESTART, START, TIMER, Block, Setup
 from levels.cards.lint.names import literals
+from levels.format.io.problems import Problem
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
-from levels.io.problems import Problem
 
 
 class Situation(NamedTuple):

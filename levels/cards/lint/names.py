@@ -10,10 +10,10 @@ from difflib import get_close_matches
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from engine.checker.parse.syntax import Code, Template
-from engine.checker.setup import EVENTS, SEALS
+from engine.language.parse.syntax import Code, Template
+from engine.language.setup import EVENTS, SEALS
+from levels.format.io.problems import Problem
 from levels.format.orders.night import STEP_ATTRIBUTES, Night
-from levels.io.problems import Problem
 
 CARD: Final = "card"
 EVENT: Final = "event or letter"

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Self
 
-from engine.checker.parse.syntax import Code, CodeError, Vocabulary, cannot_be_undone
+from engine.language.parse.syntax import Code, CodeError, Vocabulary, cannot_be_undone
 from levels.format.orders.night import Night
 
 

@@ -3,15 +3,15 @@
 from dataclasses import dataclass
 from typing import Final
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.verdicts import Verdict
+from engine.language.parse.syntax import CodeError
 from engine.oracle.question import MAX_STATES, SearchLimits
 from levels.cards.text.file import OrdersText
 from levels.cards.text.nights import night_of
 from levels.cards.text.program import IN_FILE, Program, program_of
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
 from levels.format.level import Level
-from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error
 
 LIMITS: Final = SearchLimits(states=8 * MAX_STATES)
 """The search limits for a player's file, which are higher than for cards.

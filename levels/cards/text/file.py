@@ -4,11 +4,11 @@ import re
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from engine.checker.parse.spelling import straightened
-from engine.checker.parse.syntax import CodeError, IndentError
-from levels.io.errors import LevelErrors, error_at_line
-from levels.io.file_errors import file_error, read_file
-from levels.io.text_encoding import decode
+from engine.language.parse.spelling import straightened
+from engine.language.parse.syntax import CodeError, IndentError
+from levels.format.io.errors import LevelErrors, error_at_line
+from levels.format.io.file_errors import file_error, read_file
+from levels.format.io.text_encoding import decode
 
 MAX_BYTES: Final = 100_000
 

@@ -8,14 +8,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Final
 
-from engine.checker.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
-from engine.checker.setup import Block, Line, Orders
+from engine.language.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
+from engine.language.setup import Block, Line, Orders
 from levels.cards.text.access import Access, assignments
 from levels.cards.text.file import MAX_BYTES, OrdersText, Section
 from levels.cards.text.steps import Step, steps_of
 from levels.cards.text.writing import heading
+from levels.format.io.sanitize import clean
 from levels.format.orders.night import Card, Night
-from levels.io.sanitize import clean
 
 MAX_STEPS: Final = 100
 MAX_VARIABLES: Final = 20

@@ -7,8 +7,8 @@ import ast
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from engine.checker.parse.syntax import Code
-from engine.checker.setup import Line
+from engine.language.parse.syntax import Code
+from engine.language.setup import Line
 
 
 class Step(NamedTuple):

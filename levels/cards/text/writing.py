@@ -6,20 +6,20 @@ from pathlib import Path
 from textwrap import wrap
 from typing import Final
 
-from engine.checker.parse.syntax import FUNCTIONS
-from engine.checker.run.interpreter import items_of
-from engine.checker.setup import Block, Line, Orders, Setup
+from engine.language.parse.syntax import FUNCTIONS
+from engine.language.run.interpreter import items_of
+from engine.language.setup import Block, Line, Orders, Setup
 from levels.cards.text.access import Access
 from levels.cards.text.nights import nearest
 from levels.cards.tricks import powers_text
 from levels.format.campaign import shipped
+from levels.format.io.file_errors import file_error
+from levels.format.io.files import Unreadable, read_bytes, reason
+from levels.format.io.problems import join_words
+from levels.format.io.sanitize import clean
 from levels.format.level import Level
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import Night
-from levels.io.file_errors import file_error
-from levels.io.files import Unreadable, read_bytes, reason
-from levels.io.problems import join_words
-from levels.io.sanitize import clean
 
 _WIDTH: Final = 79
 _INDENT: Final = "    "

@@ -4,7 +4,9 @@ import keyword
 from collections.abc import Iterator
 from typing import Final
 
-from engine.checker.parse.syntax import (
+from engine.checker.world.goals import JAM
+from engine.checker.world.trace import IDLE
+from engine.language.parse.syntax import (
     Code,
     Template,
     Vocabulary,
@@ -12,11 +14,9 @@ from engine.checker.parse.syntax import (
     parse_statements,
     parse_template,
 )
-from engine.checker.run._display_names import NamedTemplate
-from engine.checker.setup import EVENTS, SEALS, Block, Goal, Role
-from engine.checker.world.goals import JAM
-from engine.checker.world.trace import IDLE
-from levels._formats import LevelFormat
+from engine.language.run.display_names import NamedTemplate
+from engine.language.setup import EVENTS, SEALS, Block, Goal, Role
+from levels.format.io.toml_positions import Path
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.night import (
     NEAR_MISS,
@@ -35,7 +35,7 @@ from levels.format.orders.tables import (
     OrdersFile,
     OutcomeTable,
 )
-from levels.io.toml_positions import Path
+from levels.format.upgrade.formats import LevelFormat
 
 _RESERVED: Final = ("me", "sender", "round", "it", "step", "steps", "traitors", "crashes", "name", "alive")
 

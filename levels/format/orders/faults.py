@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 
-from engine.checker.run.interpreter import evaluate, items_of, text_of
 from engine.checker.search import random_runs
 from engine.checker.search.asynchronous import long_runs
-from engine.checker.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
-from engine.grammar import join_names, quantity, upper
+from engine.language.run.interpreter import evaluate, items_of, text_of
+from engine.language.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
+from engine.util.grammar import join_names, quantity, upper
+from levels.format.io.problems import join_words
 from levels.format.orders.night import Night
 from levels.format.orders.tables import FaultsTable, Words
-from levels.io.problems import join_words
 
 _NUMBERS = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight")
 _MAX_LISTED = 8

@@ -5,8 +5,8 @@ from contextlib import contextmanager
 from difflib import get_close_matches
 from typing import NoReturn, TypeVar
 
-from engine.checker.parse.syntax import CodeError, Vocabulary
-from levels.io.toml_positions import Path
+from engine.language.parse.syntax import CodeError, Vocabulary
+from levels.format.io.toml_positions import Path
 
 T = TypeVar("T")
 

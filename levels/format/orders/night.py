@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass
 from typing import Final, NamedTuple
 
-from engine.checker.parse.program import Program
-from engine.checker.parse.syntax import Code, Template
-from engine.checker.search.driver import Options, check
 from engine.checker.search.verdicts import Verdict, verdict
-from engine.checker.setup import Block, Goal, Line, Orders, Setup
+from engine.judge.driver import Options, check
+from engine.language.parse.syntax import Code, Template
+from engine.language.program import Program
+from engine.language.setup import Block, Goal, Line, Orders, Setup
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.format.orders._fixed_world import FixedWorld
+from levels.format.orders.fixed_world import FixedWorld
 from levels.format.orders.tables import FaultsTable, Words
 from levels.format.page.page import Page
 

@@ -4,15 +4,18 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.checker.parse.syntax import (
+from engine.checker.world.transitions import World
+from engine.language.parse.syntax import (
     CodeError,
 )
-from engine.checker.setup import Block, Enemy, Line, Orders, Setup
-from engine.checker.world.transitions import World
-from levels._formats import LevelFormat
-from levels.format.orders._fixed_world import FixedWorld
+from engine.language.setup import Block, Enemy, Line, Orders, Setup
+from levels.format.io.errors import LevelErrors
+from levels.format.io.problems import Problem
+from levels.format.io.toml_positions import Path
+from levels.format.io.toml_source import Source
 from levels.format.orders.definitions import Definitions
 from levels.format.orders.faults import rule_of
+from levels.format.orders.fixed_world import FixedWorld
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import (
     MAX_LINES,
@@ -29,10 +32,7 @@ from levels.format.orders.tables import (
     OrdersTable,
     OutcomeTable,
 )
-from levels.io.errors import LevelErrors
-from levels.io.problems import Problem
-from levels.io.toml_positions import Path
-from levels.io.toml_source import Source
+from levels.format.upgrade.formats import LevelFormat
 
 INHERITED: Final = (
     "goal",

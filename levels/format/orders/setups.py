@@ -6,12 +6,12 @@ from itertools import combinations, product
 from math import comb, prod
 from typing import Any, Final
 
-from engine.checker.parse.syntax import Code, Vocabulary, parse_expression
-from engine.checker.setup import ANY, Clock, Enemy, Narrow, Setup
-from levels.format.orders._constants import constants_of
+from engine.language.parse.syntax import Code, Vocabulary, parse_expression
+from engine.language.setup import ANY, Clock, Enemy, Narrow, Setup
+from levels.format.io.toml_positions import Path
+from levels.format.orders.constants import constants_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.tables import CaseTable, EnemyTable, FaultsTable, NightTable
-from levels.io.toml_positions import Path
 
 MAX_SITUATIONS: Final = 64
 """The most choices of inputs and traitors in one case."""

@@ -5,7 +5,8 @@ from typing import Literal
 
 from pydantic import PrivateAttr
 
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
+from levels.format.io.toml_source import Source
 from levels.format.level import Level, Stage, level_with
 from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import nights_in
@@ -15,7 +16,6 @@ from levels.format.scenario import Scenario
 from levels.format.stage_tables import Goal, Player, Reference, StageText
 from levels.format.task_tables import TaskTables
 from levels.format.validate import digest, tables_of
-from levels.io.toml_source import Source
 
 
 class NightTask(TaskTables):

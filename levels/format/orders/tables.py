@@ -4,11 +4,11 @@ from typing import Annotated, Any, Final, Literal, Self
 
 from pydantic import Field, StringConstraints, model_validator
 
-from levels._formats import LevelFormat
-from levels.format._art import SpriteName
+from levels.format.art import SpriteName
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
+from levels.format.io.problems import report
 from levels.format.level import Head, Hint, LevelText, Outline
-from levels.io.problems import report
+from levels.format.upgrade.formats import LevelFormat
 
 Name = Annotated[str, StringConstraints(pattern=r"^[A-Za-z][A-Za-z0-9_]*$", max_length=24)]
 """A name that code can use."""

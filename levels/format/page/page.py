@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Literal, get_args
 
 from pydantic import PrivateAttr
 
-from engine.checker.parse.syntax import Code, Template
-from engine.checker.setup import Setup
-from levels.format.page._attack import Target
+from engine.language.parse.syntax import Code, Template
+from engine.language.setup import Setup
+from levels.format.page.attack import Target
 from levels.format.page.tables import Measure, NameTable, PageFile
 from levels.format.task_tables import TaskTables
 from levels.format.verdict_store import VerdictStore
@@ -40,7 +40,7 @@ class Page:
         finale: the situations that no protocol survives.
         names: each real name, with its condition.
         digest: the level's play digest.
-        proofs: set by a pack; see `levels.page.proofs`.
+        proofs: set by a pack; see `levels.typed.proofs`.
         measures: the scores that the level defines.
         target: what the player attacks, if the page opens with that.
         has_par: whether par earns a star, which it does not in packs before format 6.

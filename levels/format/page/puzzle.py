@@ -1,13 +1,13 @@
 """Presents the `[[night]]` of a blank page's file as a night of standing orders, which the player attacks."""
 
-from engine.checker.parse.program import program_of
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.rounds.forgery import situations
+from engine.language.parse.syntax import CodeError
+from engine.language.program import program_of
+from levels.format.io.sanitize import clean
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import Card, Night, Par, Typed
-from levels.format.page._old_syntax import needs_old_syntax
 from levels.format.page.page import Page
-from levels.io.sanitize import clean
+from levels.format.upgrade.old_syntax import needs_old_syntax
 
 
 def puzzle_night(page: Page) -> Night:

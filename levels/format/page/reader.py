@@ -4,10 +4,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, Literal, get_args
 
-from engine.checker._origins import IN_PROTOCOL
-from engine.checker.parse._level_code import PageVocabulary
-from engine.checker.parse.program import program_of
-from engine.checker.parse.syntax import (
+from engine.checker.search.edge_cases import edge_setups
+from engine.checker.search.silence import SILENT_HOURS
+from engine.checker.world.transitions import World
+from engine.language.origins import IN_PROTOCOL
+from engine.language.parse.level_code import PageVocabulary
+from engine.language.parse.syntax import (
     PROTOCOL_LIMITS,
     Code,
     CodeError,
@@ -15,10 +17,9 @@ from engine.checker.parse.syntax import (
     parse_expression,
     parse_template,
 )
-from engine.checker.run.interpreter import evaluate
-from engine.checker.search._edge_cases import edge_setups
-from engine.checker.search._silence import SILENT_HOURS
-from engine.checker.setup import (
+from engine.language.program import program_of
+from engine.language.run.interpreter import evaluate
+from engine.language.setup import (
     ANY,
     CRASHES,
     DEED_LOG,
@@ -31,18 +32,21 @@ from engine.checker.setup import (
     Role,
     Setup,
 )
-from engine.checker.values import brief, items_of
-from engine.checker.world.transitions import World
+from engine.language.values import brief, items_of
+from levels.format.io.errors import LevelErrors
+from levels.format.io.sanitize import clean
+from levels.format.io.toml_positions import Path
+from levels.format.io.toml_source import Source
 from levels.format.level import Level, level_with
-from levels.format.orders._constants import constants_of
+from levels.format.orders.constants import constants_of
 from levels.format.orders.definitions import goal_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.reader import problem_of
 from levels.format.orders.setups import Situations
 from levels.format.orders.stages import stage_of, stage_with
 from levels.format.orders.tables import FaultsTable, NightTable
-from levels.format.page._attack import Target, target_of
-from levels.format.page._edge_cases import edge_cases_of
+from levels.format.page.attack import Target, target_of
+from levels.format.page.edge_cases import edge_cases_of
 from levels.format.page.page import Page, PageTask, Weather
 from levels.format.page.puzzle import puzzle_night
 from levels.format.page.rules import weather_rule
@@ -52,10 +56,6 @@ from levels.format.page.tables import Measure, PageFile, PageRoleTable, Situatio
 from levels.format.play_digest import play_digest
 from levels.format.stage_tables import StageText
 from levels.format.validate import digest, tables_of
-from levels.io.errors import LevelErrors
-from levels.io.sanitize import clean
-from levels.io.toml_positions import Path
-from levels.io.toml_source import Source
 
 _ROAD: Final = 64
 _WIDE_ROAD: Final = 512

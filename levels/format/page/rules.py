@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from engine.checker.search.rounds.forgery import FORGERY_RULE
-from engine.checker.setup import Enemy, Setup
+from engine.language.setup import Enemy, Setup
 from levels.format.orders.faults import rule_of
 from levels.format.orders.tables import FaultsTable, Words
 

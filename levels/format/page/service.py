@@ -5,17 +5,17 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.checker.parse._level_code import PageVocabulary
-from engine.checker.parse.program import program_of
-from engine.checker.parse.syntax import CodeError, parse_expression
 from engine.checker.replay.playbook import INSTRUCTIONS
-from engine.checker.run.interpreter import evaluate
-from engine.checker.run.model import model_of
-from engine.checker.run.typed_machine import TypedMachine
-from engine.checker.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Service, Setup
+from engine.language.parse.level_code import PageVocabulary
+from engine.language.parse.syntax import CodeError, parse_expression
+from engine.language.program import program_of
+from engine.language.run.interpreter import evaluate
+from engine.language.run.model import model_of
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Service, Setup
+from levels.format.io.toml_positions import Path
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.page.tables import ServiceTable
-from levels.io.toml_positions import Path
 
 TICKETS: Final = (47, 12, 83, 29, 65, 31, 98, 14, 56, 73, 20, 112, 38, 1071, 17, 94)
 """One for each client of a run. Their order says nothing."""

@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from random import Random
 from typing import Any, Final
 
-from engine.checker.parse._level_code import PageVocabulary
-from engine.checker.parse.syntax import CodeError, parse_expression
 from engine.checker.replay.playbook import parse_play
-from engine.checker.run.interpreter import evaluate
-from engine.checker.setup import Service, Simulation
-from levels.format.orders._constants import constants_of
+from engine.language.parse.level_code import PageVocabulary
+from engine.language.parse.syntax import CodeError, parse_expression
+from engine.language.run.interpreter import evaluate
+from engine.language.setup import Service, Simulation
+from levels.format.orders.constants import constants_of
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.page.tables import PageFile
 

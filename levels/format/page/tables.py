@@ -5,11 +5,11 @@ from typing import Annotated, Any, Final, Literal, Self
 from pydantic import Field, model_validator
 
 from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
+from levels.format.io.problems import Problem, report
 from levels.format.level import Head, Hint, LevelText, Outline
 from levels.format.orders.tables import Amount, Assignments, Budget, GoalTable, Name, Names, Words
-from levels.format.page._attack import AttackTable
-from levels.format.page._edge_case_table import EdgeCaseTable
-from levels.io.problems import Problem, report
+from levels.format.page.attack import AttackTable
+from levels.format.page.edge_case_table import EdgeCaseTable
 
 Measure = Literal["letters", "hours", "writes", "size", "failover"]
 Quotas = Annotated[dict[Name, Annotated[int, Field(ge=1, le=8)]], Field(max_length=8)]

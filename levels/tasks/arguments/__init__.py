@@ -1,7 +1,7 @@
 """Arguments: the reasoning behind a result, as a series of cases in which the player points at the reason.
 
 Each module here names its subclass of `Argument` `ARGUMENT`, and is named after `play` in a level file. Its
-picture is the module of the same name in `tui/view/tasks/arguments`. The task `cases` plays them.
+picture is the module of the same name in `tui/view/stages/tasks/arguments`. The task `cases` plays them.
 """
 
 from abc import ABC, abstractmethod
@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import ClassVar
 
-from levels.format import _plugins
+from levels.format import plugins
 from levels.format.level import Stage, StageTables
 
 Marks = frozenset[int]
@@ -80,10 +80,10 @@ class Argument(ABC):
 
 
 def arguments() -> tuple[str, ...]:
-    return tuple(_plugins.plugins(__name__))
+    return tuple(plugins.plugins(__name__))
 
 
 def argument_class(name: str) -> type[Argument]:
     """The argument with this name. Raises `KeyError` if there is none."""
-    found: type[Argument] = import_module(_plugins.plugins(__name__)[name]).ARGUMENT
+    found: type[Argument] = import_module(plugins.plugins(__name__)[name]).ARGUMENT
     return found

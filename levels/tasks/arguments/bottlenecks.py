@@ -8,8 +8,8 @@ from itertools import accumulate, pairwise
 from random import Random
 from typing import Final
 
-from engine.cached import cached_property
-from engine.run import Run
+from engine.model.run import Run
+from engine.util.cached import cached_property
 from levels.format.build_model import build
 from levels.format.level import StageTables
 from levels.tasks.arguments import Argument, Case, Marks

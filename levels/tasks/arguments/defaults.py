@@ -6,15 +6,15 @@ Needs `oral-messages` with three generals. Only as a task.
 from dataclasses import dataclass
 from random import Random
 
-from engine.ballot import Ballot
-from engine.grammar import join_names
-from engine.model import Faults
+from engine.model.ballot import Ballot
+from engine.model.orders import ORDERS, Order
+from engine.model.play_out import play
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.oral.solver import fewest_lies
-from engine.orders import ORDERS, Order
-from engine.play_out import play
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
+from engine.util.grammar import join_names
 from levels.format.level import StageTables
 from levels.phrases import shown
 from levels.tasks.arguments import Argument, Case, Marks

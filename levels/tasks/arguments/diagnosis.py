@@ -12,12 +12,12 @@ from functools import cache
 from random import Random
 from typing import Any, NamedTuple
 
-from engine.grammar import join_names, upper, with_verb
-from engine.model import Faults
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.plans.plan import Plan, inputs_for
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
-from engine.run import Run
+from engine.util.grammar import join_names, upper, with_verb
 from levels.format.level import Stage, StageTables
 from levels.tasks.arguments import Argument, Case, Marks
 

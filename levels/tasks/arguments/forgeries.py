@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import Final
 
+from engine.model.signatures.chain import OTHER, TODAY, Chain, countersign, signed_chain, verify
 from engine.protocols.signed.common import SigningMachine
-from engine.signatures.chain import OTHER, TODAY, Chain, countersign, signed_chain, verify
 from levels.format.level import StageTables
 from levels.phrases import shown
 from levels.tasks.arguments import Argument, Case, Marks

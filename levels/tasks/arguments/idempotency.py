@@ -9,9 +9,9 @@ from itertools import cycle, islice
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.owner import NETWORK
+from engine.model.owner import NETWORK
+from engine.model.run import Run
 from engine.protocols.middleware.remote_call import SERVER, Server
-from engine.run import Run
 from levels.format.build_model import build
 from levels.format.level import StageTables
 from levels.tasks.arguments import Argument, Case, Marks

@@ -9,13 +9,13 @@ from itertools import product
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.ballot import Ballot
-from engine.model import Faults
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
+from engine.model.ballot import Ballot
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from levels.format.level import StageTables
 from levels.tasks.arguments import Argument, Case, Marks
 

@@ -9,11 +9,11 @@ from itertools import pairwise, product
 from random import Random
 from typing import Final, Literal
 
-from engine.cached import cached_property
-from engine.grammar import upper
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.oracle.epistemic.obligations import duty
 from engine.oracle.epistemic.worlds import behaviours
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.util.cached import cached_property
+from engine.util.grammar import upper
 from levels.format.level import Stage, StageTables
 from levels.phrases import order_of, shown
 from levels.tasks.arguments import Argument, Case, Marks

@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from random import Random
 from typing import Final
 
-from engine.grammar import with_verb
-from engine.orders import ORDERS
+from engine.model.orders import ORDERS
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
 from engine.protocols.pbft.machine import Pbft
+from engine.util.grammar import with_verb
 from levels.format.level import Stage, StageTables
 from levels.phrases import number_word, shown
 from levels.tasks.arguments import Argument, Case, Marks

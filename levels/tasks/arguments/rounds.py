@@ -13,15 +13,15 @@ from operator import itemgetter
 from random import Random
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.grammar import join_names, with_verb
-from engine.model import Faults
-from engine.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.run import Run
+from engine.model.scripted_agents import Crashes, Script, Tells
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols.synchronous.flood_set import FloodSet
 from engine.protocols.synchronous.phase_king import PhaseKing, PhaseKingState
-from engine.run import Run
-from engine.scripted_agents import Crashes, Script, Tells
-from engine.timing.synchronous import Rounds
+from engine.util.grammar import join_names, with_verb
 from levels.format.level import Stage, StageTables
 from levels.phrases import number_word, shown
 from levels.tasks.arguments import Argument, Case, Marks

@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from random import Random
 from typing import Any, Final, NamedTuple
 
-from engine.model import Faults
-from engine.orders import Order
-from engine.play_out import play
+from engine.model.orders import Order
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Sealed
+from engine.model.signatures.chain import OTHER, Chain, signed_chain
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols.signed.common import SigningMachine, count_seals
-from engine.run import Run
-from engine.scripted_agents import Script, Sealed
-from engine.signatures.chain import OTHER, Chain, signed_chain
-from engine.timing.synchronous import Rounds
 from levels.format.level import Stage, StageTables
 from levels.phrases import shown
 from levels.tasks.arguments import Argument, Case, Marks

@@ -9,7 +9,7 @@ from itertools import combinations, product
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.orders import ATTACK, RETREAT, Order
+from engine.model.orders import ATTACK, RETREAT, Order
 from levels.format.level import StageTables
 from levels.tasks.arguments import Argument, Case, Marks
 

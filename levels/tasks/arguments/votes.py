@@ -14,15 +14,15 @@ from itertools import combinations
 from random import Random
 from typing import Final
 
-from engine.agents import Cast, agent_for
-from engine.ballot import Ballot
-from engine.configuration import Configuration
-from engine.grammar import join_names
-from engine.model import Faults
-from engine.orders import ORDERS
+from engine.model.agents import Cast, agent_for
+from engine.model.ballot import Ballot
+from engine.model.configuration import Configuration
+from engine.model.orders import ORDERS
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols.oral.eig_tree import Path
-from engine.run import Run
-from engine.timing.synchronous import Rounds
+from engine.util.grammar import join_names
 from levels.format.build_model import inputs_of
 from levels.format.level import Stage, StageTables
 from levels.phrases import number_word, shown

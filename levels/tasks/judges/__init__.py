@@ -6,16 +6,16 @@ from dataclasses import KW_ONLY, dataclass, field
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, ClassVar
 
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
-from levels.format import _plugins
+from levels.format import plugins
 from levels.format.level import Stage
 from levels.format.plan_tables import Knob, PlanTask
 from levels.phrases import upper
 
 if TYPE_CHECKING:
+    from levels.format.io.problems import Problem
     from levels.format.level import StageTables
-    from levels.io.problems import Problem
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,10 +136,10 @@ class Judge(ABC):
 
 
 def judges() -> tuple[str, ...]:
-    return tuple(_plugins.plugins(__name__))
+    return tuple(plugins.plugins(__name__))
 
 
 def judge_class(name: str) -> type[Judge]:
     """The judge class with this name. Raises `KeyError` if there is none."""
-    found: type[Judge] = import_module(_plugins.plugins(__name__)[name]).JUDGE
+    found: type[Judge] = import_module(plugins.plugins(__name__)[name]).JUDGE
     return found

@@ -3,15 +3,15 @@
 from dataclasses import replace
 from typing import Any
 
-from engine.grammar import quantity
+from engine.model.run import Run
 from engine.oracle.plans.assessment import assess, describe_attack
 from engine.oracle.plans.narrow_roads import describe_congestion
 from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
+from engine.util.grammar import quantity
 from levels.tasks.judges import Judge, Outcome, Setting
-from levels.tasks.judges._display_names import with_display_names
 from levels.tasks.judges.oracle import enemy_of, fault_free_run, plan_of
+from levels.tasks.support.display_names import with_display_names
 
 
 class Bribes(Judge):

@@ -5,11 +5,11 @@ Needs `enemy.traitors`, who must not be able to split the army at any point.
 
 from typing import NamedTuple
 
-from engine.grammar import join_names, with_verb
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import Assessment, assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import join_names, with_verb
 from levels.tasks.judges import Judge, Outcome, Setting
 
 EVENINGS = range(1, 11)

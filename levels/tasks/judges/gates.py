@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from engine.grammar import join_names, with_verb
 from engine.oracle.plans.gates import Odds, RouteGates, minimum_cut, odds
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import join_names, with_verb
 from levels.tasks.judges import Judge, Outcome, Setting
 
 EVENINGS = 100

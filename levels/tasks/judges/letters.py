@@ -7,13 +7,13 @@ on both.
 from itertools import product
 from typing import NamedTuple
 
-from engine.cached import cached_property
-from engine.configuration import Configuration
-from engine.model import Model
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run, View
+from engine.model.transitions import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.oracle.two_generals.world_chain import Link, chain
-from engine.orders import ATTACK, RETREAT
-from engine.run import Run, View
+from engine.util.cached import cached_property
 from levels.format.build_model import build
 from levels.format.plan_tables import Knob, KnobChoice
 from levels.phrases import join_names, upper

@@ -3,17 +3,17 @@
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from engine.model import Faults
+from engine.model.orders import ATTACK
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.orders import ATTACK
 from engine.protocols.middleware.naming import Naming
-from engine.run import Run
 from levels.phrases import plural
 from levels.tasks.judges import Outcome, Setting
-from levels.tasks.judges._display_names import with_display_names
 from levels.tasks.judges.oracle import Oracle, enemy_of, plan_of
+from levels.tasks.support.display_names import with_display_names
 
 
 class Activity(Enum):

@@ -8,11 +8,11 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from engine.day import Fault, Kind, day
-from engine.grammar import join_names
-from engine.model import Model
+from engine.model.day import Fault, Kind, day
+from engine.model.properties import find_property
+from engine.model.transitions import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.properties import find_property
+from engine.util.grammar import join_names
 from levels.format.build_model import build
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask

@@ -7,22 +7,22 @@ from fractions import Fraction
 from itertools import combinations
 from typing import Any, Final
 
-from engine.machine import Machine, Timing
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.machine import Machine, Timing
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess, describe_attack
 from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.plans.plan import Plan, bill, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.orders import ATTACK
 from engine.protocols import PROTOCOLS
 from engine.protocols.graph import neighbours, path_between
-from engine.run import Run
 from levels.format.network import parse_network
 from levels.phrases import amount, join_names, plural, upper
 from levels.tasks.judges import Judge, Outcome, Setting
-from levels.tasks.judges._display_names import with_display_names
+from levels.tasks.support.display_names import with_display_names
 
 _ENEMY: Final = {field.name for field in fields(Enemy)}
 _CHANCES: Final = ("loss", "risk", "success")

@@ -6,11 +6,11 @@ Needs `enemy.conditions`: the properties that must hold at the end of the run.
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols.paxos.messages import Acceptor
-from engine.run import Run
 from levels.format.build_model import build
 from levels.phrases import upper
 from levels.stage.agents import agents

@@ -6,12 +6,12 @@ Needs `landing-slots`. No slot may go to two planes, and at most one plane may b
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from engine.day import Fault, day
-from engine.model import Faults
+from engine.model.day import Fault, day
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.landing_slots import LandingSlots, circling
-from engine.run import Run
 from levels.phrases import count, join_names
 from levels.tasks.judges import Outcome, Setting
 from levels.tasks.judges.oracle import Oracle, plan_of

@@ -6,9 +6,9 @@ Needs `enemy.goods`, which says what each shop sells, and a knob named after eac
 from functools import cache
 from typing import NamedTuple
 
-from engine.grammar import join_names
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.asynchronous.double_spend_odds import Theft, best_theft
+from engine.util.grammar import join_names
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
 from levels.tasks.judges import Judge, Outcome, Setting

@@ -7,9 +7,9 @@ If delays are unbounded, the tower's reply can always arrive an hour after the t
 from collections import Counter
 from typing import Any
 
-from engine.events import Receive
+from engine.model.events import Receive
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
 from levels.format.build_model import build
 from levels.format.scenario import Scenario
 from levels.phrases import amount

@@ -2,11 +2,11 @@
 
 from typing import Any
 
+from engine.model.run import Run
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.plans.ways import behaviour_counts
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
 from levels.phrases import join_names, shown, upper
 from levels.tasks.judges import Judge, Outcome, Setting
 from levels.tasks.judges.oracle import enemy_of, plan_of

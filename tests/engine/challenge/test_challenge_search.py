@@ -9,11 +9,11 @@ from engine.challenge.answers import Answers, IllegalAnswerError, Question, vali
 from engine.challenge.catalog import CHALLENGES
 from engine.challenge.machine import UserProtocol
 from engine.challenge.search import CancelledError, search
-from engine.orders import ORDERS
-from engine.properties import find_property
+from engine.model.orders import ORDERS
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
 from engine.protocols import PROTOCOLS
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.challenge.generals import TEXTBOOK, flood, oral, repeat, signed
 from tests.engine.challenge.reference import count
 

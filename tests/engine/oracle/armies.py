@@ -3,15 +3,15 @@
 from collections.abc import Collection, Iterator
 from typing import Any
 
-from engine.agents import Cast
-from engine.configuration import Configuration
-from engine.model import Faults, Model
+from engine.model.agents import Cast
+from engine.model.configuration import Configuration
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.oral.count_before_start import Condition
 from engine.oracle.question import Question
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 
 Setting = tuple[int, int, int, str, bool, Condition]
 """(generals, m, traitors, order, whether the commander is loyal, condition to violate)."""

@@ -3,15 +3,15 @@
 from fractions import Fraction
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.configuration import Configuration
+from engine.model.orders import RETREAT
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.plans.assessment import PlanComparison
 from engine.oracle.plans.outcomes import Attack
 from engine.oracle.plans.plan import Plan
-from engine.orders import RETREAT
-from engine.properties import find_property
-from engine.run import Run
 
 QUARTER = Fraction(1, 4)
 THOUSANDTH = Fraction(1, 1000)

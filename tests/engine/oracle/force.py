@@ -2,7 +2,7 @@
 
 from functools import reduce
 
-from engine.orders import ATTACK
+from engine.model.orders import ATTACK
 from tests.engine.reference import Path, bit_vote, by_recursion, column, slots
 
 MAX_WORDS = 20

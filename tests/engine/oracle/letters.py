@@ -5,9 +5,9 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from engine.configuration import Configuration
-from engine.run import Run
-from engine.timing.synchronous import Rounds
+from engine.model.configuration import Configuration
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
 from tests.engine.worlds import two
 
 Plan = tuple[list[tuple[int, int]], tuple[int, int]]

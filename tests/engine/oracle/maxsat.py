@@ -13,7 +13,7 @@ from typing import Any
 from pysat.examples.rc2 import RC2
 from pysat.formula import WCNF
 
-from engine.orders import ATTACK
+from engine.model.orders import ATTACK
 from tests.engine.reference import Path, by_recursion
 
 

@@ -8,11 +8,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.events import Answer, Ask, Decide, Message, Receive, Send
-from engine.orders import ORDERS
+from engine.model.configuration import Configuration
+from engine.model.events import Answer, Ask, Decide, Message, Receive, Send
+from engine.model.orders import ORDERS
+from engine.model.timing.asynchronous import Asynchronous
 from engine.protocols.asynchronous.ben_or import DONE, BenOrState, Vote
-from engine.timing.asynchronous import Asynchronous
 
 Letter = tuple[int, int, Vote]
 Node = tuple[tuple[BenOrState, ...], frozenset[Letter], frozenset[int], frozenset[str]]

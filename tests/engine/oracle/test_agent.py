@@ -6,22 +6,22 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Seeded
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
-from engine.model import Faults, Model, Transitions
+from engine.model.agents import Agent, Flip, Seeded
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model, Transitions
 from engine.oracle import agent as agents
 from engine.oracle.agent import Oracle
 from engine.oracle.ask import ask
 from engine.oracle.oral.solver import fewest_lies
 from engine.oracle.question import Answer, Explanation, Question, SearchLimits
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import om, two
 from tests.soak import scaled

@@ -6,20 +6,20 @@ from typing import Any
 
 import pytest
 
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.configuration import Configuration
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Sealed
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Enemy, faults_of
 from engine.oracle.plans.assessment import assess, cheapest
 from engine.oracle.plans.plan import WORDS, Plan, Price, all_plans
 from engine.oracle.question import SearchLimits
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Script, Sealed
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.drawings import QUARTER, THOUSANDTH, om, replays, sm, staffs, verdicts, walked, won
 from tests.soak import soak
 

@@ -1,12 +1,12 @@
 """The exhaustive search: cheapest witnesses, pinned state counts, and reported limits."""
 
-from engine.agents import Loyal
-from engine.model import Faults
+from engine.model.agents import Loyal
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
 
 

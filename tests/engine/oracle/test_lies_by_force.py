@@ -4,11 +4,11 @@ from random import Random
 
 import pytest
 
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.scripted_agents import Says, Script
 from engine.oracle.oral.count_before_start import Condition, OralInstance
 from engine.oracle.oral.solver import fewest_lies
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.scripted_agents import Says, Script
 from tests.engine.oracle.armies import army, seated, settings_of
 from tests.engine.oracle.force import MAX_WORDS, Behaviours
 from tests.engine.oracle.oral.test_count_before_start import path_by_path

@@ -4,10 +4,10 @@ from random import Random
 
 import pytest
 
+from engine.model.orders import RETREAT, received
+from engine.model.run import Run
 from engine.oracle.oral.count_before_start import OralInstance
 from engine.oracle.oral.solver import answer
-from engine.orders import RETREAT, received
-from engine.run import Run
 from tests.engine.oracle.armies import army, asked, seated, settings_of
 from tests.engine.oracle.maxsat import Clauses
 from tests.engine.reference import Path

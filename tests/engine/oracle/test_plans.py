@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from engine.network_faults import NetworkFaults
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK
+from engine.model.protocol_spec import InvalidParameters, TooLarge
 from engine.oracle.plans.plan import RESOURCES, WORDS, Plan, Price, all_plans, bill, count_traffic, inputs_for
-from engine.orders import ATTACK
-from engine.protocol_spec import InvalidParameters, TooLarge
 
 
 class TestPlan:

@@ -8,17 +8,17 @@ from random import Random
 
 import pytest
 
-from engine.agents import Loyal
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.agents import Loyal
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.probability import best_play, secret_key_bound
 from engine.oracle.question import DEFAULT_LIMITS, Question, SearchLimits
-from engine.orders import ATTACK
 from engine.protocols.asynchronous.longest_chain import LongestChain
 from engine.protocols.middleware.push_gossip import PushGossip
 from engine.protocols.two_generals.information_levels import InformationLevels
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.soak import soak
 
 

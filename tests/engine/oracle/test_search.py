@@ -8,22 +8,22 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Loyal, Seeded
-from engine.configuration import Choice, Configuration
-from engine.events import Command, Decide, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
+from engine.model.agents import Agent, Flip, Loyal, Seeded
+from engine.model.configuration import Choice, Configuration
+from engine.model.events import Command, Decide, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.properties import Property, Verdict, find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script, Step
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.explore import explore
 from engine.oracle.oral.solver import fewest_lies
 from engine.oracle.question import Answer, Question, SearchLimits
 from engine.oracle.search import answer, uses_serial_numbers
-from engine.orders import ATTACK, RETREAT
-from engine.properties import Property, Verdict, find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Says, Script, Step
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army, two_faced
 from tests.soak import scaled
 

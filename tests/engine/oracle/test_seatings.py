@@ -6,7 +6,11 @@ from typing import Any
 
 import pytest
 
-from engine.model import Faults, Model
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.ask import ask
 from engine.oracle.explore import explore
 from engine.oracle.oral import interactive_consistency
@@ -15,12 +19,8 @@ from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.seatings import MAX_SETS, seatings
 from engine.oracle.signed import solver as signed
 from engine.oracle.theorems import pbft, reliable_broadcast
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
 from engine.protocols.pbft.machine import Pbft
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army, asked
 from tests.engine.protocols.test_pbft import army as replicas
 from tests.soak import soak

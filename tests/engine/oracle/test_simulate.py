@@ -6,14 +6,14 @@ from json import loads
 
 import pytest
 
-from engine.cluster.clock import Clock
-from engine.cluster.simulation import Simulation
-from engine.model import Faults
+from engine.model.cluster.clock import Clock
+from engine.model.cluster.simulation import Simulation
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, SearchLimits
 from engine.protocols.raft.machine import Raft
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.soak import soak
 from tui.cli.commands.solve import solve_files
 

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Callable, Collection, Hashable
 from typing import Any
 
-from engine.configuration import Configuration
-from engine.model import Model
+from engine.model.configuration import Configuration
+from engine.model.transitions import Model
 
 
 def tally(

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import permutations, product
 
-from engine.orders import ATTACK, RETREAT
+from engine.model.orders import ATTACK, RETREAT
 
 Letter = tuple[int, ...]
 

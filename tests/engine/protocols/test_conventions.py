@@ -9,15 +9,15 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Seeded
-from engine.machine import Machine, Timing
-from engine.model import Faults, Model
-from engine.orders import ATTACK, RETREAT
-from engine.protocol_spec import Parameter, Protocol
+from engine.model.agents import Seeded
+from engine.model.machine import Machine, Timing
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.protocol_spec import Parameter, Protocol
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.protocols import PROTOCOLS
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 
 MAX_PICKS = 120
 """The number of picks to examine in a run that may not end."""

@@ -10,20 +10,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.events import Message, Receive, Restart, Start
-from engine.model import Faults
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import Verdict, find_property
-from engine.protocol_spec import InvalidParameters
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.events import Message, Receive, Restart, Start
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.paxos.machine import MUTANTS, RETRY_TIMER, Paxos
 from engine.protocols.paxos.messages import Accept, Accepted, Acceptor, Prepare, Promise, Proposer
 from engine.protocols.paxos.properties import chosen, normalize_ballots
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.schedules import Survey, delivered, happened, survey
 from tests.engine.tables import bounds, differing, required, taken
 from tests.soak import scaled, soak

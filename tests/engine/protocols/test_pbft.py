@@ -12,19 +12,19 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Seeded, Silent
-from engine.configuration import Choice, Configuration, Phase
-from engine.events import Message, Receive, Send, SetTimer, Timeout
-from engine.model import Faults
-from engine.play_out import play
-from engine.properties import Verdict, find_property
-from engine.protocol_spec import InvalidParameters
+from engine.model.agents import Agent, Seeded, Silent
+from engine.model.configuration import Choice, Configuration, Phase
+from engine.model.events import Message, Receive, Send, SetTimer, Timeout
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.protocols import machine
 from engine.protocols.pbft.machine import Pbft, requests_text
 from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange, proposals
 from engine.protocols.pbft.properties import executed
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.schedules import Survey, happened, survey
 from tests.engine.tables import bounds, differing, required, taken
 from tests.soak import scaled, soak

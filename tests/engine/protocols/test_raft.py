@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from engine.actions import Crash, Delivery, Expiry, Recovery
-from engine.day import Fault, day
-from engine.model import Faults
+from engine.model.actions import Crash, Delivery, Expiry, Recovery
+from engine.model.day import Fault, day
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.theorems.raft import _max_leaders, answer
 from engine.protocols.raft.machine import MUTANTS, Raft
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.schedules import survey
 from tests.soak import scaled, soak
 

@@ -10,10 +10,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.events import Message, RoundEnd
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.protocols.signed.signed_messages import SignedMessages
-from engine.signatures.chain import (
+from engine.model.events import Message, RoundEnd
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.signatures.chain import (
     TODAY,
     Chain,
     countersign,
@@ -24,7 +23,8 @@ from engine.signatures.chain import (
     truncated,
     verify,
 )
-from engine.signatures.evidence import evidence, verify_evidence
+from engine.model.signatures.evidence import evidence, verify_evidence
+from engine.protocols.signed.signed_messages import SignedMessages
 from tests.soak import scaled
 
 NAMES = ("C", "L1", "L2", "L3", "L4", "L5")
@@ -89,8 +89,8 @@ class TestSigning:
         code = (
             "import sys\n"
             "from engine.protocols import machine\n"
-            "from engine.timing.synchronous import Rounds\n"
-            "from engine.run import Run\n"
+            "from engine.model.timing.synchronous import Rounds\n"
+            "from engine.model.run import Run\n"
             "def play(**more):\n"
             "    army = machine('signed-messages', generals=3, depth=1, **more)\n"
             "    Run(Rounds(army, ('attack', None, None))).finish_honestly()\n"

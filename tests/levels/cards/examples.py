@@ -6,10 +6,10 @@ from importlib.resources import files
 from pathlib import Path
 
 from levels.cards.edits import edits
-from levels.format.earlier_versions import FOLDER
+from levels.format.io.toml_source import source_of
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
-from levels.io.toml_source import source_of
+from levels.format.upgrade.archived_levels import FOLDER
 
 TEXTS = {
     "paymaster": (files("levels") / "campaign/08-the-messenger-service/paymaster.toml").read_text("utf-8"),

@@ -11,8 +11,8 @@ from random import Random
 from engine.oracle.question import SearchLimits
 from levels.cards.text.check import check
 from levels.cards.text.file import text_of
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
 from tui.view.orders_file.report import Report
 
 SECONDS = 90

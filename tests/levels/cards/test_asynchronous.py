@@ -11,9 +11,9 @@ from engine.checker.search.asynchronous.card_search import AsynchronousSearch
 from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import Act, Steps
-from engine.checker.setup import Block, Line
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.text.check import check
 from levels.cards.text.file import text_of
@@ -22,9 +22,9 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights, random_orders
 from tests.levels.cards.reference_asynchronous import AsynchronousReference, TooLargeError
 from tests.soak import exhaustive, soak_except
-from tests.tui.view.scenes.card_boards import board_text
+from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.view.orders_file.report import Report
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 RELAY_FILE = Path(__file__).with_name("relay.toml")
 RELAY = load(RELAY_FILE)

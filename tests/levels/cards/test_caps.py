@@ -2,13 +2,13 @@
 
 import pytest
 
-from engine.checker.parse.syntax import Vocabulary, parse_expression, parse_statements
 from engine.checker.search.graph import Graph
 from engine.checker.search.rounds.tallies import only_tallies
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import ANY, Block, Enemy, Goal, Line, Orders, Role, Setup
 from engine.checker.world import trace
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import Vocabulary, parse_expression, parse_statements
+from engine.language.setup import ANY, Block, Enemy, Goal, Line, Orders, Role, Setup
 from tests.soak import soak
 
 WORDS = Vocabulary({"Anna", "VALUES", "value"}, {"urn"}, {"urn"}, letters={"NOTE": ("value",)})

@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.cards.edits import edits
 from levels.cards.explain.causes import facts_of
 from levels.cards.explain.diagnosis import alters_run, explain
@@ -16,7 +16,7 @@ from levels.cards.tricks import possible_part
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
 from tests.soak import soak_except
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 EDITABLE = [
     name for name, night in NIGHTS.items() if name.rpartition("-")[0] in LEVELS and not night.attack_wins

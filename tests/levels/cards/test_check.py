@@ -6,19 +6,19 @@ from random import Random
 
 import pytest
 
-from engine.checker.setup import Block, Line
+from engine.language.setup import Block, Line
 from levels.cards.certify import lint
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.session import moves
+from levels.game import moves
 from levels.war_room.orders_cluster import open_cluster
 from tests.levels.cards.examples import SUPPER, random_orders
 from tests.levels.cards.reference import Reference
-from tests.tui.view.scenes.card_boards import board_text
+from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.cli.entry import run
 from tui.view.orders_file.run_text import run_text
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 WHEN = 'when = "step.captured"'
 WAIT = "wait = {"

@@ -7,19 +7,19 @@ from itertools import pairwise
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Enemy, Line
 from engine.checker.world.state import Cut
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Enemy, Line
 from levels.cards.text.check import check
 from levels.cards.text.file import text_of
 from levels.cards.text.writing import assumptions
 from levels.cards.tricks import runs_text, tricks
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.faults import details_of
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
 from tests.levels.cards.examples import TEXTS
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
 from tests.released.data import DATA

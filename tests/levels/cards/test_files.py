@@ -5,14 +5,14 @@ from random import Random
 
 import pytest
 
-from engine.checker.setup import Block, Line, Orders
+from engine.language.setup import Block, Line, Orders
 from engine.oracle.question import SearchLimits
 from levels.cards.certify import problems_of
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_source import source_of
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
-from levels.io.toml_source import source_of
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from tests.levels.cards.examples import TEXTS, nights, nights_in, source
 from tests.levels.stages import win
 from tests.soak import exhaustive, soak, times_scale

@@ -1,14 +1,14 @@
 """A traitor can write at any moment: before anything has happened, and after the last step."""
 
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
 from levels.cards.certify import problems_of
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.session import moves
-from levels.session.level_session import LevelSession
+from levels.game import moves
+from levels.game.level_session import LevelSession
 from levels.tasks.orders import label_of
-from tests.tui.screens.orders_keys import attack
-from tests.tui.screens.player import player
+from tests.tui.app.screens.orders_keys import attack
+from tests.tui.app.screens.player import player
 
 SOURCE = """
 format = 2

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.pack import _FORMAT_9_LEVELS, open_pack
+from levels.course.pack import open_pack
 from levels.format.campaign import shipped
-from levels.session.level_game import NO_MOVE_HINT
+from levels.game.level_game import NO_MOVE_HINT
 from tests.levels.cards.examples import SUPPER, TEXTS
-from tests.levels.classroom.hall.test_show import WITH_NIGHTS
+from tests.levels.lecture.hall.test_show import WITH_NIGHTS
 from tests.soak import soak_except
 from tui.cli.entry import run
 

@@ -2,13 +2,13 @@
 
 import pytest
 
-from engine.checker.setup import Block, Line, Orders
+from engine.language.setup import Block, Line, Orders
 from levels.certification.reference_play import _stage
-from levels.classroom.assignment import without_solution
+from levels.course.assignment import without_solution
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_source import source_of
 from levels.format.load import level_in
-from levels.io.errors import LevelErrors
-from levels.io.toml_source import source_of
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from tests.levels.cards.examples import SUPPER, source, supper
 from tui.view.ending import ending
 

@@ -6,21 +6,21 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.parse.syntax import (
+from engine.language.parse.syntax import (
     CodeError,
     Vocabulary,
     parse_expression,
     parse_statements,
     parse_template,
 )
-from engine.checker.run.interpreter import Meter, evaluate, execute, fill
-from engine.checker.setup import Orders
+from engine.language.run.interpreter import Meter, evaluate, execute, fill
+from engine.language.setup import Orders
 from levels.cards.explain.diagnosis import explain
 from levels.cards.text.check import check
 from levels.cards.text.file import text_of
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
 from tests.levels.cards.examples import supper
 from tests.soak import times_scale
 

@@ -21,11 +21,11 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
-from engine.events import Send
+from engine.model.events import Send
 from engine.oracle.question import SearchLimits
-from levels.cards._winners.equivalence import Trial, promote, sliced
 from levels.cards.edits import edits
 from levels.cards.tricks import possible_part
+from levels.cards.winners.equivalence import Trial, promote, sliced
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS, level_of
 from tests.soak import exhaustive, times_scale
 
@@ -192,7 +192,7 @@ class Siege:
 
 
 def besiege(name, near, monkeypatch, searches=True):
-    monkeypatch.setattr("engine.checker.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
+    monkeypatch.setattr("engine.language.run.machine.MAX_TOTAL_WORK", 3 * 10**7)
     night = NIGHTS[name]
     siege = Siege(name, night, searches)
     siege.attack(night.solution)

@@ -8,12 +8,12 @@ from typing import NamedTuple
 
 import pytest
 
-from levels.cards._winners.audit import audit, is_built
+from levels.cards.winners.audit import audit, is_built
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.paths import BOTH_PATHS
 from tests.soak import times_scale
-from tui.cli.commands._winners import lines_of
+from tui.cli.commands.winners import lines_of
 
 TRIES, STATES = 2_000, 100_000
 """The budget of a night. The largest nights leave most of their winners undecided within it."""

@@ -9,27 +9,27 @@ from random import Random
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
+from engine.language.setup import Block, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import trick_towards, tricks
+from levels.format.io.errors import LevelErrors
 from levels.format.load import level_in
 from levels.format.orders.night import Night
-from levels.io.errors import LevelErrors
-from levels.session import moves
-from levels.session.level_session import LevelSession
+from levels.game import moves
+from levels.game.level_session import LevelSession
 from levels.tasks.orders import OrdersState
 from tests.levels.cards.examples import TEXTS, nights, random_orders, source
 from tests.levels.stages import at_stage, win
 from tests.soak import soak, times_scale
-from tests.tui.view.scenes.card_boards import board_text
+from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.cli.entry import run
+from tui.view.draw.body import RenderContext
+from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
-from tui.view.panels.body import RenderContext
-from tui.view.panels.lines import plain
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 CLERK = Block("server", "PAY")
 EVERY_NIGHT = [night for level in TEXTS for night in nights(level)]

@@ -5,23 +5,23 @@ from functools import cache
 
 import pytest
 
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
 from levels.cards import orders_code
 from levels.cards.certify import problems_of
 from levels.cards.orders_code import code_of, puzzle_text
 from levels.cards.puzzle import NoPuzzleError
-from levels.classroom.level_finder import LevelFinder
+from levels.course.level_finder import LevelFinder
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import earlier_versions
 from levels.format.friend_code import FriendCodeError, parse_friend_code
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.night import Par
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
-from levels.player_data.transcript import Header
-from levels.session.fooled import open_sent
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Draft
+from levels.format.upgrade.archived_levels import earlier_versions
+from levels.game.fooled import open_sent
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Draft
+from levels.store.transcript import Header
 
 LEVEL = shipped().level("paymaster")
 NIGHTS = nights_of(LEVEL)

@@ -8,10 +8,10 @@ import pytest
 from engine.checker.search import graph
 from engine.checker.search.reductions import clients, crashes_can_wait, twins
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
+from levels.format.io.toml_source import source_of
 from levels.format.orders.stages import nights_of
-from levels.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in, random_orders
 from tests.levels.cards.test_verdicts import compared
 from tests.released.versions import released_level

@@ -9,31 +9,31 @@ from types import SimpleNamespace
 
 import pytest
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
+from engine.language.parse.syntax import CodeError
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import tricks
 from levels.cards.verdicts import verdicts_of
-from levels.classroom.export import best_attempt
-from levels.classroom.grading import workers
-from levels.classroom.grading.graded import Graded
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import Homework
-from levels.classroom.grading.submissions import Submission
+from levels.course.export import best_attempt
+from levels.course.grading.graded import Graded
+from levels.course.grading.homework import Homework
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying import workers
+from levels.course.grading.replaying.grader import Grader
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
-from levels.player_data import verdict_cache
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match, replay, resume, with_verdicts
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match, replay, resume, with_verdicts
 from levels.stage.turns import Stopped
+from levels.store import verdict_cache
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from tests.levels.cards.examples import nights, supper
-from tests.levels.classroom.hall.test_show import WITH_NIGHTS
+from tests.levels.lecture.hall.test_show import WITH_NIGHTS
 from tests.released.data import DATA
 from tests.soak import soak_except
 from tui.plain import Ended, PlainGame

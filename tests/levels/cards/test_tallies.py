@@ -5,13 +5,13 @@ from random import Random
 
 import pytest
 
-from engine.checker.parse.syntax import Vocabulary, parse_statements
 from engine.checker.search.rounds.tallies import TallySearch, only_tallies
 from engine.checker.search.simplest_attack import SimplestSearch
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Line
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import Vocabulary, parse_statements
+from engine.language.setup import Block, Line
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of

@@ -12,9 +12,9 @@ from levels.cards.text.nights import writable
 from levels.cards.text.program import program_of
 from levels.cards.text.writing import file_text, save
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
-from levels.io.errors import LevelErrors
 from tests.levels.cards.examples import random_orders, source
 from tests.soak import exhaustive, soak
 

@@ -5,18 +5,18 @@ from random import Random
 
 import pytest
 
-from engine.checker.run.interpreter import text_of
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Block, Enemy, Line, Orders
 from engine.checker.world.state import Move
 from engine.checker.world.trace import IDLE, play
 from engine.checker.world.transitions import World
+from engine.language.run.interpreter import text_of
+from engine.language.setup import Block, Enemy, Line, Orders
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
 from engine.oracle.question import SearchLimits
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
+from levels.format.io.toml_source import source_of
 from levels.format.orders.stages import nights_of
-from levels.io.toml_source import source_of
 from tests.levels.cards.examples import nights, nights_in, random_orders
 from tests.levels.cards.reference import Reference
 from tests.released.versions import released_level

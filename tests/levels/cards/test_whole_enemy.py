@@ -10,10 +10,10 @@ import pytest
 from engine.checker.search import graph
 from engine.checker.search.random_runs import random_attack
 from engine.checker.search.verdicts import verdict
-from engine.checker.setup import Enemy
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
+from engine.language.setup import Enemy
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.cards.explain.diagnosis import explain
 from levels.format.campaign import shipped
@@ -21,8 +21,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.reference import Reference, TooLargeError
 from tests.soak import exhaustive, soak, soak_except
-from tests.tui.view.scenes.card_boards import board_text
-from tui.view.scenes.orders.run import Run
+from tests.tui.view.stages.scenes.card_boards import board_text
+from tui.view.stages.scenes.orders.run import Run
 
 REPLACED = ["the-urn", "flight-computers"]
 """Levels that have left the lists, and that homework may still set."""

@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.setup import Block
-from levels.cards._winners import candidates
-from levels.cards._winners.audit import audit
+from engine.language.setup import Block
+from levels.cards.winners import candidates
+from levels.cards.winners.audit import audit
 from levels.format.campaign import file_of
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import supper
-from tui.cli.commands._winners import lines_of
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.packed_files import read_level_source
+from tui.cli.commands.winners import lines_of
 
 KNOCK = Path(__file__).with_name("knock.toml")
 

@@ -9,7 +9,7 @@ import pytest
 from levels.certification.limits import Limits
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.page import rulings
+from levels.typed import rulings
 from tests.earlier_levels import earlier_file
 from tui.cli.commands.check import check_paths
 from tui.cli.entry import run

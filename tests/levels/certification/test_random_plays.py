@@ -9,16 +9,16 @@ from typing import Any
 
 import pytest
 
-import levels.advice.hints
 import levels.certification.random_plays
+import levels.stage.advice.hints
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
-from levels.advice.hints import Hint, HintContext, Tier
-from levels.advice.solver import solve
 from levels.certification.random_plays import RandomPlayout
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.load import loads
+from levels.stage.advice.hints import Hint, HintContext, Tier
+from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.tasks.law import LawDesign, law_hint, law_labels
@@ -194,33 +194,33 @@ def test_an_unknown_verdict_gives_no_findings(monkeypatch: pytest.MonkeyPatch) -
 def test_a_wrong_hint_is_detected(
     tier: Tier, wrong: dict[str, Any], fault: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    true = levels.advice.hints.hint
+    true = levels.stage.advice.hints.hint
 
     def misleading(asked: HintContext, told: Tier) -> Hint:
         right = true(asked, told)
         at_first = asked.run.picks == asked.playing.begin().picks
         return replace(right, text="Trust me.", **wrong) if told == tier and at_first else right
 
-    monkeypatch.setattr(levels.advice.hints, "hint", misleading)
+    monkeypatch.setattr(levels.stage.advice.hints, "hint", misleading)
     found = faults(two_rounds())
     assert f"hint {tier} after 0 choices, “Trust me.”, {fault}" in found
 
 
 def test_a_hint_with_a_wrong_cell_value_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
-    true = levels.advice.hints.hint
+    true = levels.stage.advice.hints.hint
 
     def misleading(asked: HintContext, told: Tier) -> Hint:
         right = true(asked, told)
         return replace(right, label="retreat" if right.label == "attack" else "attack") if told == 3 else right
 
-    monkeypatch.setattr(levels.advice.hints, "hint", misleading)
+    monkeypatch.setattr(levels.stage.advice.hints, "hint", misleading)
     (fault, *_) = faults(PACK.level("count-the-notes"), 1)
     assert fault.startswith("hint 3 after 0 choices")
     assert fault.endswith("names a wrong value")
 
 
 def test_an_empty_hint_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(levels.advice.hints, "hint", lambda _, tier: Hint(tier, ""))
+    monkeypatch.setattr(levels.stage.advice.hints, "hint", lambda _, tier: Hint(tier, ""))
     assert faults(PACK.level("another-round"), 1)[0] == "hint 1 after 7 choices, “”, is empty"
 
 

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
 from tests.levels import samples
 from tui.cli.commands.simulate import simulate
 

@@ -41,8 +41,8 @@ def test_the_map_is_drawn_without_checking_a_level() -> None:
 @pytest.mark.soak
 def test_a_level_of_oral_messages_does_not_load_the_largest_protocols() -> None:
     code = (
-        "import sys, tui.screens.generals.play; from levels.format.campaign import shipped;"
-        "from levels.session.opening import open_match;"
+        "import sys, tui.app.screens.generals.play; from levels.format.campaign import shipped;"
+        "from levels.game.opening import open_match;"
         "open_match(shipped().level('the-fourth-general')); print(*sys.modules)"
     )
     loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout

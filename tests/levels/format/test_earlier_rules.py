@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from engine.machine import RULES
+from engine.model.machine import RULES
 from levels.format.load import loads
 from levels.format.scenario_file import read_scenario
-from levels.player_data.home import Home
-from levels.player_data.transcript import Header, Transcript, read_transcript
-from levels.session import moves
+from levels.game import moves
+from levels.store.home import Home
+from levels.store.transcript import Header, Transcript, read_transcript
 from levels.war_room import open_war_room, setting_of_file
 from levels.war_room.cluster import moment_of
 from levels.war_room.opening import ID, initial_session

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from engine.orders import ATTACK, ORDERS, RETREAT
+from engine.model.orders import ATTACK, ORDERS, RETREAT
 from levels.format.friend_code import (
     MAX_DEPTH,
     MAX_GENERALS,

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 
 from engine.protocols import PROTOCOLS
+from levels.format.io.errors import LevelErrors
 from levels.format.json_schema import scenario_schema
 from levels.format.level import Level
 from levels.format.level_schema import schema
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
 from tests.levels import samples
 
 

@@ -3,7 +3,7 @@
 import subprocess
 import sys
 
-from levels.format import _outline
+from levels.format import outline as _outline
 from levels.format.campaign import shipped
 
 

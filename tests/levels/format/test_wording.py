@@ -8,27 +8,27 @@ from functools import cache
 import pytest
 
 from levels.certification.reference_play import follow
-from levels.classroom.assignment import assigned_level
-from levels.classroom.assignment_folder import AssignmentFolder
-from levels.classroom.grading.assigned_variants import ByKey, read_table, table_of
-from levels.classroom.grading.grader import REWORDED, Grader
-from levels.classroom.grading.homework import Homework, homework_of
-from levels.classroom.grading.submissions import Submission
-from levels.classroom.homework import select_homework
-from levels.classroom.roster import read_roster
-from levels.classroom.variants import variants
+from levels.course.assignment import assigned_level
+from levels.course.assignment_folder import AssignmentFolder
+from levels.course.grading.homework import Homework, homework_of
+from levels.course.grading.ownership.submissions import Submission
+from levels.course.grading.replaying.assigned_variants import ByKey, read_table, table_of
+from levels.course.grading.replaying.grader import REWORDED, Grader
+from levels.course.homework import select_homework
+from levels.course.roster import read_roster
+from levels.course.variants import variants
 from levels.format.campaign import shipped
-from levels.format.earlier_versions import released_versions
+from levels.format.io.toml_text import toml_text
 from levels.format.load import loads
 from levels.format.play_id import current_label, new_play_id
+from levels.format.upgrade.archived_levels import released_versions
 from levels.format.wording import identity, knob_labels
-from levels.io.toml_text import toml_text
-from levels.page.puzzle import typed_puzzle_file
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session.opening import open_match, replay, resume
+from levels.game.opening import open_match, replay, resume
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
+from levels.typed.puzzle import typed_puzzle_file
 from tests.levels import samples
-from tests.levels.classroom.grading.plays import play
+from tests.levels.course.grading.plays import play
 from tests.levels.format.text_fields import CODE, NAMES, REPEATS, WORDING, places, reworded, string_fields
 from tests.quick_wins import quick_wins
 from tests.released.data import DATA

@@ -8,12 +8,12 @@ from typing import Annotated, Any, Literal, get_args, get_origin
 
 from pydantic import BaseModel
 
+from levels.format.io.toml_text import toml_text
 from levels.format.level import Level, SingleFile, StagedFile
 from levels.format.load import loads
 from levels.format.orders.tables import OrdersFile
 from levels.format.page.tables import PageFile
 from levels.format.task_tables import task_forms
-from levels.io.toml_text import toml_text
 
 _FORMS = {"page": PageFile, "night": OrdersFile, "stage": StagedFile}
 

@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from engine.play_out import play
+from engine.model.play_out import play
+from engine.model.run import Run
 from engine.protocols import PROTOCOLS
 from engine.protocols.oral.eig_tree import values_sent
-from engine.run import Run
 from levels.format.build_model import build, inputs_of
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.scenario_file import ScenarioFile, read_scenario
-from levels.io.errors import LevelErrors
 from tests.levels import samples
 
 SLIDE_24 = """\

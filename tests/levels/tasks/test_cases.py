@@ -6,14 +6,14 @@ from contextlib import suppress
 import pytest
 
 from levels.certification.reference_play import follow
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.moments import replay_steps
-from levels.session.move_rules import Refused
-from levels.session.play import play
-from levels.session.recording import view_recording
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.moments import replay_steps
+from levels.game.move_rules import Refused
+from levels.game.play import play
+from levels.game.recording import view_recording
 from tui.plain import Ended, PlainGame
 from tui.view.game_board import board_of
 

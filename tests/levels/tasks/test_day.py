@@ -4,19 +4,19 @@ from typing import Any
 
 import pytest
 
-from engine.day import Fault
+from engine.model.day import Fault
 from engine.oracle.question import DEFAULT_LIMITS
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
-from levels.session.level_session import LevelSession
-from levels.session.moves import NextStage
+from levels.game.level_session import LevelSession
+from levels.game.moves import NextStage
 from levels.stage.task import Repaired
 from levels.tasks.day import DayState, FaultInjectionTask
 from tests.soak import soak
-from tests.tui.view.boards.reading import cells, grid, opened
+from tests.tui.view.stages.panels.reading import cells, grid, opened
 from tui.plain.interlude import interlude
+from tui.view.draw.body import Table
 from tui.view.game_board import board_of
-from tui.view.panels.body import Table
 from tui.view.review import review_of
 
 HEAD = """

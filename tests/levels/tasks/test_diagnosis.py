@@ -5,8 +5,8 @@ from itertools import combinations, product
 import pytest
 
 from levels.format.campaign import FOLDER
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
 from levels.tasks.arguments.diagnosis import Diagnosis
 
 TEXT = next(FOLDER.glob("0*/four-computers.toml")).read_text("utf-8")

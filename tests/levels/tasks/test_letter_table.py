@@ -1,9 +1,9 @@
 """Showing a day with many letters as a table."""
 
-from tests.tui.view.boards.reading import grid, opened_earlier
-from tui.view.boards.letter_table import table
+from tests.tui.view.stages.panels.reading import grid, opened_earlier
+from tui.view.draw.body import Row
 from tui.view.game_board import board_of
-from tui.view.panels.body import Row
+from tui.view.stages.panels.letter_table import table
 
 NAMES = ("Anna", "Bruno", "Dora")
 

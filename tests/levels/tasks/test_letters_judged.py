@@ -4,11 +4,11 @@ from itertools import combinations, product
 
 import pytest
 
+from engine.model.signatures.evidence import verify_evidence
 from engine.oracle.epistemic.worlds import behaviours
-from engine.signatures.evidence import verify_evidence
 from levels.format.load import loads
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
 from levels.tasks.accuse import MARKS, Accuse
 from levels.tasks.dawn import Dawn
 from levels.tasks.prove import Prove

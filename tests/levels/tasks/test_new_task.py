@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 import levels.tasks
-import tui.view.tasks
+import tui.view.stages.tasks
+from levels.format.io.errors import LevelErrors
 from levels.format.level_schema import schema
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
-from levels.session.level_session import LevelSession
+from levels.game.level_session import LevelSession
 from tui.cli.commands.check import check_paths
 from tui.view.certification import certify
 from tui.view.game_board import board_of
@@ -48,7 +48,7 @@ won = "They meet."
 @pytest.fixture(autouse=True)
 def added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Add the example to the packages of rules and views."""
-    for package, folder in ((levels.tasks, "added"), (tui.view.tasks, "added_views")):
+    for package, folder in ((levels.tasks, "added"), (tui.view.stages.tasks, "added_views")):
         monkeypatch.setattr(package, "__path__", [*package.__path__, str(Path(__file__).with_name(folder))])
     yield
     monkeypatch.undo()

@@ -4,13 +4,13 @@ from itertools import product
 
 import pytest
 
-from engine.model import Faults
-from engine.orders import ORDERS
-from engine.properties import find_property
+from engine.model.orders import ORDERS
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
-from engine.timing.synchronous import Rounds
-from levels.classroom.variants import variants
+from levels.course.variants import variants
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.tasks.arguments.defaults import Defaults

@@ -6,10 +6,10 @@ from itertools import product
 import pytest
 
 from engine.oracle.plans.gates import minimum_cut, odds
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.io.errors import LevelErrors
-from levels.session.level_session import LevelSession
-from tests.levels.session.asking import hints_taken
+from levels.game.level_session import LevelSession
+from tests.levels.game.asking import hints_taken
 
 ARCHITECT = """\
 format = 1

@@ -4,7 +4,7 @@ from itertools import combinations
 
 import pytest
 
-from engine.events import Message, Receive, Send, Start
+from engine.model.events import Message, Receive, Send, Start
 from engine.protocols.asynchronous.reliable_broadcast import Word, reliable_broadcast
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare

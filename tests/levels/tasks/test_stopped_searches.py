@@ -6,8 +6,8 @@ import pytest
 
 from engine.oracle.plans.assessment import assess
 from engine.oracle.question import SearchLimits, stopped_after
-from levels.advice.solver import solve
 from levels.format import campaign
+from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import earlier_level
 from tests.soak import soak

@@ -4,8 +4,8 @@ import re
 from functools import cache
 from itertools import pairwise, product
 
+from engine.model.run import Run
 from engine.protocols.asynchronous.heartbeats import DEAD
-from engine.run import Run
 from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.tasks.arguments.delays import NONE_SAFE, Delays

@@ -3,9 +3,9 @@
 import pytest
 
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from tests.tui.view.boards.reading import cells, panel
-from tui.view.board import Board
+from levels.game.level_session import LevelSession
+from tests.tui.view.stages.panels.reading import cells, panel
+from tui.view.board.model import Board
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

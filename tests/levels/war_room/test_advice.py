@@ -5,13 +5,13 @@ from typing import Any, Final
 
 import pytest
 
-from engine.model import Faults, Model
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.agent import attack_measure
 from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits
 from engine.protocols import PROTOCOLS, machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from levels.war_room import Sandbox
 from levels.war_room.examples import example
 from tests.soak import soak

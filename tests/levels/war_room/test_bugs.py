@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from engine.cluster.pokes import run_script
+from engine.model.cluster.pokes import run_script
+from engine.model.properties import find_property
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.properties import find_property
 from engine.protocols import PROTOCOLS
-from engine.run import Run
 from levels.format.clock_table import why_no_clock
-from levels.session import moves
+from levels.game import moves
 from levels.war_room import open_war_room
 from levels.war_room.bugs import BUGS, CORRECT, bug_as_cause, bugs_of, find_bug
 from levels.war_room.cluster import ClusterGame, moment_of

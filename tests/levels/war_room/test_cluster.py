@@ -6,14 +6,14 @@ from random import Random
 
 import pytest
 
-from engine.cluster.moment import LEADER, Poke
+from engine.model.cluster.moment import LEADER, Poke
 from levels.format.clock_table import MAX_TIME
 from levels.format.poke_text import parse_poke, poke_text
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
-from levels.session import moves
-from levels.session.move_rules import Refused
-from levels.session.play import play
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.play import play
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from levels.war_room import InvalidSetting, Sandbox, cluster_moves, open_war_room, ready_made, resume_war_room
 from levels.war_room.cluster import is_waiting, moment_of
 from levels.war_room.recorded import watch_war_room

@@ -7,21 +7,21 @@ from typing import Any
 import pytest
 
 from engine.protocols import PROTOCOLS
-from levels.io.sanitize import is_clean
-from levels.player_data.transcript import move_error
-from levels.session.game import REQUIRED
-from levels.session.move_rules import Refused
+from levels.format.io.sanitize import is_clean
+from levels.game.game import REQUIRED
+from levels.game.move_rules import Refused
 from levels.stage.snapshot import NOTES, MoveKind
+from levels.store.transcript import move_error
 from levels.war_room import Controller, Sandbox, Setting, example, form, initial
 from levels.war_room.roles import owners_of
 from tests.soak import soak
-from tests.tui.view.boards.reading import ids, strings
-from tui.view.board import Board
+from tests.tui.view.stages.panels.reading import ids, strings
+from tui.view.board.model import Board
+from tui.view.draw.body import Row
+from tui.view.draw.grid import Cell, Grid
+from tui.view.draw.rows import Rows
+from tui.view.draw.timeline import Timeline
 from tui.view.game_board import board_of
-from tui.view.panels.body import Row
-from tui.view.panels.grid import Cell, Grid
-from tui.view.panels.rows import Rows
-from tui.view.panels.timeline import Timeline
 
 WIDE = 78
 MOVES = 14

@@ -8,7 +8,7 @@ import pytest
 from engine.oracle.ask import ask
 from engine.oracle.question import Question
 from engine.protocols import PROTOCOLS
-from levels.session.moves import AskVerdict
+from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, example, form, open_war_room
 from levels.war_room.examples import FOLDER
 from tui.cli.commands.solve import solve_files

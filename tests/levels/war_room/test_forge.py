@@ -2,7 +2,7 @@
 
 import pytest
 
-from levels.session.move_rules import Refused
+from levels.game.move_rules import Refused
 from levels.war_room import Sandbox, Setting
 
 SM = {

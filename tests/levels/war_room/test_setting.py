@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from levels.io.errors import LevelErrors
-from levels.player_data.home import Home
-from levels.player_data.transcript import read_transcript
+from levels.format.io.errors import LevelErrors
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
 from levels.war_room import (
     ID,
     InvalidSetting,

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from engine.protocols import PROTOCOLS
-from levels.session.moves import AskVerdict
+from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, example
 from levels.war_room.examples import FOLDER
 from tests.levels.test_solve_protocols import solved

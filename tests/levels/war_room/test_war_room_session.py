@@ -4,15 +4,15 @@ from typing import Any
 
 import pytest
 
-from engine.model import Model
-from levels.session.move_rules import Refused
+from engine.model.transitions import Model
+from levels.game.move_rules import Refused
 from levels.stage.turns import MAX_PREVIEW_OPTIONS
 from levels.war_room import Sandbox, Setting, example, open_war_room
-from tests.tui.view.boards.reading import cells, events, panel, rows, table
-from tui.view.board import Board
+from tests.tui.view.stages.panels.reading import cells, events, panel, rows, table
+from tui.view.board.model import Board
+from tui.view.draw.goal import Goal
+from tui.view.draw.timeline import Timeline
 from tui.view.game_board import board_of
-from tui.view.panels.goal import Goal
-from tui.view.panels.timeline import Timeline
 
 OM: dict[str, Any] = {
     "protocol": "oral-messages",

@@ -4,11 +4,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from levels.stage.snapshot import Snapshot
-from tui.view.board import Panel
-from tui.view.boards.visibility import Visibility
-from tui.view.panels.body import Body, RenderContext, Row
-from tui.view.panels.drawing import Drawing, Spot
-from tui.view.panels.lines import Place
+from tui.view.board.model import Panel
+from tui.view.draw.body import Body, RenderContext, Row
+from tui.view.draw.drawing import Drawing, Spot
+from tui.view.draw.lines import Place
+from tui.view.stages.panels.visibility import Visibility
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ import pytest
 
 from engine.challenge.catalog import CHALLENGES
 from engine.challenge.search import CancelledError
-from levels.classroom.challenge import runner
+from levels.lab import runner
 from tests.docs.pages import blocks, text
 from tests.soak import soak, soak_except
 from tui.cli.entry import run

@@ -10,9 +10,9 @@ import pytest
 
 from engine.challenge.answers import IllegalAnswerError, Question, validate_answer
 from engine.challenge.catalog import CHALLENGES
-from levels.classroom.challenge import host, runner
-from levels.classroom.challenge.crashes import error_line, error_place, exit_text
-from levels.classroom.challenge.hints import answer_hint, line_hint
+from levels.lab import host, runner
+from levels.lab.crashes import error_line, error_place, exit_text
+from levels.lab.hints import answer_hint, line_hint
 from tests.soak import soak
 from tests.tui.cli.test_challenge import FIX, FORGETFUL, OM1, SAY, Cli, cli, deciding, save
 

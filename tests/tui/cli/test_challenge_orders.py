@@ -11,14 +11,14 @@ import pytest
 from engine.oracle.question import SearchLimits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.player_data.home import Home
+from levels.store.home import Home
 from tests.levels.cards.examples import TEXTS
 from tests.levels.cards.test_text import OWN, level, saved
 from tests.tui.test_challenge_watch import finished, save
-from tui.apps.challenge import ChallengeApp
-from tui.apps.orders_watcher import OrdersWatcher
+from tui.app.modes.challenge import ChallengeApp
+from tui.app.modes.orders_watcher import OrdersWatcher
 from tui.cli.entry import run
-from tui.view.panels.body import RenderContext
+from tui.view.draw.body import RenderContext
 
 
 @pytest.fixture
@@ -108,7 +108,7 @@ def test_a_mistake_as_json(cli):
 
 @pytest.mark.soak
 async def test_watch_checks_again_after_each_save(cli, tmp_path, monkeypatch, unpainted):
-    monkeypatch.setattr("tui.apps.challenge.POLL_SECONDS", 1e6)
+    monkeypatch.setattr("tui.app.modes.challenge.POLL_SECONDS", 1e6)
     with closing(OrdersWatcher(level("paymaster"), write("nonsense"), None)) as watcher:
         app = ChallengeApp(watcher, home=Home(tmp_path / "home"), pack=shipped())
         async with app.run_test() as pilot:

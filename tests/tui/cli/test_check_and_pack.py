@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.archive import archive_of
-from levels.classroom.assignment import without_solution
-from levels.classroom.pack import open_pack
+from levels.course.archive import archive_of
+from levels.course.assignment import without_solution
+from levels.course.pack import open_pack
 from levels.format import campaign, placeholders
-from levels.io.toml_text import toml_text
+from levels.format.io.toml_text import toml_text
 from tui.cli.commands import check
 from tui.cli.entry import run
 

@@ -5,12 +5,12 @@ from io import StringIO
 
 import pytest
 
-from levels.classroom.variants import variants
+from levels.course.variants import variants
 from levels.format.campaign import shipped
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match
 from tests.soak import soak
-from tui.cli.commands._copied_script import variants_won_by_copying
+from tui.cli.commands.copied_script import variants_won_by_copying
 from tui.plain import Ended, PlainGame
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.levels.classroom.grading.plays import play, shipped
+from tests.levels.course.grading.plays import play, shipped
 from tui.cli.commands.grade import grade
 from tui.cli.entry import run
 
@@ -177,7 +177,7 @@ def test_progress_is_shown_on_a_terminal(monkeypatch):
             return True
 
     shown = []
-    monkeypatch.setattr("tui.cli._progress.show_progress", shown.append)
+    monkeypatch.setattr("tui.cli.progress.show_progress", shown.append)
     out, err = StringIO(), Terminal()
     assert grade(["submissions.zip"], out=out, err=err) == 0
     assert shown == [

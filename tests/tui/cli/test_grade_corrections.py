@@ -7,15 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.assignment import assigned_level
-from levels.classroom.course_key import read_key
-from levels.classroom.grading.corrections import CorrectedGrader
-from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.submissions import find_submissions
-from levels.classroom.pack import open_pack
+from levels.course.assignment import assigned_level
+from levels.course.course_key import read_key
+from levels.course.grading.homework import homework_of
+from levels.course.grading.ownership.submissions import find_submissions
+from levels.course.grading.replaying.corrections import CorrectedGrader
+from levels.course.pack import open_pack
 from levels.format import campaign
 from tests.levels.cards.examples import SUPPER
-from tests.levels.classroom.grading.plays import play
+from tests.levels.course.grading.plays import play
 from tests.tui.cli import test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER, SHARED, column
 from tests.tui.cli.test_grade_platforms import won

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.assignment import assigned_level
-from levels.classroom.course_key import read_key
-from levels.classroom.pack import open_pack
-from tests.levels.classroom.grading.plays import play, shipped
+from levels.course.assignment import assigned_level
+from levels.course.course_key import read_key
+from levels.course.pack import open_pack
+from tests.levels.course.grading.plays import play, shipped
 from tui.cli.entry import run
 
 PACK = 'format = 1\nid = "lab"\ntitle = "Lab 2: orders"\norder = ["the-order"]\n'

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.player_data.backup import save_backup
+from levels.store.backup import save_backup
 from tests.tui.cli import test_grade_decisions, test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER, SHARED, column, copied, fill_in
 from tests.tui.cli.test_grade_platforms import MOODLE, PACK, ZOE, won

@@ -5,16 +5,16 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading.attempt_result import stars_text
-from levels.classroom.grading.graded import Attempt, Graded
-from levels.classroom.grading.scores import scores_of
-from levels.classroom.grading.spreads import Spread, places, spread_section
+from levels.course.grading.graded import Attempt, Graded
+from levels.course.grading.replaying.attempt_result import stars_text
+from levels.course.grading.replaying.scores import scores_of
+from levels.course.grading.reports.spreads import Spread, places, spread_section
 from levels.format.load import loads
-from levels.session.level_session import LevelSession
-from levels.session.moves import Dispatch, Write
+from levels.game.level_session import LevelSession
+from levels.game.moves import Dispatch, Write
 from tests.levels.cards.examples import SUPPER
-from tests.levels.classroom.grading.plays import shipped, win
-from tests.levels.page.samples import text_of
+from tests.levels.course.grading.plays import shipped, win
+from tests.levels.typed.samples import text_of
 from tests.tui.cli import test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER
 from tests.tui.cli.test_grade_platforms import won

@@ -10,7 +10,7 @@ from engine.oracle.question import DEFAULT_LIMITS
 from levels.certification.guessing import random_win_rate, stage_start
 from levels.certification.limits import Limits
 from levels.format.campaign import FOLDER, shipped
-from levels.session.level_game import LevelGame
+from levels.game.level_game import LevelGame
 from tests.earlier_levels import earlier_level
 from tests.soak import exhaustive, soak_except
 from tui.cli.entry import run

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.levels.page.samples import text_of
+from tests.levels.typed.samples import text_of
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from levels.format.io.errors import LevelErrors
 from levels.format.load import load
-from levels.io.errors import LevelErrors
 from tests.levels import samples
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.simulate import simulate, simulate_files

@@ -6,24 +6,24 @@ from io import StringIO
 import pytest
 
 from tests.tui.pseudo_terminal import PseudoTerminal
-from tui.cli import _progress
+from tui.cli import progress
 from tui.cli.parser import commands
 
 on_unix = pytest.mark.skipif(sys.platform == "win32", reason="needs a pseudo-terminal")
 
 SLOW_COMMAND = """
 import os
-from tui.cli import _progress
+from tui.cli import progress
 from tui.cli.parser import commands
 
-_progress.DELAY_SECONDS = 0
+progress.DELAY_SECONDS = 0
 signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell's background jobs ignore it.
 
 @commands.command()
-@_progress.with_status("Starting...")
+@progress.with_status("Starting...")
 def slow():
     os.read(0, 1)
-    for stream in _progress.counted([sys.stdout, sys.stderr], "streams with a long name"):
+    for stream in progress.counted([sys.stdout, sys.stderr], "streams with a long name"):
         os.read(0, 1)
         print("done", file=stream)
 """
@@ -76,8 +76,8 @@ def test_output_into_a_pipe_erases_the_line_at_once(tmp_path):
 
 def test_without_a_terminal_there_is_no_line():
     out, err = sys.stdout, StringIO()
-    with _progress.status("Starting...", err):
-        assert list(_progress.counted("ab", "letters")) == ["a", "b"]
+    with progress.status("Starting...", err):
+        assert list(progress.counted("ab", "letters")) == ["a", "b"]
         assert sys.stdout is out
     assert err.getvalue() == ""
 

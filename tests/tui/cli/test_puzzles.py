@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.pack import open_pack
+from levels.course.pack import open_pack
 from levels.format.orders.stages import nights_of
-from levels.session.moves import Dispatch, Write
-from tests.levels.classroom.grading import tries
-from tests.levels.classroom.grading.plays import shipped
-from tests.levels.classroom.grading.test_misconceptions import cards
-from tests.levels.page.samples import text_of
-from tests.tui.screens.test_plain import typed
+from levels.game.moves import Dispatch, Write
+from tests.levels.course.grading import tries
+from tests.levels.course.grading.plays import shipped
+from tests.levels.course.grading.test_misconceptions import cards
+from tests.levels.typed.samples import text_of
+from tests.tui.app.screens.test_plain import typed
 from tui.cli.entry import run
 
 

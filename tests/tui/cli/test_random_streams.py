@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.run import Run
+from engine.model.run import Run
 from tui.cli.commands.simulate import run_scenario
 
 BEN_OR = """

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from levels.certification.reference_play import follow
-from levels.classroom.archive import archive_of
+from levels.course.archive import archive_of
 from levels.format.load import load
-from levels.player_data.home import Home
-from levels.session.opening import open_match
+from levels.game.opening import open_match
+from levels.store.home import Home
 from tui.cli.commands.new_level import write_template
 from tui.cli.commands.replay import moments, replay_files
 

@@ -8,15 +8,16 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.grading import platform_runs, workers
-from levels.classroom.pack import open_pack
+from levels.course.grading.platforms import platform_runs
+from levels.course.grading.replaying import workers
+from levels.course.pack import open_pack
 from levels.format.page.page import page_of
-from levels.page._attack.words import is_free
-from levels.page.rulings import without_comments
-from levels.player_data.home import Home
-from levels.session.moves import Dispatch, Write
-from levels.session.opening import open_match
-from tests.levels.classroom.grading.plays import play, shipped, solve
+from levels.game.moves import Dispatch, Write
+from levels.game.opening import open_match
+from levels.store.home import Home
+from levels.typed.attack.words import is_free
+from levels.typed.rulings import without_comments
+from tests.levels.course.grading.plays import play, shipped, solve
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("quick_course", "short_attacks")

@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.protocols import PROTOCOLS
-from levels.io.errors import LevelErrors
+from levels.format.io.errors import LevelErrors
 from tests.soak import scaled
 from tui.cli.commands.list_protocols import list_protocols, listing
 from tui.cli.commands.simulate import simulate, simulate_files, text

@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import pytest
 
-from engine.cluster.pokes import run_script
-from engine.run import Run
-from levels.io.errors import LevelErrors
-from levels.session import moves
+from engine.model.cluster.pokes import run_script
+from engine.model.run import Run
+from levels.format.io.errors import LevelErrors
+from levels.game import moves
 from levels.war_room import Sandbox, setting_of_file
 from levels.war_room.cluster import is_waiting, moment_of
 from tests.soak import soak

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from levels.player_data.home import Home
-from levels.player_data.transcript import Header
+from levels.store.home import Home
+from levels.store.transcript import Header
 from tui.cli.commands.whoami import set_student, show_student
 
 

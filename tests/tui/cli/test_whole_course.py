@@ -12,10 +12,10 @@ from pathlib import Path
 
 import pytest
 
-from levels.classroom.pack import open_pack, read_assignment
-from tests.levels.classroom.grading.plays import changed, play
-from tests.levels.classroom.moodle import imported_feedback
-from tests.levels.classroom.samples import SEVEN
+from levels.course.pack import open_pack, read_assignment
+from tests.levels.course.grading.plays import changed, play
+from tests.levels.course.moodle import imported_feedback
+from tests.levels.course.samples import SEVEN
 from tui.cli.entry import run
 
 PACK = """\

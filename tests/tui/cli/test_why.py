@@ -4,13 +4,13 @@ import json
 
 import pytest
 
-from levels.page import rulings
-from levels.page.rulings import rule, tidied
-from tests.levels.page import treaty
-from tests.tui.screens.test_plain import typed
+from levels.typed import rulings
+from levels.typed.rulings import rule, tidied
+from tests.levels.typed import treaty
+from tests.tui.app.screens.test_plain import typed
 from tui.cli.entry import run
-from tui.view.page._why.text import MAX_ANSWERS
-from tui.view.page.results import narrator_of
+from tui.view.debugger.results import narrator_of
+from tui.view.debugger.why.text import MAX_ANSWERS
 
 
 @pytest.fixture

@@ -7,14 +7,14 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
 from tests.campaign.plain_player import orders_command
-from tests.levels.page.ids import ON_A_BOARD
+from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except
 from tests.tui.keyboard_input import Typed
 from tui.plain import PlainGame
-from tui.plain._menu import Menu
+from tui.plain.menu import Menu
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

@@ -4,7 +4,7 @@ import io
 from contextlib import suppress
 
 from levels.format.campaign import shipped
-from levels.session import opening
+from levels.game import opening
 from tui.capture.screenshots import MemoryHome
 from tui.plain import Ended, PlainGame, campaign
 

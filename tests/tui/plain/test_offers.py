@@ -8,10 +8,10 @@ from random import Random
 import pytest
 
 from levels.format.campaign import shipped
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.session import Session
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.session import Session
 from tests.levels.stages import at_stage
 from tests.soak import soak_except
 from tests.tui.keyboard_input import Typed

@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-import levels.session.level_cache
+import levels.game.level_cache
+from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.run import Run
-from levels.advice.solver import solve
 from levels.format.campaign import shipped
 from levels.format.load import loads
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.war_room import Sandbox, Setting
@@ -82,7 +82,7 @@ def test_slow_search_is_announced_once(monkeypatch: pytest.MonkeyPatch) -> None:
             assert not patience.should_stop(states)
         return solve(playing, run, patience)
 
-    monkeypatch.setattr(levels.session.level_cache, "solve", long)
+    monkeypatch.setattr(levels.game.level_cache, "solve", long)
     out = played(tents(), "hint", "hint")
     assert out.count("Thinking …") == 1
     monkeypatch.setattr(plain, "SLOW_SEARCH_STATES", 10**9)

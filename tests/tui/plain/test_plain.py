@@ -9,20 +9,20 @@ from typing import Any
 import pytest
 
 from levels.format.campaign import shipped
-from levels.player_data.home import Home
-from levels.session import opening
-from levels.session.move_rules import Refused
-from levels.session.opening import open_match
+from levels.game import opening
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match
+from levels.store.home import Home
 from levels.war_room import example, open_war_room
 from tests.soak import soak
 from tests.tui.boards import BOARDS
 from tests.tui.keyboard_input import Typed
 from tests.tui.small_pack import PACK, leave_unfinished
-from tests.tui.view.boards.reading import opened_earlier
+from tests.tui.view.stages.panels.reading import opened_earlier
 from tui.plain import Ended, PlainGame, campaign, options, play_level
 from tui.plain.console import Console
 from tui.plain.game import WORDS
-from tui.view.boards.as_text import panel_lines
+from tui.view.stages.panels.as_text import panel_lines
 
 
 def played(lines: str, id: str) -> tuple[str, str]:

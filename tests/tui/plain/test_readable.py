@@ -3,8 +3,8 @@
 import pytest
 
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from tests.levels.session.test_predictions import level_of
+from levels.game.level_session import LevelSession
+from tests.levels.game.test_predictions import level_of
 from tests.tui.readable.prompts import last_screen, printed, words
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from levels.player_data.home import Home
-from levels.session.move_rules import Refused
+from levels.game.move_rules import Refused
+from levels.store.home import Home
 from levels.war_room import open_war_room, setting_of_file
 from tests.tui.test_cli import strategikon
 from tui.cli.commands.replay import replay_files

@@ -5,16 +5,16 @@ from collections.abc import Iterator
 from unittest.mock import patch
 
 from levels.format.campaign import shipped
-from tests.tui.screens.hands import ARROWS, routes
-from tui.screens.generals.play import PlayScreen
-from tui.view._columns.description import SELECT_ONLY
-from tui.view.campaign.cards import main_path
-from tui.view.panels.body import RenderContext
-from tui.view.panels.canvas import Canvas
-from tui.view.panels.cells import cell_len
-from tui.view.panels.lines import plain
-from tui.widgets.header import HeaderLine
-from tui.widgets.panel import PanelView
+from tests.tui.app.screens.hands import ARROWS, routes
+from tui.app.screens.generals.play import PlayScreen
+from tui.app.widgets.header import HeaderLine
+from tui.app.widgets.panel import PanelView
+from tui.view.board.description import SELECT_ONLY
+from tui.view.draw.body import RenderContext
+from tui.view.draw.canvas import Canvas
+from tui.view.draw.cells import cell_len
+from tui.view.draw.lines import plain
+from tui.view.pages.campaign.cards import main_path
 
 MAX_WORDS = 45
 BELOW_THE_PICTURE = ("#terms", "#story", "#hand", "#rules")

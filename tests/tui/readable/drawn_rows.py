@@ -3,11 +3,11 @@
 import re
 from typing import NamedTuple
 
-from tui.view._columns.cast import lanes_of
-from tui.view._columns.queue import Queue
-from tui.view.panels.body import RenderContext
-from tui.view.panels.lines import plain
-from tui.view.scenes.sketch import Sketch
+from tui.view.board.cast import lanes_of
+from tui.view.board.queue import Queue
+from tui.view.draw.body import RenderContext
+from tui.view.draw.lines import plain
+from tui.view.stages.scenes.sketch import Sketch
 
 TIPS = {"→": "read", "←": "read", "×": "lost", "║": "held", "┄": "unread", "·": "unsent"}
 NAMED = {"lost": r"\blost\b", "held": r"\bheld\b", "unread": "on its way|never read"}

@@ -5,14 +5,14 @@ from contextlib import suppress
 from random import Random
 from unittest.mock import patch
 
-from levels.session import moves
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.position import Step
+from levels.game import moves
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.position import Step
 from levels.tasks.day import END
 from tests.tui.snapshots.states import solved
+from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import Studio
-from tui.screens.generals.play import PlayScreen
 from tui.view.game_board import board_of
 
 MAX_TRIES, MAX_TURNS = 20, 40

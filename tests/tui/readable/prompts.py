@@ -4,14 +4,14 @@ import io
 import re
 from contextlib import suppress
 
-from levels.session.move_rules import Refused
+from levels.game.move_rules import Refused
 from tests.tui.keyboard_input import Typed
 from tests.tui.readable.checks import FORECASTS
 from tui.plain import Ended, PlainGame
-from tui.plain._words import with_words
+from tui.plain.words import with_words
 from tui.view.ending import ending
 from tui.view.game_board import board_of
-from tui.view.tasks.orders import _attack_goal
+from tui.view.stages.tasks.orders import _attack_goal
 
 NOT_THE_ARCHERS = r"(?<!archer is out of )(?<!buys a second )(?<!number of )"
 SCREEN_TALK = re.compile(rf"\b({NOT_THE_ARCHERS}arrows?|arrow keys|cursor|space|press)\b", re.IGNORECASE)

@@ -2,10 +2,10 @@
 
 import pytest
 
-from levels.format._nicknames import with_nicknames
 from levels.format.campaign import shipped
-from levels.session.level_session import LevelSession
-from tests.levels.page.ids import ON_A_BOARD
+from levels.format.nicknames import with_nicknames
+from levels.game.level_session import LevelSession
+from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except
 from tests.tui.readable.checks import complaints
 from tests.tui.readable.moments import moments, steps

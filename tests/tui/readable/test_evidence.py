@@ -9,16 +9,16 @@ import pytest
 from levels.cards.edits import edit_towards, edits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.session import moves
+from levels.game import moves
 from tests.levels.stages import shown_stage
 from tests.paths import BOTH_PATHS, SECOND_PATH
 from tests.soak import scaled, soak
-from tests.tui.screens.player import PlayScreen, player
-from tui.view._columns.cards.entries import LETTERS
-from tui.view._columns.cast import lanes_of, shortened
-from tui.view._columns.description import ASIDE, DETAIL, SELECT_ONLY
+from tests.tui.app.screens.player import PlayScreen, player
+from tui.view.board.cards.entries import LETTERS
+from tui.view.board.cast import lanes_of, shortened
+from tui.view.board.description import ASIDE, DETAIL, SELECT_ONLY
 from tui.view.game_board import board_of
-from tui.view.scenes.orders.listing import place_of
+from tui.view.stages.scenes.orders.listing import place_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

@@ -9,7 +9,7 @@ from tests.docs.pages import example_levels
 from tests.levels.war_room.test_saving import CHAIN, FLOOD, OM
 from tests.soak import soak
 from tests.tui.readable.checks import complaints
-from tui.app import StrategikonApp
+from tui.app.main import StrategikonApp
 from tui.capture.screenshots import studio
 from tui.cli.commands.new_level import TEMPLATE
 

@@ -10,29 +10,29 @@ from random import Random
 import pytest
 
 from engine.checker.search.calm_runs import board_run
-from engine.checker.values import text_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
-from engine.events import Send
+from engine.language.values import text_of
+from engine.model.events import Send
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
+from levels.game import moves
+from levels.game.answers import answers_of, moves_to_answer, moves_to_run
 from levels.phrases import order_of
-from levels.session import moves
-from levels.session._answers import answers_of, moves_to_answer, moves_to_run
 from levels.war_room import open_war_room
-from levels.war_room._free_play import CAESAR, LIEUTENANTS, Dials
+from levels.war_room.free_play import CAESAR, LIEUTENANTS, Dials
 from tests.levels.stages import at_stage
 from tests.paths import BOTH_PATHS
 from tests.soak import scaled
 from tests.tui.readable.drawn_rows import assert_pages_are_honest, letters_in
-from tui.view._columns.cards.messages import Telling
-from tui.view._columns.cards.world import columns_in, run_world
-from tui.view._columns.scene import description_of
-from tui.view._draft import Draft
+from tui.view.board.cards.messages import Telling
+from tui.view.board.cards.world import columns_in, run_world
+from tui.view.board.scene import description_of
+from tui.view.draft import Draft
 from tui.view.game_board import board_of
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

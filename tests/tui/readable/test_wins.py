@@ -7,20 +7,20 @@ from unittest.mock import patch
 import pytest
 
 from levels.format.campaign import shipped
-from levels.session import moves
+from levels.game import moves
 from tests.levels.stages import shown_stage
 from tests.paths import BOTH_PATHS
+from tests.tui.app.screens.attacker import break_it
+from tests.tui.app.screens.player import Player, player
 from tests.tui.readable.moments import moments
-from tests.tui.screens.attacker import break_it
-from tests.tui.screens.player import Player, player
 from tests.tui.snapshots.states import solved
 from tui.capture.screenshots import studio
-from tui.view._columns import pixels
-from tui.view._columns.cast import HEADS
-from tui.view._columns.scene import description_of
+from tui.view.board import pixels
+from tui.view.board.cast import HEADS
+from tui.view.board.scene import description_of
+from tui.view.draw.body import RenderContext
+from tui.view.draw.glyphs import UNICODE
 from tui.view.game_board import board_of
-from tui.view.panels.body import RenderContext
-from tui.view.panels.glyphs import UNICODE
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

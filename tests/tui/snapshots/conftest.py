@@ -12,9 +12,9 @@ import pytest
 
 from levels.format import campaign
 from tests.tui.snapshots.shots import Shot
-from tui.app import StrategikonApp
+from tui.app.look.theme import palette
+from tui.app.main import StrategikonApp
 from tui.capture.svg import clean_svg
-from tui.look.theme import palette
 
 CONSTRAINTS = Path(__file__).parents[3] / "constraints.txt"
 TEXT = re.compile(r'<text class="[^"]+" x="([\d.]+)" y="([\d.]+)"[^>]*>([^<]*)</text>')
@@ -57,8 +57,8 @@ def small_svg(app: StrategikonApp, svg: str) -> str:
 def compare(snap_compare, request, tmp_path, monkeypatch) -> Callable[[Shot], None]:
     """Compare a screen with the test's snapshot. Unlike `snap_compare` alone, this fails if the app crashes."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("levels.session.fooled.randbelow", lambda _: 99)
-    monkeypatch.setattr("tui.view.campaign.homework._local", lambda when: when)  # In every time zone.
+    monkeypatch.setattr("levels.game.fooled.randbelow", lambda _: 99)
+    monkeypatch.setattr("tui.view.pages.campaign.homework._local", lambda when: when)  # In every time zone.
     file = request.path.with_name("__snapshots__") / request.path.stem / f"{request.node.name}.svg"
 
     def app_for(shot: Shot) -> StrategikonApp:

@@ -8,51 +8,51 @@ import pytest
 
 from engine.checker.search.verdicts import Verdict
 from levels.certification.reference_play import _stage, follow
-from levels.classroom.assignment import assignment_of
-from levels.classroom.pack import open_pack
-from levels.format._nicknames import with_nicknames
+from levels.course.assignment import assignment_of
+from levels.course.pack import open_pack
 from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.friend_code_level import letters_text
+from levels.format.io.errors import LevelErrors
+from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
 from levels.format.load import loads
+from levels.format.nicknames import with_nicknames
 from levels.format.page.page import page_of
 from levels.format.stage_tables import Reference
-from levels.io.errors import LevelErrors
-from levels.io.toml_text import toml_text
-from levels.page._attack.progress import attack_text
-from levels.page.puzzle import typed_puzzle_file
-from levels.page.rulings import Ruling
-from levels.player_data.home import Home
-from levels.session import moves
-from levels.session.fooled import friend_message
-from levels.session.level_session import LevelSession
-from levels.session.moves import AskVerdictAt
-from levels.session.opening import open_match
-from levels.session.recorded_play import RecordedLevel
+from levels.game import moves
+from levels.game.fooled import friend_message
+from levels.game.level_session import LevelSession
+from levels.game.moves import AskVerdictAt
+from levels.game.opening import open_match
+from levels.game.recorded_play import RecordedLevel
+from levels.store.home import Home
 from levels.tasks.day import END
+from levels.typed.attack.progress import attack_text
+from levels.typed.puzzle import typed_puzzle_file
+from levels.typed.rulings import Ruling
 from levels.war_room import Setting, example, open_war_room, ready_made
 from tests.levels import samples
-from tests.levels.classroom.samples import level_text
-from tests.levels.page.samples import text_of
-from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
-from tests.tui.screens.hall.test_host import URL, lecture_at
-from tests.tui.screens.player import Player
+from tests.levels.course.samples import level_text
+from tests.levels.typed.samples import text_of
+from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
+from tests.tui.app.screens.hall.test_host import URL, lecture_at
+from tests.tui.app.screens.player import Player
 from tests.tui.snapshots.shots import Step
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
+from tui.app.screens.campaign.chapter_end import ChapterEnd
+from tui.app.screens.campaign.lesson_end import LessonEnd
+from tui.app.screens.cluster.screen import ClusterScreen
+from tui.app.screens.file_errors import FileErrors
+from tui.app.screens.generals.briefing import BriefingScreen
+from tui.app.screens.hall.host import HostScreen
+from tui.app.screens.hall.present_phones import PhonePresentScreen
+from tui.app.screens.pages.run import FailureScreen
+from tui.app.screens.playback import PlaybackScreen
 from tui.capture.screenshots import MemoryHome, Studio, split_brain
-from tui.screens.campaign.chapter_end import ChapterEnd
-from tui.screens.campaign.lesson_end import LessonEnd
-from tui.screens.cluster.screen import ClusterScreen
-from tui.screens.file_errors import FileErrors
-from tui.screens.generals.briefing import BriefingScreen
-from tui.screens.hall.host import HostScreen
-from tui.screens.hall.present_phones import PhonePresentScreen
-from tui.screens.pages.run import FailureScreen
-from tui.screens.playback import PlaybackScreen
-from tui.view.campaign.cards import chapter_name
 from tui.view.game_board import board_of
-from tui.view.hall.show import Show
+from tui.view.pages.campaign.cards import chapter_name
+from tui.view.pages.hall.show import Show
 from tui.web.phones.polling import Polling
 
 HOMEWORK = """\

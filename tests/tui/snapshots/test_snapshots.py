@@ -9,9 +9,9 @@ import pytest
 
 from levels.format.campaign import FIRST_LESSON
 from tests.earlier_levels import earlier_level
-from tests.levels.page import treaty
-from tests.levels.page.samples import text_of
-from tests.levels.page.service.samples import text_of as text_of_service
+from tests.levels.typed import treaty
+from tests.levels.typed.samples import text_of
+from tests.levels.typed.service.samples import text_of as text_of_service
 from tests.quick_wins import quick_wins
 from tests.tui.snapshots import states
 from tests.tui.snapshots.shots import LARGE, SMALLEST, STARS, Shot
@@ -27,9 +27,9 @@ from tests.tui.snapshots.states import (
     until,
 )
 from tui.capture.screenshots import MemoryHome
-from tui.view import scenes as scene_package
-from tui.view.scenes.knobs import KnobScene, PlanView
-from tui.view.tasks.arguments import CaseScene, CaseView
+from tui.view.stages import scenes as scene_package
+from tui.view.stages.scenes.knobs import KnobScene, PlanView
+from tui.view.stages.tasks.arguments import CaseScene, CaseView
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -290,7 +290,7 @@ def test_slow_screen(name, compare):
 
 
 def test_every_scene_has_a_snapshot():
-    packages = (scene_package, import_module("tui.view.protocols"))
+    packages = (scene_package, import_module("tui.view.presenters"))
     found = (each for p in packages for each in pkgutil.walk_packages(p.__path__, f"{p.__name__}."))
     modules = [import_module(each.name) for each in found]
     classes = {each for module in modules for each in vars(module).values() if isinstance(each, type)}

@@ -2,12 +2,12 @@
 
 import pytest
 
-from levels.page.explain._why.answers import Answer, Finding, Part, Question
-from tui.view.page._board.targets import Link
-from tui.view.page._why.panel import open_answer, outcome
-from tui.view.page._why.reading import Reading
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import plain, width_of
+from levels.explain.why.answers import Answer, Finding, Part, Question
+from tui.view.debugger.board.targets import Link
+from tui.view.debugger.why.panel import open_answer, outcome
+from tui.view.debugger.why.reading import Reading
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import plain, width_of
 
 
 def finding(number):

@@ -5,24 +5,24 @@ import re
 
 import pytest
 
-from engine.checker.parse.outline import HEADING
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
-from levels.page.explain.narrator import Narrator
-from levels.page.explain.story import Story
-from levels.page.rulings import read, rule, tidied
-from tests.levels.page import treaty
-from tests.levels.page.samples import NAMES, page_for, text_of
-from tests.levels.page.sentences import Run, assert_is_true
-from tests.levels.page.service_runs import FIRST_WRITE, FORGETFUL, OVERWRITE, USURPERS, scripted
+from engine.language.parse.outline import HEADING
+from levels.explain.narrator import Narrator
+from levels.explain.story import Story
+from levels.typed.rulings import read, rule, tidied
+from tests.levels.typed import treaty
+from tests.levels.typed.samples import NAMES, page_for, text_of
+from tests.levels.typed.sentences import Run, assert_is_true
+from tests.levels.typed.service_runs import FIRST_WRITE, FORGETFUL, OVERWRITE, USURPERS, scripted
 from tests.soak import soak_except
-from tui.view.page import run
-from tui.view.page._board.code import CodePane
-from tui.view.page._board.targets import CodeWindow, subjects
-from tui.view.page.report import as_object, paragraphs
-from tui.view.page.results import narrator_of
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import plain, width_of
+from tui.view.debugger import run
+from tui.view.debugger.board.code import CodePane
+from tui.view.debugger.board.targets import CodeWindow, subjects
+from tui.view.debugger.report import as_object, paragraphs
+from tui.view.debugger.results import narrator_of
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import plain, width_of
 
 AWKWARD = '''\
 customer, on start():

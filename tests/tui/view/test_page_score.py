@@ -1,8 +1,8 @@
 """The win's comparison with the records agrees with its stars."""
 
-from levels.page.rulings import rule
-from tests.levels.page.samples import page_for, text_of
-from tui.view.page._win import score_line
+from levels.typed.rulings import rule
+from tests.levels.typed.samples import page_for, text_of
+from tui.view.debugger.win import score_line
 
 
 def test_a_protocol_without_a_score_for_letters_does_not_match_every_record():

@@ -2,15 +2,15 @@
 
 import pytest
 
-from engine.checker.values import FrozenDict, brief
-from levels.io.errors import LevelErrors
-from levels.page.rulings import Ruling, rule, rule_file
-from tests.levels.page.samples import page_for
-from tui.input.keymap import shown
-from tui.view.page.results import narrator_of, score_note, tried, unbroken
-from tui.view.page.run import code_beside, line_to_edit
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import plain
+from engine.language.values import FrozenDict, brief
+from levels.format.io.errors import LevelErrors
+from levels.typed.rulings import Ruling, rule, rule_file
+from tests.levels.typed.samples import page_for
+from tui.app.input.keymap import shown
+from tui.view.debugger.results import narrator_of, score_note, tried, unbroken
+from tui.view.debugger.run import code_beside, line_to_edit
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import plain
 
 PAGE = page_for("first-page")
 

@@ -7,30 +7,30 @@ from random import Random
 
 import pytest
 
-from levels.classroom.grading._pictures import picture_html
-from levels.page._notes.quorums import quorums
-from levels.page.explain._highlights import highlights
-from levels.page.explain.narrator import Narrator
-from levels.page.live import attack_film, storm_film
-from levels.page.rulings import read, tidied
+from levels.course.grading.reports.pictures import picture_html
+from levels.explain.highlights import highlights
+from levels.explain.narrator import Narrator
+from levels.typed.live import attack_film, storm_film
+from levels.typed.notes.quorums import quorums
+from levels.typed.rulings import read, tidied
 from tests.engine.checker.live.test_protocols import FIGURE_8, RAFT, stored_story
-from tests.levels.page import treaty
-from tests.levels.page.samples import page_for
-from tests.levels.page.service_runs import OVERWRITE, USURPERS, scripted
-from tests.levels.page.test_turning_points import ruling_of
+from tests.levels.typed import treaty
+from tests.levels.typed.samples import page_for
+from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
+from tests.levels.typed.test_turning_points import ruling_of
 from tests.soak import soak_except
 from tests.tui.view.test_page_debugger import calm
+from tui.app.look.theme import NIGHT, Ink
 from tui.capture.film import MAX_FRAMES
 from tui.capture.screenshots import _record_figure_8
-from tui.look.theme import NIGHT, Ink
-from tui.view.page import run
-from tui.view.page._board.animation import shots
-from tui.view.page._board.debugger import Debugger
-from tui.view.page._board.placement import grid_places
-from tui.view.page._board.recorded import recording_of, turning_point_picture
-from tui.view.page.results import narrator_of
-from tui.view.panels.glyphs import ASCII, UNICODE
-from tui.view.panels.lines import plain, width_of
+from tui.view.debugger import run
+from tui.view.debugger.board.animation import shots
+from tui.view.debugger.board.debugger import Debugger
+from tui.view.debugger.board.placement import grid_places
+from tui.view.debugger.board.recorded import recording_of, turning_point_picture
+from tui.view.debugger.results import narrator_of
+from tui.view.draw.glyphs import ASCII, UNICODE
+from tui.view.draw.lines import plain, width_of
 
 SIZES = (58, 17), (78, 21), (118, 33)
 VOTING = """\

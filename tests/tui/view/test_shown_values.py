@@ -2,18 +2,18 @@
 
 import pytest
 
-from engine.checker.seals import Seal
+from engine.language.seals import Seal
 from tests.tui.view.test_page_debugger import calm
 from tests.tui.view.test_protocol_board import last_picture, text, voting
-from tui.view.page._board.columns import Painter
-from tui.view.page._board.fitted_chart import FittedChart
-from tui.view.page._board.fitting import Fit, fitted
-from tui.view.page._board.labels import entry_labels, vote_labels
-from tui.view.page._board.recorded import recording_of
-from tui.view.page._board.shapes import Vote
-from tui.view.page._board.tables import Table
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import plain, width_of
+from tui.view.debugger.board.columns import Painter
+from tui.view.debugger.board.fitted_chart import FittedChart
+from tui.view.debugger.board.fitting import Fit, fitted
+from tui.view.debugger.board.labels import entry_labels, vote_labels
+from tui.view.debugger.board.recorded import recording_of
+from tui.view.debugger.board.shapes import Vote
+from tui.view.debugger.board.tables import Table
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import plain, width_of
 
 
 @pytest.mark.parametrize(

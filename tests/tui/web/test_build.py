@@ -13,8 +13,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from levels.classroom.pack import open_pack
-from levels.classroom.publishing import zipped
+from levels.course.pack import open_pack
+from levels.course.publishing import zipped
 from tests.tui.small_pack import LIES
 from tui.cli.entry import run
 from tui.web.page import build, clients

@@ -6,10 +6,10 @@ import pytest
 from textual.keys import key_to_character
 
 from tests.soak import soak_except
-from tests.tui.screens.player import player
-from tui.input import keymap
-from tui.screens.campaign.screen import CampaignScreen
-from tui.screens.pages.dialogs import Briefing
+from tests.tui.app.screens.player import player
+from tui.app.input import keymap
+from tui.app.screens.campaign.screen import CampaignScreen
+from tui.app.screens.pages.dialogs import Briefing
 from tui.web.page.buttons import buttons_of, disabled_keys
 
 WAYS_IN = (

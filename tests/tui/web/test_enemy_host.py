@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from engine.checker._simulator.host import SCRIPTS, EnemyUnavailableError
-from tui.web.page._enemy_host import link
+from engine.simulator.host import SCRIPTS, EnemyUnavailableError
+from tui.web.page.enemy_host import link
 
 
 def linked(entry):

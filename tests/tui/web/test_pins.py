@@ -7,7 +7,7 @@ from pathlib import Path
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from levels.classroom.publishing import game_files
+from levels.course.publishing import game_files
 from tui.web.page.build import _STATIC_TYPES, STATIC
 from tui.web.page.downloads import PINS, read_pins
 

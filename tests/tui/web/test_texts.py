@@ -7,12 +7,12 @@ from types import SimpleNamespace
 import pytest
 
 from tests.levels.stages import win
-from tests.tui.screens.player import player
-from tui.browser import _checked_name
+from tests.tui.app.screens.player import player
+from tui.app.browser import _checked_name
 from tui.cli.common import CommandError
 from tui.platform import without_shell_commands
-from tui.view.campaign.homework import heading
 from tui.view.ending import ending
+from tui.view.pages.campaign.homework import heading
 
 
 @pytest.mark.skipif(not hasattr(time, "tzset"), reason="the time zone cannot be changed here")

@@ -4,30 +4,29 @@ from collections import Counter
 from pathlib import Path
 from typing import TextIO
 
-from levels.classroom._own_cases import has_own_cases
-from levels.classroom.assignment import SUFFIX, variants_in
-from levels.classroom.assignment_folder import (
+from levels.course.assignment import SUFFIX, variants_in
+from levels.course.assignment_folder import (
     AssignmentFolder,
     StudentFile,
     as_assigned,
     earlier_assignment,
     in_assigned_format,
 )
-from levels.classroom.course_key import make_key, read_key
-from levels.classroom.instructions import Access
-from levels.classroom.pack import Pack, open_pack
-from levels.classroom.proof import answers, why_not_equivalent
-from levels.classroom.publishing import handout_notes
-from levels.classroom.roster import read_roster
-from levels.classroom.variants import why_no_variants
-from levels.io.errors import LevelErrors, whole_file_error
-from levels.io.file_errors import file_error
-from levels.io.problems import join_words
-from levels.io.sanitize import clean
+from levels.course.course_key import make_key, read_key
+from levels.course.instructions import Access
+from levels.course.own_cases import has_own_cases
+from levels.course.pack import Pack, open_pack
+from levels.course.proof import answers, why_not_equivalent
+from levels.course.publishing import handout_notes
+from levels.course.roster import read_roster
+from levels.course.variants import why_no_variants
+from levels.format.io.errors import LevelErrors, whole_file_error
+from levels.format.io.file_errors import file_error
+from levels.format.io.problems import join_words
+from levels.format.io.sanitize import clean
 from levels.phrases import count
-from tui.cli._progress import counted
-from tui.cli.commands._copied_script import variants_won_by_copying
-from tui.cli.commands._handout import (
+from tui.cli.commands.copied_script import variants_won_by_copying
+from tui.cli.commands.handout import (
     MAIL_MERGE,
     SHARED,
     moodle_enrollment,
@@ -35,8 +34,9 @@ from tui.cli.commands._handout import (
     require_private,
     write_handout,
 )
-from tui.cli.commands._overwrites import same_file
 from tui.cli.commands.output import output_files, print_json
+from tui.cli.commands.overwrites import same_file
+from tui.cli.progress import counted
 
 
 def assign(

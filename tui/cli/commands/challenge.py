@@ -8,10 +8,10 @@ from textwrap import fill
 from typing import TextIO
 
 from engine.challenge.catalog import CHALLENGES, Challenge
-from levels.classroom.challenge.runner import check
-from levels.classroom.challenge.statement import starter, summary, task
-from levels.io.file_errors import file_error
-from levels.io.sanitize import clean
+from levels.format.io.file_errors import file_error
+from levels.format.io.sanitize import clean
+from levels.lab.runner import check
+from levels.lab.statement import starter, summary, task
 from tui.cli.commands.output import print_json, progress_line
 
 _WIDTH = 79

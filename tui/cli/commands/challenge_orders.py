@@ -6,18 +6,18 @@ from pathlib import Path
 from textwrap import fill
 from typing import TextIO
 
-from engine.checker.setup import Orders
+from engine.language.setup import Orders
 from levels.cards.text.check import LIMITS, check
 from levels.cards.text.file import read_text
 from levels.cards.text.nights import night_of
 from levels.cards.text.writing import assumptions, command_for, create, file_text
-from levels.classroom.archive import is_archive
-from levels.classroom.pack import open_pack
+from levels.course.archive import is_archive
+from levels.course.pack import open_pack
 from levels.format.campaign import file_of
+from levels.format.io.file_errors import file_error
+from levels.format.io.sanitize import clean
 from levels.format.level import Level
 from levels.format.load import level_in
-from levels.io.file_errors import file_error
-from levels.io.sanitize import clean
 from tui.cli.commands.output import print_json, progress_line
 from tui.cli.commands.packed_files import is_pack_file, read_level_source
 from tui.view.orders_file.report import Report

@@ -7,29 +7,29 @@ from pathlib import Path
 from textwrap import fill
 from typing import Any, Final, TextIO
 
-from engine.checker._simulator.workers import reusing_replies
+from engine.simulator.workers import reusing_replies
 from levels.cards.text.file import read_text
 from levels.cards.text.writing import command_for, create
+from levels.format.io.file_errors import file_error
+from levels.format.io.sanitize import clean
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.format.verdict_store import VerdictStore
-from levels.io.file_errors import file_error
-from levels.io.sanitize import clean
-from levels.page._judging.late_proofs import awaits_proof
-from levels.page._notes.inputs import proved_label
-from levels.page.briefing import sections
-from levels.page.certify import level_mistake
-from levels.page.rulings import ErrorInRun, Ruling, rule_file, tidied
-from levels.player_data.home import Home
-from tui.cli._progress import show_progress, status
+from levels.store.home import Home
+from levels.typed.briefing import sections
+from levels.typed.certify import level_mistake
+from levels.typed.judging.late_proofs import awaits_proof
+from levels.typed.notes.inputs import proved_label
+from levels.typed.rulings import ErrorInRun, Ruling, rule_file, tidied
 from tui.cli.commands.output import print_json
-from tui.view.page._notes import PROVING, enemy_note, proof_note
-from tui.view.page._progress import Progress, following
-from tui.view.page._why.text import NoSuchLinkError, hanging_indent
-from tui.view.page.report import as_object, report
-from tui.view.page.results import result_text, search_limit, section_lines
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import plain
+from tui.cli.progress import show_progress, status
+from tui.view.debugger.notes import PROVING, enemy_note, proof_note
+from tui.view.debugger.progress import Progress, following
+from tui.view.debugger.report import as_object, report
+from tui.view.debugger.results import result_text, search_limit, section_lines
+from tui.view.debugger.why.text import NoSuchLinkError, hanging_indent
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import plain
 
 _WIDTH: Final = 79
 

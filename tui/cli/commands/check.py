@@ -9,32 +9,32 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
-from engine._resources import processes_that_fit
-from engine.checker._simulator.host import JUDGE_BYTES, EnemyUnavailableError
-from engine.checker._simulator.workers import cores
-from levels.certification._borrowed import in_copy, with_solutions
+from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
+from engine.simulator.workers import cores
+from engine.util.resources import processes_that_fit
+from levels.certification.borrowed import in_copy, with_solutions
 from levels.certification.certificate import Certificate, Finding, warnings_of
 from levels.certification.limits import Limits
-from levels.classroom.archive import is_archive
-from levels.classroom.pack import PACK_FILE
+from levels.course.archive import is_archive
+from levels.course.pack import PACK_FILE
 from levels.format.campaign import CHAPTER_FILE, file_of
-from levels.format.earlier_versions import DIGESTS_FILE, RELEASED_FILE
+from levels.format.io.errors import LevelError, LevelErrors, whole_file_error
+from levels.format.io.files import reason
+from levels.format.io.problems import Problem, join_words
+from levels.format.io.sanitize import clean
+from levels.format.io.toml_source import Source
 from levels.format.level import Level
 from levels.format.load import is_scenario, level_in
 from levels.format.placeholders import placeholder_keys
 from levels.format.scenario_file import ScenarioFile, scenario_in
-from levels.io.errors import LevelError, LevelErrors, whole_file_error
-from levels.io.files import reason
-from levels.io.problems import Problem, join_words
-from levels.io.sanitize import clean
-from levels.io.toml_source import Source
-from levels.player_data.outputs import REPLACED
-from levels.session.level_cache import LevelCache
+from levels.format.upgrade.archived_levels import DIGESTS_FILE, RELEASED_FILE
+from levels.game.level_cache import LevelCache
 from levels.stage.solution import amount
-from tui.cli._progress import counted
+from levels.store.outputs import REPLACED
 from tui.cli.commands.fix_level import fix_file, without_references
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import check_pack, files_of_pack, is_pack_file, read_level_source
+from tui.cli.progress import counted
 from tui.view.certification import certify
 from tui.view.guessability import Guessability, guessability
 
@@ -110,7 +110,7 @@ def _check(
         code = _check_file(file, style, fix, Limits(seconds, states), needs_solution, out, err)
         if winners and code == 0:
             # Imported late: most levels need no interpreter.
-            from tui.cli.commands._winners import print_winners
+            from tui.cli.commands.winners import print_winners
 
             print_winners(file, style, states, out)
     except EnemyUnavailableError as error:
@@ -197,7 +197,7 @@ def _run_of(level: Level, finding: Finding) -> list[str]:
     # Imported late: most levels need no interpreter.
     from levels.format.orders.stages import nights_of
     from tui.view.orders_file.run_text import run_text
-    from tui.view.scenes.orders.run import Run
+    from tui.view.stages.scenes.orders.run import Run
 
     return list(map(clean, run_text(Run(nights_of(level)[int(finding.path[1])], finding.run))))
 

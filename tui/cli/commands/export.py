@@ -5,19 +5,19 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, TextIO
 
-from levels.classroom.export import Attempt, NothingPlayed, NotWritten, best_attempt, write_submission
-from levels.classroom.homework import last_opened, open_homework, select_homework
+from levels.course.export import Attempt, NothingPlayed, NotWritten, best_attempt, write_submission
+from levels.course.homework import last_opened, open_homework, select_homework
 from levels.format import campaign
-from levels.io.errors import LevelErrors, whole_file_error
-from levels.io.file_errors import file_error
-from levels.io.files import reason, replace_bytes
-from levels.io.sanitize import clean
+from levels.format.io.errors import LevelErrors, whole_file_error
+from levels.format.io.file_errors import file_error
+from levels.format.io.files import reason, replace_bytes
+from levels.format.io.sanitize import clean
+from levels.game.move_rules import Refused
+from levels.game.opening import replay
 from levels.phrases import count
-from levels.player_data.home import Home
-from levels.player_data.students import same_student
-from levels.player_data.transcript import Transcript
-from levels.session.move_rules import Refused
-from levels.session.opening import replay
+from levels.store.home import Home
+from levels.store.students import same_student
+from levels.store.transcript import Transcript
 from tui.cli.commands.output import print_errors, print_json
 from tui.cli.common import open_home
 

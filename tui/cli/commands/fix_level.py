@@ -8,14 +8,14 @@ from pathlib import Path
 from levels.certification.certificate import Certificate, Finding
 from levels.certification.limits import Limits
 from levels.certification.solved_reference import reference_of
+from levels.format.io.errors import LevelErrors
+from levels.format.io.files import replace_bytes
+from levels.format.io.text_encoding import decode, encoding_of, newline_of
+from levels.format.io.toml_source import Source, source_of
 from levels.format.level import Level
 from levels.format.load import level_in, loads
-from levels.io.errors import LevelErrors
-from levels.io.files import replace_bytes
-from levels.io.text_encoding import decode, encoding_of, newline_of
-from levels.io.toml_source import Source, source_of
-from levels.player_data.outputs import Outputs
 from levels.stage.playable import PlayableStage
+from levels.store.outputs import Outputs
 from tui.view.certification import certify
 
 _NUMBER = re.compile(r"[+-]?[0-9a-zA-Z_]+")

@@ -6,41 +6,45 @@ from functools import partial
 from html import escape
 from typing import Literal, TextIO
 
-from levels.classroom.course_key import read_key
-from levels.classroom.grading._matching.match_report import match_fields, match_html, match_summary
-from levels.classroom.grading._matching.matches import compare
-from levels.classroom.grading._ownership.namesakes import with_namesakes_apart
-from levels.classroom.grading._replaying.enemy_errors import raise_enemy_error
-from levels.classroom.grading.assigned_variants import ByKey, VariantLookup
-from levels.classroom.grading.autograders import Platform, write_autograder
-from levels.classroom.grading.corrections import (
+from levels.course.course_key import read_key
+from levels.course.grading.homework import Homework, homework_of
+from levels.course.grading.marking.decisions import has_confirmed_case, read_decisions
+from levels.course.grading.marking.decisions_file import DecisionsFile
+from levels.course.grading.marking.history import History
+from levels.course.grading.marking.lateness import UNKNOWN, penalty_warning, points_per_day
+from levels.course.grading.marking.marks import Marks
+from levels.course.grading.marking.results import Result, results_of
+from levels.course.grading.marking.review import record_cases
+from levels.course.grading.marking.time_warnings import depends_on_zone, time_warnings
+from levels.course.grading.matching.match_report import match_fields, match_html, match_summary
+from levels.course.grading.matching.matches import compare
+from levels.course.grading.ownership.exam_numbers import with_other_exams_flagged
+from levels.course.grading.ownership.namesakes import with_namesakes_apart
+from levels.course.grading.ownership.submissions import find_submissions
+from levels.course.grading.ownership.teams import shared_with_groups, team_notes
+from levels.course.grading.platforms.autograders import Platform, write_autograder
+from levels.course.grading.platforms.ledger import Enrollment, Ledger
+from levels.course.grading.platforms.publishing import publishing_warnings
+from levels.course.grading.platforms.uploads import CanvasUpload, Upload, moodle_upload
+from levels.course.grading.replaying.assigned_variants import ByKey, VariantLookup
+from levels.course.grading.replaying.corrections import (
     CorrectedGrader,
     correction_notes,
     earlier_work_note,
     with_earlier_versions,
 )
-from levels.classroom.grading.decisions import has_confirmed_case, read_decisions
-from levels.classroom.grading.decisions_file import DecisionsFile
-from levels.classroom.grading.exam_numbers import with_other_exams_flagged
-from levels.classroom.grading.feedback import last_tries, write_feedback
-from levels.classroom.grading.formats import formatted
-from levels.classroom.grading.grader import UNCHECKED, Grader
-from levels.classroom.grading.history import History
-from levels.classroom.grading.homework import Homework, homework_of
-from levels.classroom.grading.insights import Insights, board_of
-from levels.classroom.grading.lateness import UNKNOWN, penalty_warning, points_per_day
-from levels.classroom.grading.lecture_data import meta_tag
-from levels.classroom.grading.ledger import Enrollment, Ledger
-from levels.classroom.grading.marks import Marks
-from levels.classroom.grading.misconceptions import Misconceptions
-from levels.classroom.grading.mistake_report import analysis_errors_note, mistakes_html, mistakes_summary
-from levels.classroom.grading.publishing import publishing_warnings
-from levels.classroom.grading.report import report
-from levels.classroom.grading.results import Result, results_of
-from levels.classroom.grading.review import record_cases
-from levels.classroom.grading.spreads import places, spread_section, spreads_of
-from levels.classroom.grading.submissions import find_submissions
-from levels.classroom.grading.summary import (
+from levels.course.grading.replaying.enemy_errors import raise_enemy_error
+from levels.course.grading.replaying.grader import UNCHECKED, Grader
+from levels.course.grading.replaying.workers import SECONDS, grade_all
+from levels.course.grading.reports.feedback import last_tries, write_feedback
+from levels.course.grading.reports.formats import formatted
+from levels.course.grading.reports.insights import Insights, board_of
+from levels.course.grading.reports.lecture_data import meta_tag
+from levels.course.grading.reports.misconceptions import Misconceptions
+from levels.course.grading.reports.mistake_report import analysis_errors_note, mistakes_html, mistakes_summary
+from levels.course.grading.reports.report import report
+from levels.course.grading.reports.spreads import places, spread_section, spreads_of
+from levels.course.grading.reports.summary import (
     Diagnosis,
     class_summary,
     exceptions_summary,
@@ -51,21 +55,17 @@ from levels.classroom.grading.summary import (
     needs_review,
     outdated_worksheet_warning,
 )
-from levels.classroom.grading.teams import shared_with_groups, team_notes
-from levels.classroom.grading.time_warnings import depends_on_zone, time_warnings
-from levels.classroom.grading.uploads import CanvasUpload, Upload, moodle_upload
-from levels.classroom.grading.workers import SECONDS, grade_all
-from levels.classroom.identity import values
-from levels.classroom.roster import Roster, Student, read_roster
-from levels.classroom.sheet import Row
-from levels.io.file_errors import file_error, line_errors
-from levels.io.sanitize import clean
-from levels.session.session import Session
-from tui.cli._progress import show_progress, status
-from tui.cli.commands._grading_progress import with_progress
-from tui.cli.commands._handout import require_private
-from tui.cli.commands._overwrites import protect_files, require_outside
+from levels.course.identity import values
+from levels.course.roster import Roster, Student, read_roster
+from levels.course.sheet import Row
+from levels.format.io.file_errors import file_error, line_errors
+from levels.format.io.sanitize import clean
+from levels.game.session import Session
+from tui.cli.commands.grading_progress import with_progress
+from tui.cli.commands.handout import require_private
 from tui.cli.commands.output import output_files
+from tui.cli.commands.overwrites import protect_files, require_outside
+from tui.cli.progress import show_progress, status
 
 Format = Literal["text", "csv", "canvas", "moodle"]
 Draw = Callable[[Sequence[Session]], Sequence[str]]
@@ -199,7 +199,7 @@ def grade(
 
     spreads = spreads_of(homework, results, files)
     if feedback is not None:
-        from tui.view.hall.mistakes import last_try_steps
+        from tui.view.pages.hall.mistakes import last_try_steps
 
         show_progress("Writing the feedback...")
         tries = last_tries(homework, results, files, last_try_steps)
@@ -208,7 +208,7 @@ def grade(
             quartiles = places(spreads, files)
             notes[:0] = write_feedback(outputs, feedback, homework, results, worksheet, quartiles, tries)
     if html is not None:
-        from tui.view.hall.mistakes import example_text
+        from tui.view.pages.hall.mistakes import example_text
 
         show_progress("Writing the report...")
         nights = list(misconceptions.nights())

@@ -3,9 +3,9 @@
 from typing import TextIO
 
 from levels.format import campaign
-from levels.format._outline import StageOutline, outlines
+from levels.format.outline import StageOutline, outlines
 from levels.key_text import fill_keys
-from levels.stage._amounts import amount
+from levels.stage.amounts import amount
 from tui.cli.commands.output import print_json
 
 

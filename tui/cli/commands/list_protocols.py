@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Any, TextIO
 
-from engine.protocol_spec import Parameter
+from engine.model.protocol_spec import Parameter
+from levels.format.io.problems import join_words
 from levels.format.network import KNOBS
-from levels.io.problems import join_words
 from levels.war_room import PROTOCOLS
 from tui.cli.commands.output import print_json
 from tui.cli.commands.run_report import to_json_data

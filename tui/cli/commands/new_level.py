@@ -6,14 +6,14 @@ from pathlib import Path
 from typing import Final, TextIO
 
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
+from levels.format.io.files import reason
+from levels.format.io.toml_source import read_source, source_of
+from levels.format.io.toml_text import toml_text
 from levels.format.load import is_scenario, level_in
 from levels.format.new_id import id_and_title
 from levels.format.placeholders import BEFORE, IDEA, THEOREM, WON
-from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error
-from levels.io.files import reason
-from levels.io.toml_source import read_source, source_of
-from levels.io.toml_text import toml_text
 from levels.phrases import count
 from tui.cli.commands.fix_level import _without
 from tui.cli.commands.output import print_errors

@@ -6,9 +6,9 @@ from contextlib import contextmanager
 from functools import partial
 from typing import TextIO
 
-from levels.io.errors import LevelError
-from levels.player_data.outputs import Outputs
-from tui.cli._progress import show_progress, status
+from levels.format.io.errors import LevelError
+from levels.store.outputs import Outputs
+from tui.cli.progress import show_progress, status
 
 
 def print_json(record: object, out: TextIO) -> None:

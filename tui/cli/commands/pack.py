@@ -7,27 +7,27 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
-from levels._formats import PackFormat
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import warnings_of
 from levels.certification.limits import Limits
-from levels.classroom._course import week_named
-from levels.classroom._guessers import METHOD, MOVES, guessed
-from levels.classroom._numbers import out_of
-from levels.classroom.archive import is_archive, text_files
-from levels.classroom.file_names import misnamed_levels
-from levels.classroom.pack import PACK_FILE, Pack, open_pack
-from levels.classroom.publishing import handout_notes, pack_file
+from levels.course.archive import is_archive, text_files
+from levels.course.course import week_named
+from levels.course.file_names import misnamed_levels
+from levels.course.guessers import METHOD, MOVES, guessed
+from levels.course.numbers import out_of
+from levels.course.pack import PACK_FILE, Pack, open_pack
+from levels.course.publishing import handout_notes, pack_file
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
+from levels.format.io.problems import join_words
+from levels.format.io.sanitize import clean
 from levels.format.placeholders import placeholder_keys
-from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error
-from levels.io.problems import join_words
-from levels.io.sanitize import clean
+from levels.format.upgrade.formats import PackFormat
 from levels.phrases import count
-from tui.cli._progress import counted
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import files_to_check
+from tui.cli.progress import counted
 from tui.view.guessability import guessability
 
 SUFFIX = ".pack"

@@ -4,16 +4,16 @@ import os
 from pathlib import Path
 from typing import TextIO
 
-from levels.classroom.archive import is_archive, text_files
-from levels.classroom.file_names import misnamed_levels
-from levels.classroom.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, is_pack, open_pack
-from levels.classroom.publishing import has_solutions
+from levels.course.archive import is_archive, text_files
+from levels.course.file_names import misnamed_levels
+from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, is_pack, open_pack
+from levels.course.publishing import has_solutions
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
+from levels.format.io.sanitize import clean
+from levels.format.io.toml_source import Source, read_source, source_of
 from levels.format.level import Level
 from levels.format.load import is_scenario, level_in
-from levels.io.errors import LevelErrors
-from levels.io.file_errors import file_error
-from levels.io.sanitize import clean
-from levels.io.toml_source import Source, read_source, source_of
 from levels.phrases import count
 from tui.cli.commands.output import print_json
 

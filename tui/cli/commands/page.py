@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TextIO
 
-from levels.classroom.pack import Pack, is_pack, open_pack
-from levels.classroom.publishing import handout_notes, public_pack
-from levels.io.file_errors import file_error
-from levels.io.sanitize import clean
-from tui.cli._progress import show_progress
+from levels.course.pack import Pack, is_pack, open_pack
+from levels.course.publishing import handout_notes, public_pack
+from levels.format.io.file_errors import file_error
+from levels.format.io.sanitize import clean
 from tui.cli.commands.output import output_files, print_json
+from tui.cli.progress import show_progress
 from tui.web.page.build import site_files
 from tui.web.page.downloads import fetch_all, megabytes, read_pins
 from tui.web.page.site_folder import built_files, replaceable, write_site

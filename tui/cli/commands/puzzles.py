@@ -5,20 +5,20 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TextIO
 
-from levels.classroom.grading.grader import Grader
-from levels.classroom.grading.homework import homework_of
-from levels.classroom.grading.misconceptions import typical_wrong_orders
-from levels.classroom.grading.submissions import find_submissions
-from levels.classroom.grading.workers import grade_all
-from levels.classroom.puzzle_pack import pack_texts, puzzles_of
+from levels.course.grading.homework import homework_of
+from levels.course.grading.ownership.submissions import find_submissions
+from levels.course.grading.replaying.grader import Grader
+from levels.course.grading.replaying.workers import grade_all
+from levels.course.grading.reports.misconceptions import typical_wrong_orders
+from levels.course.puzzle_pack import pack_texts, puzzles_of
+from levels.format.io.file_errors import file_error, write_file
+from levels.format.io.sanitize import clean
 from levels.format.orders.night import Par
-from levels.io.file_errors import file_error, write_file
-from levels.io.sanitize import clean
 from levels.phrases import count
-from tui.cli._progress import show_progress
-from tui.cli.commands._grading_progress import with_progress
-from tui.cli.commands._overwrites import require_outside
+from tui.cli.commands.grading_progress import with_progress
 from tui.cli.commands.output import print_json
+from tui.cli.commands.overwrites import require_outside
+from tui.cli.progress import show_progress
 
 
 def write_puzzles(

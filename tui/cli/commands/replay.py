@@ -6,23 +6,23 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from engine.oracle.question import SearchLimits
-from levels.classroom.level_finder import LevelFinder
-from levels.format._nicknames import with_nicknames
-from levels.format.earlier_versions import version_for_game
+from levels.course.level_finder import LevelFinder
+from levels.format.io.errors import LevelErrors, error_object
+from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.io.errors import LevelErrors, error_object
-from levels.io.sanitize import clean
+from levels.format.nicknames import with_nicknames
+from levels.format.upgrade.archived_levels import version_for_game
+from levels.game.level_cache import SharedLevelCache
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.opening import Replayed, level_for_transcript, replay
+from levels.game.recorded_play import RecordedPlay
+from levels.game.replays import open_replay
+from levels.game.session import Session
 from levels.phrases import count
-from levels.player_data.transcript import Transcript, TranscriptError, read_transcripts
-from levels.session.level_cache import SharedLevelCache
-from levels.session.level_session import LevelSession
-from levels.session.move_rules import Refused
-from levels.session.opening import Replayed, level_for_transcript, replay
-from levels.session.recorded_play import RecordedPlay
-from levels.session.replays import open_replay
-from levels.session.session import Session
-from tui.cli._progress import counted
+from levels.store.transcript import Transcript, TranscriptError, read_transcripts
 from tui.cli.commands.output import print_errors, print_json
+from tui.cli.progress import counted
 
 COMMITTING_MOVES = ("bet", "dispatch", "empty", "finish", "argue", "next", "restart", "poke", "honest")
 """The moves after which `moments` yields. The others only edit drafts or browse the history."""

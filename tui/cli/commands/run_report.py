@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import Any, Final
 
-from engine.configuration import Configuration
-from engine.machine import Timing
-from engine.model import Model
-from engine.properties import describe_decisions, find_property
-from engine.run import Run
-from levels.io.sanitize import clean
+from engine.model.configuration import Configuration
+from engine.model.machine import Timing
+from engine.model.properties import describe_decisions, find_property
+from engine.model.run import Run
+from engine.model.transitions import Model
+from levels.format.io.sanitize import clean
 from levels.phrases import count
 from levels.stage.measures import spent as costs
 from levels.stage.solution import amount

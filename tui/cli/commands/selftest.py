@@ -3,8 +3,8 @@
 from typing import TextIO
 
 from levels.format import campaign
-from tui.cli._progress import counted
 from tui.cli.commands.output import print_json
+from tui.cli.progress import counted
 from tui.view.certification import certify
 
 

@@ -4,24 +4,24 @@ import os
 from collections.abc import Iterator, Sequence
 from typing import Final, TextIO
 
-from engine.agents import Seeded, agent_for
-from engine.configuration import Configuration
-from engine.machine import Timing
-from engine.owner import Owner
-from engine.play_out import with_script
-from engine.run import Run
-from engine.scripted_agents import Script, ScriptError
+from engine.model.agents import Seeded, agent_for
+from engine.model.configuration import Configuration
+from engine.model.machine import Timing
+from engine.model.owner import Owner
+from engine.model.play_out import with_script
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, ScriptError
 from levels.format.build_model import build
 from levels.format.campaign import file_of
+from levels.format.io.errors import LevelErrors
+from levels.format.io.problems import Problem
+from levels.format.io.toml_source import read_source
 from levels.format.scenario_file import ScenarioFile, read_scenario
-from levels.io.errors import LevelErrors
-from levels.io.problems import Problem
-from levels.io.toml_source import read_source
 from levels.stage.agents import agents, nature_seed
 from levels.stage.unused_lines import unused_lines
-from tui.cli._progress import counted
 from tui.cli.commands.output import print_json
 from tui.cli.commands.run_report import Record, record, report_text
+from tui.cli.progress import counted
 
 MAX_STEPS: Final = 10_000
 """The step limit for an asynchronous run."""

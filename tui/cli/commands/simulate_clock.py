@@ -5,15 +5,15 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from engine.cluster.moment import ImpossiblePoke, Moment
-from engine.cluster.pokes import run_script
-from engine.configuration import Configuration
-from engine.run import Run
+from engine.model.cluster.moment import ImpossiblePoke, Moment
+from engine.model.cluster.pokes import run_script
+from engine.model.configuration import Configuration
+from engine.model.run import Run
 from levels.format.clock_table import ClockTable
+from levels.format.io.errors import LevelErrors
+from levels.format.io.problems import Problem
+from levels.format.io.toml_source import read_source
 from levels.format.scenario_file import ScenarioFile
-from levels.io.errors import LevelErrors
-from levels.io.problems import Problem
-from levels.io.toml_source import read_source
 from levels.stage.measures import spent
 from levels.stage.unused_lines import unused_lines
 from levels.war_room.cluster import MARK, ClusterGame

@@ -4,12 +4,12 @@ import shlex
 import sys
 from typing import TextIO
 
-from levels.io.errors import error_object
-from levels.io.sanitize import clean
+from levels.format.io.errors import error_object
+from levels.format.io.sanitize import clean
 from levels.phrases import count
-from levels.player_data.home import Home
-from levels.player_data.students import Students, clean_id, same_student
-from levels.player_data.transcript import STUDENT
+from levels.store.home import Home
+from levels.store.students import Students, clean_id, same_student
+from levels.store.transcript import STUDENT
 from tui.cli.commands.output import print_json
 
 

@@ -6,15 +6,15 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import Any, ClassVar, NamedTuple
 
-from engine._nicknames import label_of
-from engine.cached import cached_property
-from engine.configuration import Choice
-from engine.orders import ORDERS
+from engine.model.configuration import Choice
+from engine.model.nicknames import label_of
+from engine.model.orders import ORDERS
+from engine.util.cached import cached_property
 from levels.given_names import given_name
 from levels.phrases import initial, join_names, number_word, shown
-from tui.view._verdicts.captions import Caption
-from tui.view._verdicts.toned import YOU, joined
-from tui.view.boards.visibility import Visibility, VisibleMessage
+from tui.view.stages.panels.visibility import Visibility, VisibleMessage
+from tui.view.verdicts.captions import Caption
+from tui.view.verdicts.toned import YOU, joined
 
 Vote = tuple[int, str]
 """A sender, and the order that is counted for him."""

@@ -1,8 +1,8 @@
 """The account of any other protocol: the facts that its machine reports."""
 
 from levels.phrases import shown, upper
-from tui.view._verdicts.captions import Caption
 from tui.view.accounts.base import Account
+from tui.view.verdicts.captions import Caption
 
 
 class Facts(Account):

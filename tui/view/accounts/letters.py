@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from levels.phrases import join_names
-from tui.view.boards.moves.gate import is_never_sent, letter_bundles
-from tui.view.boards.visibility import Visibility
+from tui.view.stages.panels.moves.gate import is_never_sent, letter_bundles
+from tui.view.stages.panels.visibility import Visibility
 
 UNSENT, NEVER, RIDING, GATE = "not sent yet", "never sent", "sent", "at the gate"
 ARRIVED, CAPTURED, LOST = "arrived", "captured", "lost"

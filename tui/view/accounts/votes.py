@@ -1,14 +1,14 @@
 """The account of oral messages: who voted for what in each tent, and which vote held."""
 
-from engine.ballot import Ballot
-from engine.orders import ATTACK, RETREAT
+from engine.model.ballot import Ballot
+from engine.model.orders import ATTACK, RETREAT
 from levels.given_names import given_name
 from levels.phrases import number_word, shown, upper
-from tui.view._missing_reports import missing_reports
-from tui.view._verdicts.captions import CAMP_WIDTH, Caption, check_title, wording_for
-from tui.view._verdicts.toned import joined
 from tui.view.accounts.base import Account, Cause, Vote, score, tally
-from tui.view.boards.visibility import VisibleMessage
+from tui.view.missing_reports import missing_reports
+from tui.view.stages.panels.visibility import VisibleMessage
+from tui.view.verdicts.captions import CAMP_WIDTH, Caption, check_title, wording_for
+from tui.view.verdicts.toned import joined
 
 
 class Votes(Account):

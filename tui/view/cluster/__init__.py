@@ -1,9 +1,9 @@
 """The picture and the panels of a running cluster."""
 
-from engine.cluster.moment import Moment
-from engine.model import Model
+from engine.model.cluster.moment import Moment
+from engine.model.transitions import Model
 from tui.view.cluster.details import Details
-from tui.view.protocols import presenter_of
+from tui.view.presenters import presenter_of
 
 
 def details_of(model: Model, moment: Moment) -> Details:

@@ -4,27 +4,27 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
-from engine.actions import Say
-from engine.cluster.moment import Moment, PokeKind
-from engine.model import Model
-from engine.orders import ORDERS
+from engine.model.actions import Say
+from engine.model.cluster.moment import Moment, PokeKind
+from engine.model.orders import ORDERS
+from engine.model.transitions import Model
 from levels.key_text import KeyText
 from levels.option_text import option_text
 from levels.stage.snapshot import Snapshot
 from levels.war_room.bugs import planted_bug
-from tui.view.board import Board, Header, Panel
-from tui.view.boards.assemble import LazyBoard
-from tui.view.boards.rows import choice_row, option_row
+from tui.view.board.model import Board, Header, Panel
 from tui.view.cluster import details_of, panels
 from tui.view.cluster.details import Details, Look
 from tui.view.cluster.picture import Node, Picture
-from tui.view.panels.body import Body, RenderContext, Row
-from tui.view.panels.drawing import Drawing, Line, Spot
-from tui.view.panels.glyphs import spell
-from tui.view.panels.lines import Place, Span
-from tui.view.panels.prose import Prose
-from tui.view.panels.rows import Rows
-from tui.view.panels.scene import Scene
+from tui.view.draw.body import Body, RenderContext, Row
+from tui.view.draw.drawing import Drawing, Line, Spot
+from tui.view.draw.glyphs import spell
+from tui.view.draw.lines import Place, Span
+from tui.view.draw.prose import Prose
+from tui.view.draw.rows import Rows
+from tui.view.draw.scene import Scene
+from tui.view.stages.panels.assemble import LazyBoard
+from tui.view.stages.panels.rows import choice_row, option_row
 
 HELP: Final = KeyText(
     "The cluster runs by itself. {pointing}Select a process, and poke it with the keys below the picture. "
@@ -153,7 +153,7 @@ def picture_of(details: Details) -> Picture:
 
 def _board_picture(details: Details) -> Picture:
     # Imported lazily, because the built-in protocols need none of it.
-    from tui.view.page._board.live import BoardPicture
+    from tui.view.debugger.board.live import BoardPicture
 
     nodes = tuple(Node(name, Look(""), None, ()) for name in details.model.machine.names)
     return BoardPicture(nodes, details.moment.groups, (), "", details=details)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from enum import Enum
 from typing import Any, NamedTuple, Self
 
-from engine.grammar import join_names, upper
+from engine.util.grammar import join_names, upper
 
 _PROCESSES = ("who", "whom")
 

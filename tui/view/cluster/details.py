@@ -10,18 +10,18 @@ from operator import itemgetter
 from typing import Any, ClassVar, Final, Literal, NamedTuple
 from zlib import crc32
 
-from engine.cluster.moment import HOLD, Change, Moment, Poke, Violation
-from engine.events import Message
-from engine.grammar import join_names
-from engine.journal import Entry
-from engine.model import Model
+from engine.model.cluster.moment import HOLD, Change, Moment, Poke, Violation
+from engine.model.events import Message
+from engine.model.journal import Entry
+from engine.model.transitions import Model
+from engine.util.grammar import join_names
 from levels.phrases import count, format_sentence, orders_in, shown
 from levels.war_room.bugs import bug_as_cause, planted_bug
 from tui.view.cluster.claims import Claim
 from tui.view.cluster.fields import fields_of
-from tui.view.panels.lines import InkLine, Span, Tone
-from tui.view.protocols import presenter_of
-from tui.view.protocols.base import UNSAID
+from tui.view.draw.lines import InkLine, Span, Tone
+from tui.view.presenters import presenter_of
+from tui.view.presenters.base import UNSAID
 
 _COLOURS: Final = ("network", "gold", "loyal", "plain")
 

@@ -4,23 +4,23 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from engine.checker._abbreviations import shortened_together
 from engine.checker.live.machine import LiveProtocol
-from engine.events import Message
+from engine.language.abbreviations import shortened_together
+from engine.model.events import Message
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import PropertyStatus
-from tui.view.board import Panel
+from tui.view.board.model import Panel
 from tui.view.cluster.details import Details
 from tui.view.cluster.fields import field_text
-from tui.view.panels.body import Body, RenderContext, Row
-from tui.view.panels.drawing import Drawing, Line
-from tui.view.panels.glyphs import Glyphs
-from tui.view.panels.grid import Cell, GridRow
-from tui.view.panels.lines import Tone
-from tui.view.panels.prose import Prose
-from tui.view.panels.rows import Rows
-from tui.view.panels.state_table import StateTable
-from tui.view.protocols import presenter_of
+from tui.view.draw.body import Body, RenderContext, Row
+from tui.view.draw.drawing import Drawing, Line
+from tui.view.draw.glyphs import Glyphs
+from tui.view.draw.grid import Cell, GridRow
+from tui.view.draw.lines import Tone
+from tui.view.draw.prose import Prose
+from tui.view.draw.rows import Rows
+from tui.view.draw.state_table import StateTable
+from tui.view.presenters import presenter_of
 
 INSPECT: Final = "inspect"
 

@@ -6,14 +6,14 @@ from itertools import accumulate, pairwise
 from math import sin, tau
 from typing import Final, NamedTuple
 
-from engine.events import Message
-from tui.look.block_letters import block_letters
+from engine.model.events import Message
+from tui.app.look.block_letters import block_letters
 from tui.view.cluster.details import SMALL_RING, Details, Look
-from tui.view.panels.body import RenderContext
-from tui.view.panels.cells import cell_len
-from tui.view.panels.drawing import Drawing, Line, Spot
-from tui.view.panels.lines import InkLine, crop, plain
-from tui.view.scenes.sketch import COMPUTER, LARGE_COMPUTER, Point, Sketch, between
+from tui.view.draw.body import RenderContext
+from tui.view.draw.cells import cell_len
+from tui.view.draw.drawing import Drawing, Line, Spot
+from tui.view.draw.lines import InkLine, crop, plain
+from tui.view.stages.scenes.sketch import COMPUTER, LARGE_COMPUTER, Point, Sketch, between
 
 _BAR: Final = 5
 _NODE_WIDTH: Final = 14

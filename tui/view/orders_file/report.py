@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from engine.cached import cached_property
-from engine.grammar import join_names, upper
+from engine.util.cached import cached_property
+from engine.util.grammar import join_names, upper
 from levels.cards.text.check import Checked
 from levels.cards.text.nights import writable
 from levels.cards.text.steps import Step
@@ -12,7 +12,7 @@ from levels.cards.text.writing import assumptions
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from tui.view.orders_file.run_text import effects, run_text
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 
 @dataclass(frozen=True)

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterator, Mapping
 
 from engine.checker.world.state import Envelope
-from engine.events import RestartTimer, Send
-from engine.grammar import join_names, upper
+from engine.model.events import RestartTimer, Send
+from engine.util.grammar import join_names, upper
 from levels.cards.explain.diagnosis import dropped_to_self
 from levels.cards.text.writing import literal
-from tui.view.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.run import Run
 
 
 def run_text(run: Run, lines_of: Callable[[int], list[str]] | None = None) -> Iterator[str]:

@@ -3,20 +3,20 @@
 from dataclasses import dataclass, field, replace
 from typing import ClassVar
 
-from levels.io.sanitize import clean
+from levels.format.io.sanitize import clean
 from levels.tasks.orders import OrdersState
-from tui.view.board import Board, Header, Panel
+from tui.view.board.model import Board, Header, Panel
 from tui.view.challenge_slides import poster
+from tui.view.draw.body import RenderContext
+from tui.view.draw.drawing import Drawing, Line
+from tui.view.draw.lines import InkLine, fit
+from tui.view.draw.prose import Prose
+from tui.view.draw.scene import Scene
 from tui.view.orders_file.report import Report
-from tui.view.panels.body import RenderContext
-from tui.view.panels.drawing import Drawing, Line
-from tui.view.panels.lines import InkLine, fit
-from tui.view.panels.prose import Prose
-from tui.view.panels.scene import Scene
 from tui.view.playback import Slide
-from tui.view.scenes.hills.valley import Camp
-from tui.view.scenes.orders.run import Run
-from tui.view.scenes.orders.scene import OrdersScene
+from tui.view.stages.scenes.hills.valley import Camp
+from tui.view.stages.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.scene import OrdersScene
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 from zipfile import ZipFile
 
-from levels.classroom.publishing import game_files, zipped
+from levels.course.publishing import game_files, zipped
 from tui.web.page.downloads import Pin
 from tui.web.page.site_folder import GENERATOR, MANIFEST
 

@@ -7,11 +7,11 @@ from textual.keys import key_to_character
 from textual.screen import Screen
 from textual.widgets import Input, TextArea
 
-from tui.app import StrategikonApp
-from tui.input.keymap import COMMANDS, Command, scope_commands, shown
-from tui.screens.base import GameScreen
-from tui.screens.campaign.screen import CampaignScreen
-from tui.widgets.footer import ANY_KEY
+from tui.app.input.keymap import COMMANDS, Command, scope_commands, shown
+from tui.app.main import StrategikonApp
+from tui.app.screens.base import GameScreen
+from tui.app.screens.campaign.screen import CampaignScreen
+from tui.app.widgets.footer import ANY_KEY
 
 _NAMES: Final = {shown(key): key for command in COMMANDS for key in command.keys}
 """The name of a key in the footer -> its name in Textual."""

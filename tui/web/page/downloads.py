@@ -11,9 +11,9 @@ from typing import Final, TextIO
 
 from platformdirs import user_cache_path
 
-from levels.io.file_errors import file_error, write_file
-from levels.io.files import Unreadable, read_bytes
-from levels.io.sanitize import clean
+from levels.format.io.file_errors import file_error, write_file
+from levels.format.io.files import Unreadable, read_bytes
+from levels.format.io.sanitize import clean
 from tui.web.page.clients import DownloadError, npm_pack, pip_download, run_client, wheel_options
 
 PINS: Final = Path(__file__).with_name("pins.json")

@@ -8,8 +8,8 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Final
 
-from levels.io.file_errors import file_error
-from levels.io.files import reason
+from levels.format.io.file_errors import file_error
+from levels.format.io.files import reason
 
 MANIFEST: Final = "site.json"
 GENERATOR: Final = "strategikon"

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Final
 
 _ROOT: Final = Path(__file__).parents[3]
-_PACKAGES: Final = ("engine", "levels", "tui/screens", "tui/view", "tui/widgets", "tui/look")
-_MODULES: Final = ("tui.browser", "tui.input.driver", "textual.pilot", "textual.layouts.factory")
+_PACKAGES: Final = ("engine", "levels", "tui/app/screens", "tui/view", "tui/app/widgets", "tui/app/look")
+_MODULES: Final = ("tui.app.browser", "tui.app.input.driver", "textual.pilot", "textual.layouts.factory")
 
 
 def prepare() -> None:

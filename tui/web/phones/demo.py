@@ -6,10 +6,10 @@ from contextlib import asynccontextmanager, suppress
 from random import Random
 from typing import TextIO
 
-from levels.classroom.room.lecture import Lecture
-from levels.classroom.room.room import Room
-from levels.classroom.room.view import protocol_picks
-from tui.view.hall.projector import page_of, replay_of
+from levels.lecture.room.lecture import Lecture
+from levels.lecture.room.room import Room
+from levels.lecture.room.view import protocol_picks
+from tui.view.pages.hall.projector import page_of, replay_of
 from tui.web.phones.address import Address, AddressError
 from tui.web.phones.bots import run_bots
 from tui.web.phones.server import Server

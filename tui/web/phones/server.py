@@ -19,7 +19,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.frames import CloseCode
 from websockets.protocol import State
 
-from levels.classroom.room.room import Refused, Room
+from levels.lecture.room.room import Refused, Room
 from tui.web.phones.address import Address, listen
 from tui.web.phones.limits import CODE_CHECKS_PER_SECOND, RateLimit, reserve_connections
 from tui.web.phones.routes import respond

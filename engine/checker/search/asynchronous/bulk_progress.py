@@ -11,8 +11,8 @@ from itertools import product
 
 from engine.checker.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS, Progress
 from engine.checker.search.asynchronous.steps import DEATH, Event, Options, Steps
-from engine.checker.setup import TIMER
 from engine.checker.world.state import Numbering
+from engine.language.setup import TIMER
 
 Groups = tuple[int, ...]
 """The number of a group for each process. Its states agree in their timer and in what the goals see."""

@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import cache
 from typing import Final
 
-from engine.cached import cached_property
 from engine.checker.search.asynchronous.failing_runs import unfinished_run, unsafe_run
 from engine.checker.search.asynchronous.long_runs import PHASE, long_runs
 from engine.checker.search.asynchronous.progress import Progress
@@ -18,6 +17,7 @@ from engine.checker.world.goals import JAM
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
+from engine.util.cached import cached_property
 
 NARROW_STATES: Final = 4_000
 """The limit in states on the first search, for a simple run with few faults. It never grants a win."""

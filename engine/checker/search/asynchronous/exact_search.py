@@ -5,7 +5,6 @@ from contextlib import contextmanager, suppress
 from itertools import cycle, product
 from typing import Final, NamedTuple
 
-from engine.cached import cached_property
 from engine.checker.search.asynchronous.bulk_progress import BulkProgress, united
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch, LimitError
 from engine.checker.search.asynchronous.failing_runs import performed
@@ -19,9 +18,10 @@ from engine.checker.search.asynchronous.progress import (
 )
 from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import ConflictError, Locals, Options, Steps
-from engine.checker.setup import START
 from engine.checker.world.acts import Act
 from engine.checker.world.transitions import World
+from engine.language.setup import START
+from engine.util.cached import cached_property
 
 LOST_ATTEMPTS: Final = 3
 """The most attempts that each bounded process loses before `late_attack` begins its search."""

@@ -12,12 +12,12 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Final, NamedTuple
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.asynchronous.bits import bits_of
 from engine.checker.search.asynchronous.packing import HEADER, Packing, fields
 from engine.checker.search.asynchronous.steps import ConflictError, Event, Step, Steps
-from engine.checker.setup import RESTART, START, TIMER
 from engine.checker.world.state import Numbering
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import RESTART, START, TIMER
 
 LocalGraph = dict[int, dict[Event, tuple[Step, ...]]]
 """State -> each event that it reacts to -> the steps. There are none if `Steps.choices` raises an error."""

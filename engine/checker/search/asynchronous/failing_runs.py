@@ -6,10 +6,10 @@ from typing import Final
 
 from engine.checker.search.asynchronous.progress import SHOWN_TIMEOUTS, Outcome, Progress
 from engine.checker.search.asynchronous.steps import Act, Event, Locals, Steps
-from engine.checker.setup import TIMER
 from engine.checker.world.acts import Replay as Replay
 from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
+from engine.language.setup import TIMER
 
 MAX_WORK: Final = 300_000
 """The most acts to perform while shrinking a run."""

@@ -8,9 +8,9 @@ from collections import defaultdict
 from functools import cache
 from typing import Any
 
-from engine.checker.run.machine import Variables
 from engine.checker.search.asynchronous.bits import bits_of
 from engine.checker.world.transitions import World
+from engine.language.run.machine import Variables
 
 _Letters = dict[Variables, int]
 """The values of some variables -> messages, as bits."""

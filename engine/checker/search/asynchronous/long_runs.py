@@ -8,7 +8,7 @@ from random import Random
 from typing import Final
 
 from engine.checker.search.asynchronous.steps import Act, Locals, Steps
-from engine.checker.setup import TIMER
+from engine.language.setup import TIMER
 
 RUNS: Final = 24
 LENGTH: Final = 400

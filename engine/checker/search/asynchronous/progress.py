@@ -14,7 +14,7 @@ from itertools import combinations, islice
 from typing import Final
 
 from engine.checker.search.asynchronous.steps import DEATH, Act, Event, Locals, Steps, replaced
-from engine.checker.setup import TIMER
+from engine.language.setup import TIMER
 
 MAX_TIMEOUTS: Final = 100
 """The number of timeouts after which a fault-free run is cut off."""

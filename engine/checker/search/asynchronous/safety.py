@@ -16,7 +16,7 @@ from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.relevance import local_graph, relevant_letters
 from engine.checker.search.asynchronous.steps import Act, Locals, Options, Step, Steps, replaced
 from engine.checker.search.asynchronous.symmetry import Symmetry, symmetries
-from engine.checker.setup import RESTART, START
+from engine.language.setup import RESTART, START
 
 Reduction = Literal["relevance", "postponing", "subsumption", "symmetry", "hurrying", "merging"]
 """The ways in which the search saves states.

@@ -4,16 +4,16 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from engine.checker.run.typed_machine import TypedMachine
 from engine.checker.search.asynchronous.bits import bits_of
 from engine.checker.search.asynchronous.idle import IdleLetters
-from engine.checker.setup import ANY, RESTART, START, TIMER, Block, Letter
 from engine.checker.world.acts import DEATH as DEATH
 from engine.checker.world.acts import Act as Act
 from engine.checker.world.acts import Event as Event
 from engine.checker.world.reactions import AfterDeed
 from engine.checker.world.state import Envelope, Failure, Numbering, State
 from engine.checker.world.transitions import World
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.setup import ANY, RESTART, START, TIMER, Block, Letter
 
 Locals = tuple[int, ...]
 """The state of each process."""

@@ -3,10 +3,10 @@
 import ast
 from collections.abc import Iterator
 
-from engine.checker._origins import level_variables
-from engine.checker.parse.expressions import has_effect
-from engine.checker.parse.syntax import Invoke
-from engine.checker.setup import Setup
+from engine.language.origins import level_variables
+from engine.language.parse.expressions import has_effect
+from engine.language.parse.syntax import Invoke
+from engine.language.setup import Setup
 
 
 def bag_places(setup: Setup, role_id: str) -> tuple[int, ...]:

@@ -10,15 +10,15 @@ from functools import lru_cache
 from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
 
-from engine.checker.parse.program import Program
-from engine.checker.run.machine import Variables
-from engine.checker.run.typed_machine import TypedMachine
-from engine.checker.seals import resealed
 from engine.checker.search.calm_runs import calm_run
-from engine.checker.setup import DAWN, START, Block, Enemy, Letter, Orders, Setup
-from engine.checker.values import items_of, size_of
 from engine.checker.world.transitions import World
-from engine.events import Send
+from engine.language.program import Program
+from engine.language.run.machine import Variables
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.seals import resealed
+from engine.language.setup import DAWN, START, Block, Enemy, Letter, Orders, Setup
+from engine.language.values import items_of, size_of
+from engine.model.events import Send
 
 FORGERY_RULE: Final = "A lie is a letter with any values, of any type."
 FORGERY_DETAILS: Final = (

@@ -13,10 +13,10 @@ from typing import Final
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.giving_up import is_exhausted
 from engine.checker.search.rounds.bags import bag_places
-from engine.checker.setup import DAWN, Letter
-from engine.checker.values import brief
 from engine.checker.world.state import Move, State
 from engine.checker.world.transitions import World
+from engine.language.setup import DAWN, Letter
+from engine.language.values import brief
 
 _STEPS_PER_STATE: Final = 16
 """How many cached steps count as one state in the limits."""

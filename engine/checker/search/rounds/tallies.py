@@ -10,16 +10,16 @@ from functools import cache
 from itertools import product
 from typing import Final, NamedTuple
 
-from engine.checker.parse.syntax import Code
-from engine.checker.run.machine import Variables
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted
 from engine.checker.search.reductions import take_turns
-from engine.checker.setup import ANY, DAWN
 from engine.checker.world.replay import planned
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace, calm_move, play
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import Code
+from engine.language.run.machine import Variables
+from engine.language.setup import ANY, DAWN
 from engine.oracle.question import SearchLimits
 
 _BUDGETS: Final = (2, 4, 8, ANY)

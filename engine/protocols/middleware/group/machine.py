@@ -16,13 +16,13 @@ of that view.
 
 from typing import Any, ClassVar
 
-from engine.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.machine import Measure, Timing
-from engine.protocol_spec import CAPTURES, CRASHES, SEED, VERSION, Parameter, Protocol
+from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Measure, Timing
+from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, VERSION, Parameter, Protocol
 from engine.protocols.middleware.group.messages import Copy, Flush, GoOn, Member, Missing, News, Submission
 from engine.protocols.middleware.group.properties import PROPERTY_NAMES
 from engine.protocols.middleware.group.wording import GroupDisplay
+from engine.util.fast_replace import replace
 
 MULTICASTS = ("best-effort", "reliable", "view-synchronous")
 ORDERINGS = ("none", "fifo", "total")

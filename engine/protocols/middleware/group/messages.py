@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from engine.fast_replace import replace
+from engine.util.fast_replace import replace
 
 
 @dataclass(frozen=True, slots=True, order=True)

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from itertools import combinations
 
-from engine.configuration import Configuration, Phase
-from engine.grammar import join_names, with_verb
-from engine.model import Model
-from engine.properties import Property, Verdict
+from engine.model.configuration import Configuration, Phase
+from engine.model.properties import Property, Verdict
+from engine.model.transitions import Model
 from engine.protocols.middleware.group.messages import Copy, Member, ordinal
+from engine.util.grammar import join_names, with_verb
 
 PROPERTY_NAMES = ("agreement", "view-synchrony", "fifo", "total-order", "delivery")
 

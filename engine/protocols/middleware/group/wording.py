@@ -2,10 +2,10 @@
 
 from typing import Any, cast
 
-from engine.configuration import Configuration
-from engine.machine import Machine
-from engine.model import Model
-from engine.properties import Property
+from engine.model.configuration import Configuration
+from engine.model.machine import Machine
+from engine.model.properties import Property
+from engine.model.transitions import Model
 from engine.protocols.middleware.group.messages import (
     Copy,
     Flush,

@@ -10,14 +10,14 @@ from dataclasses import dataclass
 from itertools import combinations
 from typing import Any, ClassVar, Final, Literal
 
-from engine.configuration import Configuration
-from engine.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.grammar import with_verb
-from engine.machine import Machine, Measure, Timing
-from engine.model import Model
-from engine.properties import Property, Verdict
-from engine.protocol_spec import CAPTURES, CRASHES, FAIR, FIFO, SEED, Parameter
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.properties import Property, Verdict
+from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, FIFO, SEED, Parameter
+from engine.model.transitions import Model
+from engine.util.fast_replace import replace
+from engine.util.grammar import with_verb
 
 Stage = Literal["away", "waiting", "inside"]
 

@@ -7,9 +7,8 @@ crashed process blocks everyone, as in Lamport's algorithm.
 from dataclasses import dataclass
 from typing import Any
 
-from engine.events import Command, Send
-from engine.fast_replace import replace
-from engine.protocol_spec import Protocol
+from engine.model.events import Command, Send
+from engine.model.protocol_spec import Protocol
 from engine.protocols.middleware.mutex.common import (
     PARAMETERS,
     PROPERTY_NAMES,
@@ -17,6 +16,7 @@ from engine.protocols.middleware.mutex.common import (
     MutexMessage,
     MutexState,
 )
+from engine.util.fast_replace import replace
 
 
 @dataclass(frozen=True, slots=True)

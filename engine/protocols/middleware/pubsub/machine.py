@@ -14,13 +14,11 @@ With any of these orders, a message is read only once. The quality levels are th
 
 from typing import Any, ClassVar, Final
 
-from engine.configuration import Configuration
-from engine.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.fast_replace import replace
-from engine.machine import Machine, Measure, Timing
-from engine.model import Model
-from engine.properties import Property
-from engine.protocol_spec import (
+from engine.model.configuration import Configuration
+from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Measure, Timing
+from engine.model.properties import Property
+from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
     FAIR,
@@ -31,9 +29,11 @@ from engine.protocol_spec import (
     Parameter,
     Protocol,
 )
+from engine.model.transitions import Model
 from engine.protocols.middleware.pubsub.properties import PROPERTY_NAMES, UNBLOCKED, service_properties
 from engine.protocols.middleware.pubsub.qos import Again, Hop, MessageId, Packet
 from engine.protocols.middleware.pubsub.states import Broker, ClientState
+from engine.util.fast_replace import replace
 
 BROKER: Final = 0
 PUBLISH: Final = "cry"

@@ -3,9 +3,9 @@
 from itertools import combinations
 from typing import TYPE_CHECKING, Any, Final
 
-from engine.configuration import Configuration
-from engine.model import Model
-from engine.properties import Property, PropertyKind, Verdict
+from engine.model.configuration import Configuration
+from engine.model.properties import Property, PropertyKind, Verdict
+from engine.model.transitions import Model
 
 if TYPE_CHECKING:
     from engine.protocols.middleware.pubsub.machine import PublishSubscribe

@@ -10,8 +10,8 @@
 from dataclasses import dataclass
 from typing import Literal
 
-from engine.events import Command, Send, SetTimer
-from engine.fast_replace import replace
+from engine.model.events import Command, Send, SetTimer
+from engine.util.fast_replace import replace
 
 MessageId = tuple[int, int]
 """A message's publisher (its process number) and number, from 1."""

@@ -4,29 +4,29 @@ from random import Random
 
 import pytest
 
-from engine.checker._by_hand.decisions import DecisionError, parse_script, script_of
-from engine.checker._by_hand.literals import message_text, parse_message
-from engine.checker._by_hand.position import Position
-from engine.checker._by_hand.search import searched_wins
+from engine.checker.by_hand.decisions import DecisionError, parse_script, script_of
+from engine.checker.by_hand.literals import message_text, parse_message
+from engine.checker.by_hand.position import Position
 from engine.checker.search.rounds.forgery import situations
+from engine.judge.hand_attacks import searched_wins
+from levels.explain.attack_story import AttackStory
+from levels.explain.narrator import Narrator
 from levels.format.campaign import shipped
+from levels.format.io.errors import LevelErrors
 from levels.format.page.page import page_of
-from levels.io.errors import LevelErrors
-from levels.page._attack import words
-from levels.page._attack.forging import blank_forms
-from levels.page._attack.options import items, options
-from levels.page._attack.random_play import random_attack
-from levels.page.explain._attack_story import AttackStory
-from levels.page.explain.narrator import Narrator
-from levels.page.rulings import read, tidied
-from tests.levels.page.attacks import after, attack_level, start_of
-from tests.levels.page.ids import PAGES
+from levels.typed.attack import words
+from levels.typed.attack.forging import blank_forms
+from levels.typed.attack.options import items, options
+from levels.typed.attack.random_play import random_attack
+from levels.typed.rulings import read, tidied
+from tests.levels.typed.attacks import after, attack_level, start_of
+from tests.levels.typed.ids import PAGES
 from tests.soak import soak_except
-from tui.view.page._board.attack import AttackView, board_for
-from tui.view.page._board.debugger import Debugger
-from tui.view.page._board.queue import Queue
-from tui.view.panels.glyphs import UNICODE
-from tui.view.panels.lines import width_of
+from tui.view.debugger.board.attack import AttackView, board_for
+from tui.view.debugger.board.debugger import Debugger
+from tui.view.debugger.board.queue import Queue
+from tui.view.draw.glyphs import UNICODE
+from tui.view.draw.lines import width_of
 
 PINGS = """
 memory:

@@ -2,11 +2,11 @@
 
 import pytest
 
-from engine.checker.setup import Block, Line
 from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
+from engine.language.setup import Block, Line
 from levels.format.orders.stages import nights_of
-from levels.session import moves
+from levels.game import moves
 from levels.war_room.cluster import moment_of, next_time
 from levels.war_room.orders_cluster import open_cluster
 from tests.levels.cards.test_text import BUILT_IN, level

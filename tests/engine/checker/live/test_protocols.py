@@ -4,16 +4,16 @@ import pytest
 
 from engine.checker.live.surroundings import MAX_REQUESTS
 from engine.checker.world.trace import Trace
-from levels.page.explain.story import Story
-from levels.page.live import attack_film, live_clock, same_attack, storm_film
-from levels.page.rulings import read, rule, tidied
-from levels.session import moves
-from levels.session.move_rules import Refused
+from levels.explain.story import Story
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.typed.live import attack_film, live_clock, same_attack, storm_film
+from levels.typed.rulings import read, rule, tidied
 from levels.war_room.cluster import moment_of
 from levels.war_room.protocol_cluster import open_protocol
-from tests.levels.page import samples, treaty
-from tests.levels.page.service.samples import RIGHT, WRONG, text_of
-from tests.levels.page.service.worlds import FAILS_IN, PAGE, Game
+from tests.levels.typed import samples, treaty
+from tests.levels.typed.service.samples import RIGHT, WRONG, text_of
+from tests.levels.typed.service.worlds import FAILS_IN, PAGE, Game
 from tui.view.cluster import details_of
 from tui.view.cluster.board import story_of
 from tui.view.game_board import board_of

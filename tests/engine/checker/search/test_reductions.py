@@ -8,12 +8,7 @@ from random import Random
 
 import pytest
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.counterexample import simulated_world, translated
-from engine.checker.run import typed_machine
-from engine.checker.run.call_frame import Meter
-from engine.checker.run.handler_cache import run_handler
-from engine.checker.run.interpreter import logged
 from engine.checker.search.asynchronous.bulk_progress import BulkProgress, united
 from engine.checker.search.asynchronous.exact_search import ExactSearch
 from engine.checker.search.asynchronous.failing_runs import performed
@@ -23,10 +18,15 @@ from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import ConflictError, Steps, replaced
 from engine.checker.search.renamed_inputs import is_renaming
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.run import typed_machine
+from engine.language.run.call_frame import Meter
+from engine.language.run.handler_cache import run_handler
+from engine.language.run.interpreter import logged
 from engine.oracle.question import SearchLimits
-from levels.page.rulings import read
-from tests.engine.checker.simulated import random_run
-from tests.levels.page.samples import page_for, text_of
+from levels.typed.rulings import read
+from tests.engine.simulator.simulated import random_run
+from tests.levels.typed.samples import page_for, text_of
 from tests.soak import exhaustive, soak, soak_except
 
 SAMPLES = ("treaty-right-lecture", "treaty-right-all-to-all", "road-right-lecture", "road-right-chain")

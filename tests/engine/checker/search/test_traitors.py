@@ -12,13 +12,13 @@ from engine.checker.search.rounds.bags import bag_places
 from engine.checker.search.rounds.forgery import FORGERY_DETAILS, FORGERY_RULE, situations
 from engine.checker.search.rounds.typed_search import verdict_in_rounds
 from engine.oracle.question import SearchLimits
-from levels.page.briefing import proof, sections
-from levels.page.certify import summary
-from levels.page.explain.narrator import Narrator
-from levels.page.explain.story import Story
-from levels.page.finale import finale_run
-from levels.page.rulings import read, rule
-from tests.levels.page.samples import NAMES, page_for, text_of
+from levels.explain.narrator import Narrator
+from levels.explain.story import Story
+from levels.typed.briefing import proof, sections
+from levels.typed.certify import summary
+from levels.typed.finale import finale_run
+from levels.typed.rulings import read, rule
+from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.quick_wins import quick_wins
 
 PAGE = page_for("oral")

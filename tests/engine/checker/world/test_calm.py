@@ -2,23 +2,23 @@
 
 import pytest
 
-from engine.checker._simulator.compiled import CompiledAttacker
-from engine.checker.search import driver
 from engine.checker.search.prover import GaveUp
+from engine.judge import driver
+from engine.simulator.compiled import CompiledAttacker
+from levels.explain.narrator import Narrator
+from levels.explain.story import Story
 from levels.format.load import loads
 from levels.format.page.page import page_of
-from levels.page.explain.narrator import Narrator
-from levels.page.explain.story import Story
-from levels.page.proofs import under_rule
-from levels.page.rulings import rule, tidied
-from levels.page.saved_tries import SavedTry, saved_ruling
-from tests.levels.page.doorbell import COUNTS_RINGS, RINGS, STORM, judged
-from tests.levels.page.samples import page_for
-from tests.levels.page.sentences import assert_is_true
-from tests.levels.page.test_protocols import assert_is_real
-from tests.levels.page.test_saved_tries import result_of
+from levels.typed.proofs import under_rule
+from levels.typed.rulings import rule, tidied
+from levels.typed.saved_tries import SavedTry, saved_ruling
+from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, STORM, judged
+from tests.levels.typed.samples import page_for
+from tests.levels.typed.sentences import assert_is_true
+from tests.levels.typed.test_protocols import assert_is_real
+from tests.levels.typed.test_saved_tries import result_of
 from tests.soak import soak
-from tui.view.page.report import paragraphs
+from tui.view.debugger.report import paragraphs
 
 pytestmark = pytest.mark.usefixtures("short_attacks")
 

@@ -5,30 +5,30 @@ from itertools import permutations
 
 import pytest
 
-from engine.checker._simulator import schedule
-from engine.checker.parse.syntax import CodeError
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.search.calm_runs import judged_run
 from engine.checker.search.prover import Proved, Prover
 from engine.checker.search.reliable_links import ReliableSearch
 from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
 from engine.oracle.question import SearchLimits
+from engine.simulator import schedule
+from levels.explain.story import Story
+from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.page.page import page_of
-from levels.io.errors import LevelErrors
-from levels.page.explain.story import Story
-from levels.page.live import live_clock
-from levels.page.rulings import read, rule, scores_if_won, tidied
-from levels.session import moves
-from levels.session.move_rules import Refused
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.typed.live import live_clock
+from levels.typed.rulings import read, rule, scores_if_won, tidied
 from levels.war_room.protocol_cluster import open_protocol
 from tests.engine.checker.live.test_protocols import assert_plays_as_told, run
-from tests.engine.checker.simulated import first_failure, short_runs
-from tests.levels.page.doorbell import doorbell_text
-from tests.levels.page.sentences import assert_is_true
-from tests.levels.page.test_protocols import assert_is_real
+from tests.engine.simulator.simulated import first_failure, short_runs
+from tests.levels.typed.doorbell import doorbell_text
+from tests.levels.typed.sentences import assert_is_true
+from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
-from tui.view.page.results import narrator_of
+from tui.view.debugger.results import narrator_of
 
 pytestmark = pytest.mark.usefixtures("short_attacks")
 

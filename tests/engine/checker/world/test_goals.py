@@ -9,22 +9,22 @@ import pytest
 from engine.checker.search.asynchronous.safety import Safety
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.world.transitions import World
-from levels.classroom.grading.last_try import last_protocol
+from levels.course.grading.replaying.last_try import last_protocol
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
-from levels.page.certify import problems_of, summary
-from levels.page.odd_deeds import goal_errors
-from levels.page.puzzle import why_no_puzzle
-from levels.page.rulings import read, rule
-from levels.session.moves import Dispatch, Write
-from levels.session.opening import open_match
+from levels.game.moves import Dispatch, Write
+from levels.game.opening import open_match
+from levels.typed.certify import problems_of, summary
+from levels.typed.odd_deeds import goal_errors
+from levels.typed.puzzle import why_no_puzzle
+from levels.typed.rulings import read, rule
 from tests.engine.checker.search.test_reductions import REDUCTIONS, no_limit
-from tests.levels.page.doorbell import OPENS, RINGS, STORM, doorbell, doorbell_text, judged
-from tests.levels.page.test_protocols import assert_is_real
+from tests.levels.typed.doorbell import OPENS, RINGS, STORM, doorbell, doorbell_text, judged
+from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak
 from tui.cli.entry import run
-from tui.view.page.report import paragraphs
+from tui.view.debugger.report import paragraphs
 
 pytestmark = pytest.mark.usefixtures("short_attacks")
 

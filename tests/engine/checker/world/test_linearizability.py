@@ -5,11 +5,11 @@ from random import Random
 
 import pytest
 
-from engine.checker.setup import REPLY, REQUEST, Letter
 from engine.checker.world.history import History
 from engine.checker.world.history_records import Entry
 from engine.checker.world.linearizability import Operation, conflict, is_linearizable
-from tests.levels.page.service.worlds import PAGE
+from engine.language.setup import REPLY, REQUEST, Letter
+from tests.levels.typed.service.worlds import PAGE
 from tests.soak import scaled
 
 

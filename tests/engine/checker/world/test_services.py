@@ -2,12 +2,12 @@
 
 import pytest
 
-from engine.checker.parse.syntax import CodeError
 from engine.checker.search.calm_runs import calm_run_from, judged_run
-from engine.checker.setup import ERROR
 from engine.checker.world.goals import UNASKED
 from engine.checker.world.state import Failure
-from tests.levels.page.service.worlds import FAILS_IN, Game, words
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import ERROR
+from tests.levels.typed.service.worlds import FAILS_IN, Game, words
 
 ALONE = FAILS_IN["Plague"]
 PINGS = """\

@@ -5,15 +5,15 @@ from random import Random
 
 import pytest
 
-from engine.checker.parse.program import program_of
-from engine.checker.parse.syntax import CodeError
-from engine.checker.setup import DAWN, RESTART, START, TIMER
 from engine.checker.world.transitions import World
-from levels.page.rulings import tidied
-from tests.engine.checker.language import protocol
-from tests.engine.checker.programs import program
-from tests.levels.page.samples import NAMES, page_for, text_of
-from tests.levels.page.treaty import PAGE
+from engine.language.parse.syntax import CodeError
+from engine.language.program import program_of
+from engine.language.setup import DAWN, RESTART, START, TIMER
+from levels.typed.rulings import tidied
+from tests.engine.language.harness import protocol
+from tests.engine.language.programs import program
+from tests.levels.typed.samples import NAMES, page_for, text_of
+from tests.levels.typed.treaty import PAGE
 from tests.soak import soak
 
 

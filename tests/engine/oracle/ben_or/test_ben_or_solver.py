@@ -7,16 +7,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.configuration import Configuration, Phase
-from engine.model import Faults
+from engine.model.configuration import Configuration, Phase
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ben_or.solver import answer
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
-from engine.orders import ATTACK, RETREAT
-from engine.properties import find_property
 from engine.protocols.asynchronous.ben_or import DONE, BenOr, Coin, ben_or
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.ben_or.test_valency import army, wandered
 from tests.engine.oracle.raw_valency import graph_from, node_of
 from tests.soak import scaled, soak

@@ -10,20 +10,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration, Phase
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration, Phase
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous, Crash
+from engine.model.transitions import Faults
 from engine.oracle.ben_or.phase_graph import Graph
 from engine.oracle.ben_or.phase_votes import Rules
 from engine.oracle.ben_or.position import Event, InTransit, apply_events
 from engine.oracle.possible_decisions import Valences, valences
 from engine.oracle.question import SearchLimits
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
 from engine.protocols import machine
 from engine.protocols.asynchronous.ben_or import UNSURE, BenOr, Coin, Vote, ben_or
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous, Crash
 from tests.engine.oracle.raw_valency import Node, configuration, graph_from, node_of, valences_in
 from tests.engine.protocols.asynchronous.test_ben_or import TestTheEndlessRun
 from tests.engine.schedules import happened

@@ -6,21 +6,21 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Seeded
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.orders import ORDERS
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.breaks import gossip_membership, paxos_duel
 from engine.oracle.question import Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos_search
-from engine.orders import ORDERS
 from engine.protocols.middleware.gossip_membership import GossipMembership
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.properties import chosen
 from engine.protocols.pbft.machine import Pbft
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 from tests.soak import soak
 
 NO_SEARCH = SearchLimits(states=0)

@@ -7,20 +7,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Loyal, Seeded
-from engine.model import Faults
+from engine.model.agents import Loyal, Seeded
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous, Crash
+from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import ScriptedRun
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols.asynchronous.ben_or import BenOr, Vote
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.pbft.machine import Pbft
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous, Crash
 from tests.soak import scaled, soak
 
 A, R = ATTACK, RETREAT

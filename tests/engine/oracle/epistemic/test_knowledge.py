@@ -2,7 +2,12 @@
 
 import pytest
 
-from engine.model import Faults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.scripted_agents import Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.epistemic.knowledge import (
     Knowledge,
     common_knowledge,
@@ -11,12 +16,7 @@ from engine.oracle.epistemic.knowledge import (
     runs_until,
     wants_to_attack,
 )
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Script
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import om, two
 
 

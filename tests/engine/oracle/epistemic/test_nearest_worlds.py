@@ -7,18 +7,18 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Flip, Seeded, Silent
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.agents import Flip, Seeded, Silent
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run, indistinguishable
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.epistemic.nearest_worlds import possible_worlds, worlds
 from engine.oracle.epistemic.worlds import World, Worlds, behaviours, world_of_run
 from engine.oracle.question import SearchLimits
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
 from engine.protocols import machine
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run, indistinguishable
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
 from tests.engine.worlds import ic, runs, say
 from tests.soak import scaled, soak

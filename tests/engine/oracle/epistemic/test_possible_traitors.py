@@ -7,9 +7,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Flip, Loyal, Seeded, Silent, Split
-from engine.configuration import Configuration
-from engine.model import Faults, Model
+from engine.model.agents import Flip, Loyal, Seeded, Silent, Split
+from engine.model.configuration import Configuration
+from engine.model.orders import ORDERS
+from engine.model.play_out import play
+from engine.model.run import Run, View
+from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.possible_traitors import (
     Contradiction,
     classify_processes,
@@ -21,10 +24,7 @@ from engine.oracle.epistemic.possible_traitors import (
 )
 from engine.oracle.epistemic.worlds import behaviours
 from engine.oracle.question import SearchLimits, Unanswerable
-from engine.orders import ORDERS
-from engine.play_out import play
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run, View
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import ic, om, runs, say, two
 from tests.soak import scaled, soak

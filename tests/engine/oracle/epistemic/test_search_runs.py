@@ -8,9 +8,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.model import Faults, Model
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run, indistinguishable
+from engine.model.scripted_agents import Script, Sealed
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.fewest_explaining_lies import LieExplainer
 from engine.oracle.epistemic.knowledge import completed_rounds
 from engine.oracle.epistemic.nearest_worlds import worlds
@@ -18,14 +24,8 @@ from engine.oracle.epistemic.obligations import duty
 from engine.oracle.epistemic.possible_traitors import consistent_sets, received_orders
 from engine.oracle.epistemic.search_runs import STEP_COST, IndistinguishableRuns, other_inputs, view_until
 from engine.oracle.question import SearchLimitExceeded, SearchLimits, Unanswerable
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
 from engine.protocols import machine
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run, indistinguishable
-from engine.scripted_agents import Script, Sealed
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
 from tests.engine.worlds import om, runs, two
 from tests.soak import scaled, soak

@@ -2,20 +2,20 @@
 
 import pytest
 
-from engine.agents import Flip, Split
-from engine.configuration import Configuration
-from engine.model import Faults, Model
+from engine.model.agents import Flip, Split
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run, indistinguishable
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.nearest_worlds import worlds
 from engine.oracle.epistemic.obligations import duty
 from engine.oracle.epistemic.possible_traitors import received_orders
 from engine.oracle.epistemic.worlds import behaviours, indistinguishable_worlds, refuting_world
 from engine.oracle.oral.sure_votes import sure_votes
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run, indistinguishable
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import ic, om, say, two
 

@@ -7,16 +7,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.configuration import Configuration
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.flood_set.solver import answer
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.search import answer as searched
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.letters import positions
 from tests.soak import scaled, soak, soak_except
 

@@ -9,22 +9,22 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Seeded, Silent
-from engine.configuration import Configuration
-from engine.machine import Timing
-from engine.model import Faults, Model
+from engine.model.agents import Agent, Flip, Seeded, Silent
+from engine.model.configuration import Configuration
+from engine.model.machine import Timing
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle.minimize.named_picks import Deviation, DeviationRecorder
 from engine.oracle.minimize.shrink import MinimizedRun, shortest
 from engine.oracle.question import SearchLimits, Unanswerable
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army, two_faced
 from tests.soak import scaled, soak
 

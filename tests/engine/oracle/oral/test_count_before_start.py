@@ -4,12 +4,12 @@ from random import Random
 
 import pytest
 
-from engine.configuration import Configuration
-from engine.model import Model
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.transitions import Model
 from engine.oracle.oral.count_before_start import Condition, OralInstance
 from engine.oracle.oral.count_by_path import Tables
 from engine.oracle.oral.lemmas import prove
-from engine.orders import ATTACK, RETREAT
 from engine.protocols.oral.oral_messages import OralMessages
 from tests.engine.oracle.armies import Setting, army, seated, settings_of
 from tests.soak import soak_except

@@ -8,15 +8,15 @@ from weakref import ref
 
 import pytest
 
-from engine.agents import Flip, Loyal
-from engine.configuration import Configuration
-from engine.model import Model
+from engine.model.agents import Flip, Loyal
+from engine.model.configuration import Configuration
+from engine.model.run import Run
+from engine.model.transitions import Model
 from engine.oracle.lazy_run import LazyRun
 from engine.oracle.oral.count_by_path import Tables, Violation
 from engine.oracle.oral.solver import answer, fewest_lies
 from engine.oracle.question import SearchLimitExceeded, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.run import Run
 from tests.engine.oracle.armies import army, asked
 from tests.engine.oracle.oral.test_count_before_start import path_by_path
 

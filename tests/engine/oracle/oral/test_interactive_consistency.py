@@ -8,21 +8,21 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Loyal, Seeded, Silent, Split
-from engine.configuration import Configuration
-from engine.model import Faults, Model
+from engine.model.agents import Agent, Flip, Loyal, Seeded, Silent, Split
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script, Tells
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults, Model
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.oral import interactive_consistency
 from engine.oracle.oral.interactive_consistency import Instance
 from engine.oracle.oral.solver import fewest_lies
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Says, Script, Tells
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
 from tests.soak import scaled, soak, soak_except
 

@@ -6,20 +6,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Cast, Flip, Loyal, Seeded, Silent, Split
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.agents import Agent, Cast, Flip, Loyal, Seeded, Silent, Split
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script, Tells
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.oral.count_before_start import Condition
 from engine.oracle.oral.solver import answer, attack_hint, fewest_lies
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Says, Script, Tells
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army, asked, two_faced
 from tests.soak import scaled
 

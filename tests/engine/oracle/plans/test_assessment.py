@@ -9,15 +9,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.transitions import Faults
 from engine.oracle.plans import assessment
 from engine.oracle.plans.adversary import Enemy, class_size, inputs, link_failures, placements, symmetry_keys
 from engine.oracle.plans.assessment import Assessment, assess, attack_hint, cheapest
 from engine.oracle.plans.plan import WORDS, Plan, Price, roads_of
 from engine.oracle.question import SearchLimits
 from engine.oracle.two_generals.odds import exact_odds
-from engine.orders import ATTACK, ORDERS, RETREAT
 from tests.engine.oracle.drawings import QUARTER, THOUSANDTH, om, replays, sm, staffs, walked
 from tests.soak import scaled, soak
 

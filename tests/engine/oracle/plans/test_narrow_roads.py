@@ -4,8 +4,11 @@ from collections import Counter
 
 import pytest
 
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Case, Enemy, inputs, placements
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.attacks import attack
@@ -13,9 +16,6 @@ from engine.oracle.plans.narrow_roads import max_link_load
 from engine.oracle.plans.outcomes import SearchBudget
 from engine.oracle.plans.plan import Plan, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS
-from engine.orders import ATTACK
-from engine.properties import find_property
-from engine.run import Run
 from tests.soak import soak
 
 

@@ -13,18 +13,18 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Loyal, Seeded, Silent, Split, agent_for
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import Cut, NetworkFaults
+from engine.model.agents import Agent, Flip, Loyal, Seeded, Silent, Split, agent_for
+from engine.model.configuration import Configuration
+from engine.model.network_faults import Cut, NetworkFaults
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Sealed, Tells
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.signed.solver import answer
-from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.protocols import machine
-from engine.run import Run
-from engine.scripted_agents import Script, Sealed, Tells
-from engine.timing.synchronous import Rounds
 from tests.engine.protocols.sealed_orders import outcomes, violations
 from tests.soak import scaled, soak
 

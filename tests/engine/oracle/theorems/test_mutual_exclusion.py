@@ -8,20 +8,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.network_faults import NetworkFaults
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import mutual_exclusion
 from engine.oracle.theorems.mutual_exclusion import OLDEST_FIRST, proof
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
 from tests.soak import scaled, soak_except
 

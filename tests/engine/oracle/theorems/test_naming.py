@@ -2,15 +2,15 @@
 
 import pytest
 
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.network_faults import NetworkFaults
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Question
-from engine.oracle.theorems._naming import answer
+from engine.oracle.theorems.naming import answer
 from engine.protocols.middleware.naming import Naming
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.soak import soak
 
 

@@ -7,19 +7,19 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Flip, Seeded, Silent, Split
-from engine.model import Faults
+from engine.model.agents import Flip, Seeded, Silent, Split
+from engine.model.orders import ORDERS
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import oral_on_graph
 from engine.oracle.theorems.oral_on_graph import DISJOINT_PATHS, proof
-from engine.orders import ORDERS
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
 from tests.soak import scaled, soak, soak_except
 

@@ -8,16 +8,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.agents import Seeded
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.transitions import Faults
 from engine.oracle.question import SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos as majorities
 from engine.oracle.theorems import paxos_search
 from engine.oracle.theorems.paxos import MAJORITIES, proof
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols.paxos.machine import MUTANTS, Paxos
 from tests.engine.oracle.armies import army
 from tests.engine.oracle.theorems.test_paxos_search import TWO, ask, paxos

@@ -7,19 +7,19 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos_search
 from engine.oracle.theorems.paxos_search import ReducedStateSpace, find_livelock
-from engine.orders import ATTACK, RETREAT
-from engine.properties import find_property
 from engine.protocols import machine
 from engine.protocols.paxos.messages import Promise
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
 from tests.engine.schedules import delivered, happened, survey
 from tests.soak import scaled, soak, soak_except

@@ -9,17 +9,17 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.agents import Seeded
+from engine.model.network_faults import NetworkFaults
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.theorems import pbft
 from engine.oracle.theorems.pbft import EQUIVOCATION, QUORUMS, proof
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols.pbft.machine import Pbft
-from engine.run import Run
 from tests.engine.oracle.armies import army as orals
 from tests.engine.protocols.test_pbft import Chatter, army, first_view, verdict
 from tests.soak import scaled, soak

@@ -5,16 +5,16 @@ from typing import Any
 
 import pytest
 
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.plans.phase_king import cheapest_attack
 from engine.oracle.question import DEFAULT_LIMITS, Question, Unanswerable
 from engine.oracle.theorems.phase_king import answer
-from engine.orders import ATTACK, ORDERS, RETREAT
 from engine.protocols.synchronous.phase_king import PhaseKing
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.soak import soak
 
 

@@ -6,18 +6,18 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import push_gossip
-from engine.orders import ATTACK
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.armies import army
 from tests.soak import scaled
 

@@ -9,20 +9,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.agents import Seeded
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.question import Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import reliable_broadcast
 from engine.oracle.theorems.reliable_broadcast import proof
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.oracle.armies import army
 from tests.engine.protocols.asynchronous.test_reliable_broadcast import all_behaviours
 from tests.soak import scaled

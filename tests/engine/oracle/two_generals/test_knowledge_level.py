@@ -4,15 +4,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.configuration import Configuration
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.epistemic.knowledge import depth_over_runs, ladder
 from engine.oracle.two_generals.knowledge_level import is_message_plan
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.letters import plan, plans, positions
 from tests.engine.worlds import two
 from tests.soak import scaled

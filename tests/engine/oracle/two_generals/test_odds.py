@@ -8,7 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.model import Faults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import (
     LossyNetwork,
     Odds,
@@ -20,11 +23,8 @@ from engine.oracle.two_generals.odds import (
     receipt,
     simulate,
 )
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
 from engine.protocols.two_generals.messengers import Messengers
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import om, two
 from tests.soak import scaled
 

@@ -6,17 +6,17 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
+from engine.model.configuration import Configuration
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.search import answer as searched
 from engine.oracle.two_generals.solver import answer
-from engine.orders import ATTACK, RETREAT
 from engine.protocols import machine
 from engine.protocols.two_generals.messengers import Bundle, Messengers
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.oracle.letters import Plan, plan, plans, positions
 from tests.engine.worlds import decided, ends, two
 from tests.soak import scaled

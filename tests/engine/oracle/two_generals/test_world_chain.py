@@ -6,12 +6,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.model import Model
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.properties import find_property
+from engine.model.run import indistinguishable
+from engine.model.transitions import Model
 from engine.oracle.question import Unanswerable
 from engine.oracle.two_generals.world_chain import REQUIRED_DECISION, Chain, chain, who_cannot_tell
-from engine.orders import ATTACK, RETREAT
-from engine.properties import find_property
-from engine.run import indistinguishable
 from tests.engine.oracle.armies import army
 from tests.engine.worlds import runs, two
 from tests.soak import scaled

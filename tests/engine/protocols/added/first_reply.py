@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from engine.events import Command, Decide, Event, Receive, Send, Start
-from engine.machine import Machine, Timing
-from engine.properties import Property, agreement, termination
-from engine.protocol_spec import CRASHES, INPUTS, SEED, SHARED_INPUT, Protocol, generals
+from engine.model.events import Command, Decide, Event, Receive, Send, Start
+from engine.model.machine import Machine, Timing
+from engine.model.properties import Property, agreement, termination
+from engine.model.protocol_spec import CRASHES, INPUTS, SEED, SHARED_INPUT, Protocol, generals
 
 
 class FirstReply(Machine):

@@ -7,16 +7,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import machine
 from engine.protocols.asynchronous.heartbeats import ALIVE, DEAD, Ask, Beat, Heartbeats, WatcherState
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.schedules import Survey, happened, survey
 from tests.engine.tables import bounds, differing, required, taken
 from tests.soak import scaled, soak

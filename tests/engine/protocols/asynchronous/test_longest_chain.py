@@ -6,18 +6,18 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Agent, Seeded
-from engine.configuration import Choice, Configuration
-from engine.model import Faults
+from engine.model.agents import Agent, Seeded
+from engine.model.configuration import Choice, Configuration
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import chances
-from engine.play_out import play
-from engine.properties import find_property
-from engine.protocol_spec import InvalidParameters
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.asynchronous.double_spend_odds import exact, nakamoto, percent
 from engine.protocols.asynchronous.longest_chain import Branch, LongestChain
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import entries
 
 

@@ -19,14 +19,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Seeded, Silent, Split
-from engine.configuration import Choice
-from engine.events import Decide, Message, Receive, Send
-from engine.model import Faults
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
-from engine.protocol_spec import InvalidParameters
+from engine.model.agents import Agent, Flip, Seeded, Silent, Split
+from engine.model.configuration import Choice
+from engine.model.events import Decide, Message, Receive, Send
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.asynchronous.reliable_broadcast import (
     BroadcastState,
@@ -34,8 +36,6 @@ from engine.protocols.asynchronous.reliable_broadcast import (
     Word,
     reliable_broadcast,
 )
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import decided, entries
 from tests.soak import scaled, soak
 

@@ -6,17 +6,17 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Agent, Seeded
-from engine.configuration import Choice, Configuration
-from engine.model import Faults
+from engine.model.agents import Agent, Seeded
+from engine.model.configuration import Choice, Configuration
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Crashes, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.gossip_membership import ALIVE, DEAD, SUSPECT, GossipMessage
-from engine.run import Run
-from engine.scripted_agents import Crashes, Script
-from engine.timing.synchronous import Rounds
 from tests.soak import soak
 
 FRESH = (0, ALIVE)

@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from engine.day import Fault, day
-from engine.model import Faults
+from engine.model.day import Fault, day
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.question import Question
 from engine.oracle.search import answer
-from engine.protocol_spec import InvalidParameters
 from engine.protocols import machine
 from engine.protocols.middleware.landing_slots import SlotMessage, circling
-from engine.run import Run
-from engine.timing.asynchronous import Asynchronous
 
 NOBODY = (None, None)
 

@@ -4,16 +4,16 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Seeded
-from engine.events import Message, Receive, Restart, Send, SetTimer, Timeout
-from engine.model import Faults
-from engine.play_out import play
-from engine.properties import Verdict, find_property
+from engine.model.agents import Seeded
+from engine.model.events import Message, Receive, Restart, Send, SetTimer, Timeout
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Step
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.lock_service import WORK, Client, Lease, Lock, LockMessage, Store
-from engine.run import Run
-from engine.scripted_agents import Script, Step
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import entries, merged_ends
 from tests.soak import soak
 

@@ -5,18 +5,18 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Seeded
-from engine.events import Message, RoundEnd, Send
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.events import Message, RoundEnd, Send
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.scripted_agents import Crashes, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.play_out import play
-from engine.properties import Verdict, find_property
-from engine.protocol_spec import InvalidParameters
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.naming import NO_ADDRESS, Client, Directory, NamingMessage
-from engine.run import Run
-from engine.scripted_agents import Crashes, Script
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import entries
 from tests.soak import soak
 

@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
-from engine.machine import Machine, Timing
-from engine.play_out import play
+from engine.model.machine import Machine, Timing
+from engine.model.play_out import play
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.timing.synchronous import Rounds
 from engine.protocols import PROTOCOLS
-from engine.timing.asynchronous import Asynchronous
-from engine.timing.synchronous import Rounds
 
 REQUIRED: dict[str, dict[str, Any]] = {
     "naming": {},

@@ -5,15 +5,15 @@ from math import log, log2, sqrt
 
 import pytest
 
-from engine.agents import Seeded
-from engine.configuration import Configuration
-from engine.model import Faults
-from engine.orders import ATTACK
-from engine.play_out import play
-from engine.properties import find_property
+from engine.model.agents import Seeded
+from engine.model.configuration import Configuration
+from engine.model.orders import ATTACK
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.scripted_agents import Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols import machine
-from engine.scripted_agents import Script
-from engine.timing.synchronous import Rounds
 from tests.soak import soak
 
 

@@ -4,16 +4,16 @@ from typing import Any
 
 import pytest
 
-from engine.events import Message, Receive, Send, SetTimer, Timeout
-from engine.model import Faults
+from engine.model.events import Message, Receive, Send, SetTimer, Timeout
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.run import Run, indistinguishable
+from engine.model.scripted_agents import Script, Step
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.play_out import play
-from engine.properties import Verdict, find_property
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.remote_call import RetryTimer, RpcMessage, Server, Task
-from engine.run import Run, indistinguishable
-from engine.scripted_agents import Script, Step
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import entries, merged_ends
 
 STYLES = ("at-least-once", "at-most-once", "no-retry")

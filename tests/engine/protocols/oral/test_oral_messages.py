@@ -4,16 +4,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Flip, Silent, Split
-from engine.model import Faults
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
+from engine.model.agents import Flip, Silent, Split
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols import TooLarge, machine
 from engine.protocols.oral.eig_tree import values_sent
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from tests.engine import reference
 from tests.engine.worlds import decided, entries, ic, om, say
 from tests.soak import scaled

@@ -12,21 +12,21 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Silent
-from engine.ballot import Ballot
-from engine.configuration import Choice, Configuration
-from engine.events import Message, RoundEnd
-from engine.model import Faults
+from engine.model.agents import Agent, Flip, Silent
+from engine.model.ballot import Ballot
+from engine.model.configuration import Choice, Configuration
+from engine.model.events import Message, RoundEnd
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import PROTOCOLS, TooLarge, machine
 from engine.protocols.graph import harary_graph, neighbours, path_between, vertex_disjoint_paths
 from engine.protocols.oral.disjoint_paths import RegularSetFinder
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import Told, decided, entries, om
 from tests.soak import scaled
 

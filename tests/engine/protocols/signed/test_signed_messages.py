@@ -14,22 +14,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Agent, Flip, Seeded, Silent, Split
-from engine.configuration import Choice, Configuration
-from engine.events import Message, RoundEnd
-from engine.model import Faults
-from engine.network_faults import Cut, NetworkFaults
-from engine.oracle.explore import explore
-from engine.orders import ATTACK, ORDERS, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
-from engine.protocols import PROTOCOLS, machine
-from engine.protocols.signed.common import Letters, SignedState
-from engine.protocols.signed.shared_keys import Pool
-from engine.protocols.signed.signed_messages import SignedMessages
-from engine.run import Run
-from engine.scripted_agents import Script, ScriptError, Sealed
-from engine.signatures.chain import (
+from engine.model.agents import Agent, Flip, Seeded, Silent, Split
+from engine.model.configuration import Choice, Configuration
+from engine.model.events import Message, RoundEnd
+from engine.model.network_faults import Cut, NetworkFaults
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, ScriptError, Sealed
+from engine.model.signatures.chain import (
     SYMBOLIC,
     TODAY,
     Chain,
@@ -39,8 +33,14 @@ from engine.signatures.chain import (
     signed_chain,
     verify,
 )
-from engine.signatures.evidence import verify_evidence
-from engine.timing.synchronous import Rounds
+from engine.model.signatures.evidence import verify_evidence
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
+from engine.oracle.explore import explore
+from engine.protocols import PROTOCOLS, machine
+from engine.protocols.signed.common import Letters, SignedState
+from engine.protocols.signed.shared_keys import Pool
+from engine.protocols.signed.signed_messages import SignedMessages
 from tests.engine.protocols.sealed_orders import Spread, outcomes, violations
 from tests.engine.worlds import decided, entries
 from tests.soak import scaled, soak

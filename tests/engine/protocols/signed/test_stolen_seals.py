@@ -8,7 +8,13 @@ from itertools import product
 
 import pytest
 
-from engine.model import Faults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run, indistinguishable
+from engine.model.scripted_agents import Script, ScriptError, Sealed
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.plans.adversary import Enemy
 from engine.oracle.plans.assessment import assess
@@ -16,13 +22,7 @@ from engine.oracle.plans.plan import Plan
 from engine.oracle.plans.ways import BehaviourCounts, behaviour_counts
 from engine.oracle.question import Question, SearchLimits
 from engine.oracle.sure import guaranteed_count
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols.signed.signed_messages import SignedMessages
-from engine.run import Run, indistinguishable
-from engine.scripted_agents import Script, ScriptError, Sealed
-from engine.timing.synchronous import Rounds
 from tests.soak import soak_except
 
 SETS = ((), (ATTACK,), (RETREAT,), (ATTACK, RETREAT))

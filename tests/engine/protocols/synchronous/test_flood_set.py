@@ -17,18 +17,18 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.events import Start
-from engine.model import Faults
-from engine.network_faults import NetworkFaults
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
-from engine.protocol_spec import InvalidParameters
+from engine.model.events import Start
+from engine.model.network_faults import NetworkFaults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.scripted_agents import Crashes, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.synchronous.flood_set import EarlyDeciding, FloodSet, Heard
-from engine.run import Run
-from engine.scripted_agents import Crashes, Script
-from engine.timing.synchronous import Rounds
 from tests.engine.protocols.everything import tally
 from tests.engine.worlds import decided, entries
 from tests.soak import scaled, soak

@@ -10,16 +10,16 @@ from typing import Any
 
 import pytest
 
-from engine.model import Faults
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import Verdict, find_property
 from engine.protocols import machine
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote, Signal
-from engine.run import Run
-from engine.scripted_agents import Says, Script
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import decided, ends, entries, om, runs
 
 A, R = ATTACK, RETREAT

@@ -17,20 +17,20 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.agents import Seeded, Silent
-from engine.events import Message, RoundEnd, Start
-from engine.model import Faults
+from engine.model.agents import Seeded, Silent
+from engine.model.events import Message, RoundEnd, Start
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.message_counts import message_count
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
-from engine.protocol_spec import InvalidParameters
 from engine.protocols import machine
 from engine.protocols.oral.eig_tree import values_sent
 from engine.protocols.synchronous.phase_king import PhaseKing, Voice
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.protocols.everything import tally
 from tests.engine.worlds import decided, entries
 from tests.soak import scaled, soak

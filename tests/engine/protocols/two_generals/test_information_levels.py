@@ -10,16 +10,16 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Seeded
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.orders import ATTACK, RETREAT
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import Odds, exact_odds, simulate
-from engine.orders import ATTACK, RETREAT
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.two_generals.information_levels import InformationLevels, InformationState, Notice
-from engine.run import Run
-from engine.timing.synchronous import Rounds
 from tests.engine.worlds import decided, entries
 from tests.soak import soak
 

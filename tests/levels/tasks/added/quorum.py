@@ -8,9 +8,9 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.configuration import Choice, Option, Subject
-from engine.journal import Entry
-from engine.run import Run
+from engine.model.configuration import Choice, Option, Subject
+from engine.model.journal import Entry
+from engine.model.run import Run
 from levels.format.level import Stage
 from levels.format.task_tables import TaskTables
 from levels.stage.task import Hint, Judgement, Task, Tier

@@ -1,10 +1,10 @@
 """The view of the example task. It has no `build_scene`, so the main panel fills the screen."""
 
 from levels.stage.snapshot import Snapshot
-from tui.view.board import Board, Panel
-from tui.view.boards.assemble import assemble_board
-from tui.view.panels.body import Row
-from tui.view.panels.rows import Rows
+from tui.view.board.model import Board, Panel
+from tui.view.draw.body import Row
+from tui.view.draw.rows import Rows
+from tui.view.stages.panels.assemble import assemble_board
 
 
 def board(snapshot: Snapshot, task: object) -> Board:

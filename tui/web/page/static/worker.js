@@ -1,10 +1,10 @@
-// Runs Python off the page's thread, so that the tab stays responsive. Requests go to `Page` in tui/browser.py.
+// Runs Python off the page's thread, so that the tab stays responsive. Requests go to `Page` in tui/app/browser.py.
 const HOME = "/home/player";
 const DOWNLOADS = "/downloads";
 const GAME = "/game";
 const ENV = { STRATEGIKON_HOME: HOME, TEXTUAL_COLOR_SYSTEM: "truecolor", COLORTERM: "truecolor", TERM: "xterm-256color", LANG: "C.UTF-8" };
 /** Imported in steps behind the progress bar. */
-const MODULES = ["rich.console", "textual.app", "tui.app"];
+const MODULES = ["rich.console", "textual.app", "tui.app.main"];
 const LIBRARIES = `${GAME}/libraries.zip`;
 /** Most of the libraries' files are never used, so they stay zipped. Only the native one has to be extracted. */
 const SET_UP = `
@@ -126,7 +126,7 @@ const requests = {
     write(files);
     stored = scan(HOME);
     python.FS.chdir(DOWNLOADS);
-    page = python.pyimport("tui.browser").Page((json) => postMessage(JSON.parse(json)), show);
+    page = python.pyimport("tui.app.browser").Page((json) => postMessage(JSON.parse(json)), show);
     python.runPython("gc.freeze()"); // Or the first collection would scan everything that was imported.
     setInterval(() => post("heartbeat"), 500);
   },

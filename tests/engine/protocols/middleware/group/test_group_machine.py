@@ -11,14 +11,17 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from engine.agents import Seeded
-from engine.configuration import Phase
-from engine.events import Message, Receive, Send, SetTimer, Start, Timeout
-from engine.machine import Machine
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.configuration import Phase
+from engine.model.events import Message, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine
+from engine.model.play_out import play
+from engine.model.properties import find_property
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Step
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.play_out import play
-from engine.properties import find_property
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.group.messages import (
     Copy,
@@ -30,9 +33,6 @@ from engine.protocols.middleware.group.messages import (
     Submission,
     ordinal,
 )
-from engine.run import Run
-from engine.scripted_agents import Script, Step
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.schedules import Survey, survey
 from tests.soak import soak
 

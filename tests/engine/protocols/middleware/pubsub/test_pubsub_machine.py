@@ -8,21 +8,21 @@ from typing import Any
 
 import pytest
 
-from engine.agents import Seeded
-from engine.events import Command, Event, Message, Receive, Send, SetTimer, Start, Timeout
-from engine.machine import Machine, Timing
-from engine.model import Faults
+from engine.model.agents import Seeded
+from engine.model.events import Command, Event, Message, Receive, Send, SetTimer, Start, Timeout
+from engine.model.machine import Machine, Timing
+from engine.model.play_out import play
+from engine.model.properties import Verdict, find_property
+from engine.model.protocol_spec import InvalidParameters
+from engine.model.run import Run
+from engine.model.scripted_agents import Script, Step
+from engine.model.timing.asynchronous import Asynchronous
+from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.play_out import play
-from engine.properties import Verdict, find_property
-from engine.protocol_spec import InvalidParameters
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.pubsub.machine import PUBLISH
 from engine.protocols.middleware.pubsub.qos import Again, ConnectionState, Hop, Packet
 from engine.protocols.middleware.pubsub.states import ClientState
-from engine.run import Run
-from engine.scripted_agents import Script, Step
-from engine.timing.asynchronous import Asynchronous
 from tests.engine.worlds import entries, merged_ends
 from tests.soak import soak
 

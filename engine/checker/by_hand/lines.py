@@ -1,0 +1,194 @@
+"""Turns the steps of a failing run into a line of play with few decisions."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import combinations
+from typing import Final
+
+from engine.checker.by_hand import naming
+from engine.checker.by_hand.decisions import Decision
+from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.rules import attempt, follow
+from engine.checker.replay.counterexample import translated
+from engine.checker.replay.recovery import Recovery
+from engine.checker.replay.run import AbandonedRunError, FailingRunError
+from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, act_of
+from engine.checker.world.trace import Trace
+from engine.language.setup import DAWN, RESTART, START
+
+Line = Sequence[Act | Decision]
+"""A line of play: single steps and whole decisions, in order.
+
+An act names its message by content, so it keeps its meaning when something before it changes.
+"""
+
+_CALM: Final = Decision("calm")
+_MAX_WORK: Final = 30_000
+"""The number of steps after which the search settles for the shortest line so far."""
+MAX_MOVES: Final = 400
+"""The most steps of a failing run that are followed."""
+_MAX_LEFT_OUT: Final = 2
+"""The most processes that a "talk" shortcut leaves out, unless it is between just two."""
+
+
+def win_like(start: Position, trace: Trace) -> Position | None:
+    """A short win that follows a failing run, but only until the protocol would fail without more faults."""
+    steps = zip(trace.states, trace.moves[:MAX_MOVES], strict=False)
+    acts = [
+        act_of(trace.world, state, move)._replace(crash=move.crash)
+        for state, move in steps
+        if move.kind not in ("capture", "hold", "copy")
+    ]
+    line, now, search = translated(acts, trace.world, start.world), start, _Search()
+    for at, act in enumerate(() if start.setup.rounds else line):
+        if search.played(now, [_CALM]).is_broken and (win := search.shortest(start, line[:at])):
+            return win
+        if search.is_spent:
+            break
+        now = search.played(now, [act])
+    return shortest_win(start, line)
+
+
+def shortest_win(start: Position, line: Line) -> Position | None:
+    """The winning position that a line leads to, in as few decisions as are easily found; or None."""
+    return _Search().shortest(start, line)
+
+
+class _Search:
+    """Shortens winning lines within a limit on work.
+
+    Its version of the move "calm" gives up on a protocol early, so each win must be confirmed.
+    """
+
+    def __init__(self) -> None:
+        self._work, self._fails = 0, dict[object, bool]()
+
+    @property
+    def is_spent(self) -> bool:
+        return self._work > _MAX_WORK
+
+    def shortest(self, start: Position, line: Line) -> Position | None:
+        made = len(start.decisions)
+        if not self.played(start, line).is_broken:
+            line = [*line, *([Decision("round")] * start.setup.rounds or [_CALM])]
+        if not (wins := list(self._shorter_wins(start, line))):
+            return None
+        while more := list(self._shorter_wins(start, wins[-1].decisions[made:]))[1:]:
+            wins += more
+        confirmed = (follow(start, each.decisions[made:]) for each in reversed(wins))
+        return next((each for each in confirmed if each.is_broken), None)
+
+    def _shorter_wins(self, now: Position, line: Line) -> Iterator[Position]:
+        """The end of a winning line, and then each improvement in one pass over it."""
+        if not (best := self.played(now, line)).is_broken:
+            return
+        yield best
+        while line and not now.is_broken and not self.is_spent:
+            before, after = best, self.played(now, line[:1])
+            for other in dict.fromkeys(map(tuple, _shortcuts(now, line, after))):
+                if (end := self.played(now, other)).is_broken and len(end.path) < len(best.path):
+                    line, best = other, end
+            if best is before:
+                now, line = after, line[1:]
+            else:
+                yield best
+
+    def played(self, now: Position, line: Line) -> Position:
+        steps = len(now.steps)
+        for each in line:
+            if now.is_over:
+                break
+            if each != _CALM:
+                now = follow(now, _decisions_for(now, each) if isinstance(each, Act) else [each])
+            elif _CALM.verb not in now.withheld and self._fails_in_calm(now):
+                now = replace(now, is_broken=True, previous=now, decision=_CALM)
+        self._work += len(now.steps) - steps
+        return now
+
+    def _fails_in_calm(self, now: Position) -> bool:
+        key = now.state, now.setup.enemy.asynchronous or now.in_flight
+        if key not in self._fails:
+            recovery = Recovery()
+            try:
+                self._fails[key] = bool(recovery.outcome(now.run.fork(), patience=1))
+            except (FailingRunError, AbandonedRunError) as error:
+                self._fails[key] = isinstance(error, FailingRunError)
+            self._work += recovery.steps
+        return self._fails[key]
+
+
+def _shortcuts(now: Position, line: Line, after: Position) -> Iterator[Line]:
+    """Yield shorter variants of a line: without its first item, or with one decision in place of several.
+
+    `after` is the position after that first item.
+    """
+    if after is now or after.decision is None:
+        return
+    yield line[1:]
+    first = line[0]
+    if after.decision.verb == "lie" and isinstance(first, Act) and isinstance(first.event, int):
+        lie = now.world.envelope(first.event)
+        copies = (Act(each, now.world.envelope_number(lie._replace(receiver=each))) for each in now.loyal)
+        same = [each for each in copies if each in line]
+        yield [naming.lie(now, lie.sender, (each.process for each in same), lie.letter), *_without(line, same)]
+    elif after.decision.verb in ("deliver", "talk"):
+        for talk, done in _talks(now, after.decision):
+            if isinstance(first, Act):
+                yield [talk, *_without(line, done)]
+            else:
+                yield from ([talk, *line[at:]] for at in (1, 2))
+
+
+def _talks(now: Position, like: Decision) -> Iterator[tuple[Decision, tuple[Act, ...]]]:
+    """The different talks that include the first two processes of a decision, each with its acts."""
+    pair = {naming.process_of(now, each) for each in like.words[:2]}
+    others, seen = [each for each in now.loyal if each not in pair], set[tuple[Act, ...]]()
+    sizes = range(max(0, len(others) - _MAX_LEFT_OUT), len(others))
+    groups = (sorted({*pair, *more}) for size in sizes for more in combinations(others, size))
+    for group in ((), sorted(pair), *groups):
+        if after := attempt(now, talk := naming.about(now, "talk", group)):
+            done = tuple(after.run.acts[len(now.steps) :])
+            if done not in seen:
+                seen.add(done)
+                yield talk, done
+
+
+def _without(line: Line, acts: Iterable[Act]) -> Line:
+    rest = list(line)
+    for each in acts:
+        if each in rest:
+            rest.remove(each)
+    return rest
+
+
+def _decisions_for(now: Position, act: Act) -> Iterator[Decision]:
+    whole = _decision_for(now, act._replace(crash=None))
+    if whole and act.crash == 0 and whole.verb != "ask":
+        yield naming.about(now, "crash", [act.process])
+        return
+    yield from filter(None, [whole])
+    if act.crash is not None:
+        yield naming.about(now, "crash", [act.process], str(act.crash))
+
+
+def _decision_for(now: Position, act: Act) -> Decision | None:
+    """The decision that causes a step, or None if the step happens by itself or cannot happen."""
+    process, event, _ = act
+    if event in (START, RESTART, DAWN):
+        return None
+    if event in (BELL, HEAL):
+        return Decision("round" if event == BELL else "heal")
+    if event == DEATH:
+        return naming.about(now, "kill", [process])
+    if event == PARTITION:
+        return naming.about(now, "cut", sorted({*now.cut_off, process}))
+    if isinstance(event, int):
+        sender, _, message = now.world.envelope(event)
+        if sender in now.world.traitors:
+            return naming.lie(now, sender, [process], message)
+        if event in now.in_flight:
+            return naming.about_message(now, "deliver", now.in_flight, now.in_flight.index(event))
+        if event in (earlier := now.repeatable):
+            return naming.about_message(now, "repeat", earlier, earlier.index(event))
+    choices = naming.timer_choices(now) | naming.client_choices(now)
+    return next((decision for decision, each in choices.items() if each == act), None)

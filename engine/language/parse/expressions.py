@@ -1,0 +1,316 @@
+"""Checks the expressions of a typed protocol, and rewrites them into the few forms that the compiler knows.
+
+Every construct that is not listed here is refused. Helper functions and constants are copied into the code that
+uses them. A local variable gets a dot in its name, and that of a comprehension a prime, which sets both apart
+from the process's variables.
+"""
+
+import ast
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import reduce
+from typing import Any, Final, NoReturn, TypeVar
+
+from engine.language.library import CHANGES, NO_ORDER, OPERATORS, QUERIES, TYPES
+from engine.language.parse import advice
+from engine.language.parse.outline import Outline
+from engine.language.parse.portable import is_printable
+from engine.language.parse.sugar import without_keywords
+from engine.language.parse.syntax import (
+    MAX_DEPTH,
+    MAX_NUMBER,
+    MAX_SIZE,
+    PLAIN,
+    Invoke,
+    refuse,
+    refuse_unknown,
+)
+from engine.language.parse.views import as_in_python
+from engine.language.setup import REPLY, Deed
+
+MAX_NODES: Final = 20_000
+"""The most nodes in one role's code, after its helper functions have been copied in."""
+
+N = TypeVar("N", bound=ast.AST)
+
+
+@dataclass(frozen=True)
+class Words:
+    """The names, messages and commands that one role's code may use.
+
+    Attributes:
+        names: those that it may read.
+        variables: those that it may also assign to.
+        letters: kind -> its fields.
+        commands: the calls without arguments, other than deeds.
+        timer_values: what `start_timer` may be given, in order. `cancel_timer` takes the name, if that is one.
+    """
+
+    role: str
+    names: Collection[str]
+    variables: Collection[str]
+    letters: Mapping[str, tuple[str, ...]]
+    deeds: Mapping[str, Deed]
+    commands: Collection[str]
+    timer_values: tuple[str, ...] = ()
+    has_seal: bool = False
+    old_syntax: bool = False
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What is in scope at one point in a handler or a helper.
+
+    Attributes:
+        given: what the event adds to the role's names.
+        calls: the helpers and constants that are being copied in, the innermost last.
+        locals: its local variables so far.
+        unread: those that nothing has read yet, each with the node that assigns to it.
+        bound: the variables of the comprehensions around the place.
+    """
+
+    given: Collection[str] = ()
+    calls: tuple[str, ...] = ()
+    locals: set[str] = field(default_factory=set)
+    unread: dict[str, ast.AST] = field(default_factory=dict)
+    bound: frozenset[str] = frozenset()
+    in_loop: bool = False
+    depth: int = 0
+
+    def key(self, name: str) -> str:
+        return f"{''.join(self.calls[-1:])}.{name}"
+
+
+class ExpressionChecker(ABC):
+    """Checks names, literals, operators and comprehensions. Its methods raise `CodeError`."""
+
+    def __init__(self, outline: Outline, words: Words) -> None:
+        self._outline, self._words, self._nodes = outline, words, 0
+        self._names = {*words.names, *words.variables}
+        self._warnings = set[tuple[int, str]]()
+        self._declare = f"declare it under “{words.role}, memory:”"
+
+    @abstractmethod
+    def _function(self, body: Sequence[ast.stmt], scope: Scope) -> list[ast.stmt]: ...
+
+    @abstractmethod
+    def _call(self, call: ast.Call, name: str, scope: Scope) -> ast.expr: ...
+
+    @abstractmethod
+    def _method(self, call: ast.Call, owner: ast.expr, name: str, scope: Scope) -> ast.expr: ...
+
+    def _warn(self, node: ast.AST, message: str) -> None:
+        self._warnings.add((getattr(node, "lineno", 1), message))
+
+    def _deeper(self, node: ast.AST, scope: Scope) -> Scope:
+        self._nodes += 1
+        if scope.depth > 2 * MAX_DEPTH or self._nodes > MAX_NODES:
+            refuse(node, "this is too long or too deeply nested: split it into simpler steps")
+        return replace(scope, depth=scope.depth + 1)
+
+    def _value(self, node: ast.AST, scope: Scope) -> ast.expr:
+        node = without_keywords(node, self._outline.helpers)
+        return at(node, self._expression(as_in_python(node), self._deeper(node, scope)))
+
+    def _plain_value(self, node: ast.expr, scope: Scope, unknown: Collection[str], message: str) -> ast.expr:
+        """Checks an expression, and rejects it with `message` if it has effects or reads any of `unknown`."""
+        value = self._value(node, scope)
+        if any(has_effect(each) or getattr(each, "id", "") in unknown for each in ast.walk(value)):
+            refuse(node, message)
+        return value
+
+    def _expression(self, node: ast.AST, scope: Scope) -> ast.expr:
+        match node:
+            case ast.Constant(float()):
+                refuse(node, "there are only whole numbers here: use // to divide")
+            case ast.Constant(value):
+                is_text = isinstance(value, str) and len(value) <= MAX_SIZE and is_printable(value)
+                if not (value is None or is_text or (isinstance(value, int) and value <= MAX_NUMBER)):
+                    refuse(node, f"use a whole number up to {MAX_NUMBER:,}, or a short text on one line")
+                return node
+            case ast.Name(name):
+                return self._name(node, name, scope)
+            case ast.Call(ast.Name(name)):
+                return self._call(node, name, scope)
+            case ast.Call(ast.Attribute(owner, name)):
+                return self._method(node, owner, name, scope)
+            case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
+                return self._comprehension(node, scope)
+            case ast.JoinedStr(parts):
+                start: ast.expr = at(node, ast.Constant(""))
+                return self._value(
+                    reduce(lambda a, b: at(node, ast.BinOp(a, ast.Add(), b)), parts, start), scope
+                )
+            case ast.FormattedValue(value, -1, None):
+                return ast.Call(ast.Name("str"), [self._value(value, scope)], [])
+            case ast.Subscript(ast.Call(ast.Name("list" | "tuple"), [items], []), index):
+                items = ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], [])
+                return ast.Subscript(items, self._value(index, scope))
+            case ast.Subscript(ast.List([ast.Starred(items)]), index):
+                items = at(node, ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], []))
+                return ast.Subscript(items, self._value(index, scope))
+            case ast.Tuple(parts) if any(isinstance(each, ast.Slice) for each in parts):
+                pass
+            case ast.Tuple(parts, context) | ast.List(parts, context):
+                if isinstance(context, ast.Store):
+                    check_stars(node, parts)
+                return type(node)(self._items(parts, scope), context)
+            case ast.Set(parts):
+                return ast.Set(self._items(parts, scope))
+            case ast.Attribute(owner, name):
+                self._value(owner, scope)
+                if name in advice.METHODS:
+                    refuse(node, f"there is no .{name} here: {advice.METHODS[name]}")
+                if name in QUERIES | CHANGES:
+                    refuse(node, f"to call it, add brackets: .{name}()")
+                if getattr(owner, "id", "") in {*self._words.names, *scope.given}:
+                    refuse(node, "write a variable's name alone: another process's must come in a letter")
+            case ast.Dict(keys, values) if None in keys:
+                joined: ast.expr = at(node, ast.Dict([], []))
+                for key, item in zip(keys, values, strict=True):
+                    part = at(node, ast.Dict([key], [item])) if key else item
+                    joined = at(node, ast.BinOp(joined, ast.BitOr(), part))
+                return self._value(joined, scope)
+            case _ if isinstance(node, (*PLAIN, ast.Dict)):
+                kind: Any = type(node)
+                copy: ast.expr = kind(*(self._part(getattr(node, each), node, scope) for each in node._fields))
+                return copy
+        return refuse_construct(node, node)
+
+    def _part(self, part: object, parent: ast.AST, scope: Scope) -> object:
+        if isinstance(part, list):
+            return [self._part(each, parent, scope) for each in part]
+        if isinstance(part, ast.operator | ast.cmpop | ast.unaryop):
+            return self._operator(part, parent)
+        return self._value(part, scope) if isinstance(part, ast.expr) else part
+
+    def _operator(self, operator: N, place: ast.AST) -> N:
+        if isinstance(operator, ast.Invert | ast.Pow | ast.LShift | ast.RShift):
+            return operator
+        return checked_operator(operator, place)
+
+    def _name(self, node: ast.AST, name: str, scope: Scope) -> ast.expr:
+        if name in scope.bound:
+            return ast.Name(f"{name}'")
+        if name in scope.locals:
+            scope.unread.pop(name, None)
+            return ast.Name(scope.key(name))
+        if name in self._names or name in scope.given:
+            return ast.Name(name)
+        if name in self._outline.constants:
+            message = f"a constant cannot depend on variables or helpers: write def {name.lower()}(): return …"
+            inner, value = self._inside(node, name, scope), self._outline.constants[name]
+            value = self._plain_value(value, inner, {*self._words.variables, *scope.given}, message)
+            return ast.NamedExpr(ast.Name(name), value)  # An error can then name it.
+        if name in self._words.letters:
+            return ast.Constant(name)
+        if name in self._words.deeds:
+            refuse(node, f"a deed cannot be read back: set a variable of your own when you call {name}()")
+        if name in self._outline.helpers:
+            refuse(node, f"to call it, add brackets: {name}()")
+        for each in self._outline.variables:
+            if each.name == name and each.role == self._words.role:
+                refuse(node, f"“{name}” has no value yet: the disk comes first, and then memory, line by line")
+        if line := min(self._assignments(name), default=0):
+            refuse(node, f"“{name}” is set in line {line}, but has no value here: {self._declare}")
+        if name in TYPES:
+            refuse(node, f"to call it, add brackets: {name}()")
+        self._refuse_other_reply(node, name)
+        remedy = f'if it is a word, write "{name[:60]}"; if it is a variable, {self._declare}'
+        return refuse_name(node, "name", name, (*self._names, *scope.given, *scope.locals), remedy, ())
+
+    def _refuse_other_reply(self, node: ast.AST, name: str) -> None:
+        if self._words.timer_values and REPLY in self._words.deeds:  # Only a service has such timers.
+            remedy = f"to answer a client, write reply({', '.join(self._words.deeds[REPLY].fields)})"
+            if name == "sender":
+                refuse(node, f"only a letter's handler has a sender, and a request has none: {remedy}")
+            if name in advice.REPLY_NAMES:
+                refuse(node, f"there is no “{name}” here: {remedy}")
+
+    def _assignments(self, name: str) -> Iterator[int]:
+        own = (each.body for block, each in self._outline.handlers.items() if block.role == self._words.role)
+        for body in (*own, self._outline.helpers.values()):
+            for node in (node for each in body for node in ast.walk(each) if isinstance(node, ast.Assign)):
+                yield from (node.lineno for each in node.targets if getattr(each, "id", "") == name)
+
+    def _inside(self, node: ast.AST, name: str, scope: Scope) -> Scope:
+        if name in scope.calls:
+            refuse(node, f"“{name}” uses itself, which is not possible here: write a loop")
+        return Scope(scope.given, (*scope.calls, name), depth=scope.depth)
+
+    def _values(self, nodes: Iterable[ast.AST], scope: Scope) -> list[ast.expr]:
+        return [self._value(each, scope) for each in nodes]
+
+    def _items(self, nodes: Iterable[ast.AST], scope: Scope) -> list[ast.expr]:
+        """Checks the arguments of a call or the items of a literal, among which `*` is allowed."""
+        return [
+            at(each, ast.Starred(self._value(each.value, scope)))
+            if isinstance(each, ast.Starred)
+            else self._value(each, scope)
+            for each in nodes
+        ]
+
+    def _comprehension(
+        self, node: ast.GeneratorExp | ast.ListComp | ast.SetComp | ast.DictComp, scope: Scope
+    ) -> ast.expr:
+        loops = []
+        for loop in node.generators:
+            parts, items = list(ast.walk(loop.target)), self._value(loop.iter, scope)
+            allowed = ast.Name, ast.Tuple, ast.Starred, ast.Store
+            if loop.is_async or not all(isinstance(each, allowed) for each in parts):
+                refuse(node, "put names after “for”, as in: for rank, value in reports")
+            names = {each.id for each in parts if isinstance(each, ast.Name)}
+            scope = replace(self._deeper(node, scope), bound=scope.bound | names)
+            loops.append(
+                ast.comprehension(self._value(loop.target, scope), items, self._values(loop.ifs, scope), 0)
+            )
+        if isinstance(node, ast.DictComp):
+            return ast.DictComp(self._value(node.key, scope), self._value(node.value, scope), loops)
+        return type(node)(self._value(node.elt, scope), loops)
+
+
+def at(place: ast.AST, node: N) -> N:
+    return ast.copy_location(node, place)
+
+
+def has_effect(node: ast.AST) -> bool:
+    """Whether a checked node is a call that may change something."""
+    return isinstance(node, Invoke) or getattr(getattr(node, "func", None), "attr", "") in CHANGES
+
+
+def has_star(nodes: Iterable[ast.AST]) -> bool:
+    return any(isinstance(each, ast.Starred) for each in nodes)
+
+
+def check_stars(place: ast.AST, targets: Iterable[ast.AST]) -> None:
+    if sum(isinstance(each, ast.Starred) for each in targets) > 1:
+        refuse(place, "only one name can take the rest: write a single *, as in first, *rest = log")
+
+
+def _by_position(items: ast.expr) -> ast.expr:
+    """Adds a runtime check that items picked by position do not depend on the order of a dictionary.
+
+    Dictionaries are sorted here, so the result could differ from Python's.
+    """
+    match items:
+        case ast.Call(ast.Attribute(owner, "items" | "keys" | "values" as view), arguments):
+            return ast.Call(ast.Attribute(_by_position(owner), view), arguments, [])
+    return ast.Call(ast.Name(NO_ORDER), [items], [])
+
+
+def checked_operator(operator: N, place: ast.AST) -> N:
+    return operator if isinstance(operator, (*PLAIN, *OPERATORS)) else refuse_construct(operator, place)
+
+
+def refuse_name(
+    node: ast.AST, what: str, name: str, known: Iterable[str], other: str, listed: Iterable[str] | None = None
+) -> NoReturn:
+    if name in advice.NAMES:
+        refuse(node, f"there is no “{name}” here: {advice.NAMES[name]}")
+    refuse_unknown(node, what, name, known, other, listed)
+
+
+def refuse_construct(construct: ast.AST, place: ast.AST) -> NoReturn:
+    remedies = (text for kinds, text in advice.CONSTRUCTS.items() if isinstance(construct, kinds))
+    refuse(place, next(remedies, advice.OTHER))

@@ -1,0 +1,35 @@
+"""Runs a service's sequential specification, which a level gives as a protocol for one machine."""
+
+from functools import lru_cache
+from typing import Any, Final
+
+from engine.language.parse.syntax import CodeError
+from engine.language.run.booleans import unboxed
+from engine.language.run.machine import Variables
+from engine.language.run.model_function import ModelFunction
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.setup import CLIENT, ERROR, REQUEST, Letter, Model
+from engine.model.events import Send
+
+CACHED_OPERATIONS: Final = 20_000
+_ORIGIN: Final = ("service", "model")
+
+
+def model_of(machine: TypedMachine, process: int) -> Model:
+    """Makes a sequential specification from the `request` handler of a process.
+
+    `machine` runs the model's text. The model raises `CodeError` for a mistake in it.
+    """
+    names = list(machine.setup.roles[machine.role_ids[process]].variables)
+
+    @lru_cache(maxsize=CACHED_OPERATIONS)
+    def apply(state: Variables, request: Letter) -> tuple[Variables, Any]:
+        after, commands = machine.outcome(process, state, REQUEST, machine.fields_of(CLIENT, request))
+        if error := after[names.index(ERROR)]:
+            raise CodeError(error[1], error[0], _ORIGIN)
+        replies = [each.payload for each in commands if isinstance(each, Send) and each.receiver == CLIENT]
+        if len(commands) != 1 or not replies or replies[0].values[0] != request.values[0]:
+            raise CodeError("the model must reply to each request once, and do nothing else", 1, _ORIGIN)
+        return after, unboxed(replies[0].values[1:])
+
+    return Model(machine.begin(process), ModelFunction(machine, process, apply))

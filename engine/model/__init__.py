@@ -1,0 +1,1 @@
+"""Processes, events, faults and schedulers. `transitions` has the relation that referees every run."""

@@ -1,0 +1,181 @@
+"""Attacks a protocol with the simulator in JavaScript, and lets the `World` confirm each failure."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from functools import cache
+from itertools import count
+from typing import Any, Final
+
+from engine.checker.replay.counterexample import Counterexample, simulated_world
+from engine.checker.replay.harassment import MAX_WAITS
+from engine.checker.replay.plans import Plan, PlannedStep
+from engine.checker.replay.recovery import SERVICE_HURRY, TIMEOUTS_PER_STEP
+from engine.checker.replay.replay import ConfirmedPlan, replayed
+from engine.checker.replay.run import LONG_RUN
+from engine.checker.search.asynchronous.progress import (
+    MAX_LETTERS,
+    MAX_TIMEOUTS,
+    PATIENCE,
+    PATIENT_STEPS,
+)
+from engine.checker.search.reach import Reach
+from engine.checker.world.calm import WATCHED_STEPS
+from engine.checker.world.goals import MAX_TIMERS
+from engine.checker.world.moments import MAX_MOMENTS
+from engine.checker.world.state import Envelope
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.setup import Orders, Setup
+from engine.simulator import schedule
+from engine.simulator.attacker import Attacker, Weather
+from engine.simulator.schedule import Job
+from engine.simulator.translation.program import Translation, translated
+from engine.simulator.wire import plan_data, plan_from, setup_data
+from engine.simulator.workers import EnemyUnavailableError, Workers
+
+RULES: Final = {
+    "maxTimeouts": MAX_TIMEOUTS, "maxMessages": MAX_LETTERS,
+    "patience": PATIENCE, "patientSteps": PATIENT_STEPS,
+    "timeoutsPerStep": TIMEOUTS_PER_STEP, "serviceHurry": SERVICE_HURRY, "watchedSteps": WATCHED_STEPS,
+    "longRun": LONG_RUN, "maxTimers": MAX_TIMERS, "maxMoments": MAX_MOMENTS, "maxWaits": MAX_WAITS,
+}  # fmt: skip
+"""The numbers that decide whether a run fails. JavaScript has no copy of them."""
+
+_DISAGREEMENT: Final = (
+    "The enemy found a failing run that the referee does not confirm. That is a bug in Strategikon, and "
+    "not in your protocol. Please report it with your protocol."
+)
+
+
+def greeting_for(translation: Translation) -> dict[str, Any]:
+    """The first message to a worker, which makes it load the translated protocol."""
+    return {"task": "load", **translation.data, "rules": RULES}
+
+
+@contextmanager
+def compiled_attacker(
+    setup: Setup, orders: Orders, is_cancelled: Callable[[], bool], on_steps: Callable[[int], None]
+) -> Iterator["CompiledAttacker"]:
+    """Provide an attacker for every setup of a level, and stop its workers afterwards.
+
+    `on_steps` gets the total number of steps after each job.
+    """
+    machine = TypedMachine(setup, orders)
+    translation = translated(machine)
+    with Workers(greeting_for(translation), is_cancelled) as workers:
+        yield CompiledAttacker(machine, translation, workers, on_steps)
+
+
+def _length(found: Counterexample) -> int:
+    return len(found.plan)
+
+
+class CompiledAttacker(Attacker):
+    """The `Attacker` that runs the simulator in JavaScript. Its methods raise `EnemyUnavailableError`.
+
+    Each job has a seed of its own, and the first failure by number counts, however the jobs share the cores.
+    """
+
+    def __init__(
+        self, machine: TypedMachine, translation: Translation, workers: Workers, on_steps: Callable[[int], None]
+    ) -> None:
+        super().__init__()
+        self._machine, self._workers, self._on_steps = machine, workers, on_steps
+        self._unreached = dict(enumerate(translation.lines))
+        self._setup_data, self._seeds = cache(setup_data), count(1)
+        self._own_seeds = dict.fromkeys(schedule.TARGETED_SHARES, count(-1, -1)) | {
+            "staleReplies": count(2**30),
+            "marathons": count(2**29),
+        }
+        """Some strategies have seeds of their own, so that adding one does not change the others' runs."""
+        self._has_tried_outages = False
+
+    @property
+    def never_ran(self) -> tuple[int, ...]:
+        return tuple(sorted(set[int]().union(*self._unreached.values())))
+
+    def glance(self, weather: Weather) -> Counterexample | None:
+        return self._first_failure(schedule.glance(weather))
+
+    def test(self, weather: Weather) -> Counterexample | None:
+        jobs = schedule.usual(weather, self._has_tried_outages)
+        self._has_tried_outages |= weather[0].enemy.asynchronous
+        return self._first_failure(jobs)
+
+    def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
+        return self._first_failure(schedule.for_inputs(generated, effort))
+
+    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
+        found = self._first_failure(schedule.longer(weather, effort, has_failed), is_longer=True)
+        return found or self._first_failure(schedule.targeted(weather, effort, has_failed), is_longer=True)
+
+    def test_briefly(self, weather: Weather, steps: int) -> Counterexample | None:
+        """Run the strategies of the longer attack for only so many steps in all."""
+        return next(
+            (found for _, found in self._failures(schedule.brief(weather, steps), is_longer=True)), None
+        )
+
+    def stretched(self, setup: Setup, plan: Plan, size: int, small: int, steps: int) -> Counterexample | None:
+        """A failing run, made from a plan that breaks a copy of the protocol with `small` for `size`."""
+        stretches = {"plan": plan_data(plan), "size": size, "small": small}
+        failures = self._failures(schedule.stretching(setup, steps), stretches=stretches)
+        return next((found for _, found in failures), None)
+
+    def continuations(self, setup: Setup, steps: Plan, in_flight: Sequence[Envelope]) -> Iterator[Plan]:
+        """Short plans that fail if they follow these steps. The caller must let the `World` confirm them."""
+        messages = [PlannedStep(0, each.receiver, each, None) for each in in_flight]
+        opening = {"steps": plan_data(steps), "inFlight": plan_data(messages)}
+        for _, found in self._failures(schedule.continuations(setup), opening=opening):
+            yield (self._shrunk(found, setup, opening=opening) or found).plan
+
+    def _first_failure(self, jobs: Sequence[Job], is_longer: bool = False) -> Counterexample | None:
+        job, found = next(self._failures(jobs, is_longer), (None, None))
+        if job is None or found is None:
+            return None
+        others = [each for _, each in self._failures(schedule.retries(jobs, job, len(found.plan)))]
+        if not others:
+            return found
+        best = sorted(others, key=_length)[: schedule.RETRIES_SHORTENED]
+        return min((self._shrunk(each, each.setup) or each for each in best), key=_length)
+
+    def _failures(
+        self, jobs: Sequence[Job], is_longer: bool = False, **more: object
+    ) -> Iterator[tuple[Job, Counterexample]]:
+        seeds = [next(self._own_seeds.get(job.strategy, self._seeds)) for job in jobs]
+        messages = (
+            {
+                **job._asdict(),
+                "task": "attack",
+                "setup": self._setup_data(job.setup),
+                "seed": seed,
+                "strings": schedule.max_strings(job, is_longer),
+                **more,
+            }
+            for job, seed in zip(jobs, seeds, strict=True)
+        )
+        for job, reply in zip(jobs, self._workers.results(messages), strict=False):
+            self.steps += reply["steps"]
+            self.reach = self.reach.joined(Reach(**reply["reach"]))
+            self.saturated.update(reply["saturated"])
+            for block in reply["blocks"]:
+                self._unreached.pop(block, None)
+            self._on_steps(self.steps)
+            if reply["plan"] is not None:
+                yield job, Counterexample(job.setup, plan_from(reply["plan"], self._machine))
+
+    def shortened(self, found: Counterexample) -> Counterexample:
+        if confirmed := self.in_setup(found, found.setup) or self._confirmed(found):
+            return confirmed
+        raise EnemyUnavailableError(_DISAGREEMENT)
+
+    def in_setup(self, found: Counterexample, setup: Setup) -> Counterexample | None:
+        shorter = self._shrunk(found, setup)
+        return self._confirmed(shorter) if shorter else None
+
+    def _shrunk(self, found: Counterexample, setup: Setup, **more: object) -> Counterexample | None:
+        job = {"task": "shorten", "setup": self._setup_data(setup), "plan": plan_data(found.plan), **more}
+        plan = next((reply["plan"] for reply in self._workers.results([job])), None)
+        return None if plan is None else Counterexample(setup, plan_from(plan, self._machine))
+
+    def _confirmed(self, found: Counterexample) -> Counterexample | None:
+        run, outcome = replayed(simulated_world(found.setup, self._machine.orders), found.plan)
+        return Counterexample(found.setup, ConfirmedPlan(found.plan, run, outcome)) if outcome else None

@@ -1,0 +1,123 @@
+"""Converts values, setups and plans to the JSON that `js/model/wire.js` reads, and plans back."""
+
+from collections.abc import Iterable
+from typing import Any, Final
+
+from engine.checker.replay.plans import Plan, PlannedStep
+from engine.checker.replay.playbook import parse_play
+from engine.checker.replay.requests import allows_bursts
+from engine.checker.world.state import Envelope
+from engine.language.run.booleans import unboxed
+from engine.language.run.counters import crash_limit, repeat_limit
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.seals import Seal
+from engine.language.setup import TIMER, Letter, Service, Setup
+from engine.language.values import FrozenDict, items_of
+from engine.simulator.candidates import candidates
+
+_LIST, _SET, _DICT, _SEAL = 1, 2, 3, 4
+"""The tags that begin the array for a collection or a seal, as in `js/language/values.js`."""
+_MAKERS: Final[dict[int, Any]] = {
+    _LIST: tuple,
+    _SET: frozenset,
+    _DICT: FrozenDict,
+    _SEAL: lambda own: Seal(*own),
+}
+
+
+def encoded(value: Any) -> Any:
+    if isinstance(value, Seal):
+        return [_SEAL, value.signer, encoded(value.value)]
+    if isinstance(value, dict):
+        return [_DICT, *map(encoded, value.items())]
+    if isinstance(value, tuple | frozenset):
+        return [_LIST if isinstance(value, tuple) else _SET, *map(encoded, items_of(value))]
+    return unboxed(value)
+
+
+def decoded(data: Any) -> Any:
+    return _MAKERS[data[0]](map(decoded, data[1:])) if isinstance(data, list) else data
+
+
+def _letters(letters: Iterable[Letter]) -> list[Any]:
+    """Encode each message as a list of its kind and its values."""
+    return [encoded((kind, *values)) for kind, values in letters]
+
+
+def setup_data(setup: Setup) -> dict[str, Any]:
+    """All that a `World` in JavaScript needs besides the program."""
+    enemy, names = setup.enemy, list(setup.cast)
+    flags = [
+        "asynchronous",
+        "reliable",
+        "reorders",
+        "channels",
+        "clients",
+        "outlasts",
+        "crashes",
+        "partitions",
+        "twins",
+    ]
+    return {
+        "constants": [(name, encoded(value)) for name, value in setup.constants.items()],
+        "faults": {
+            **{name: getattr(enemy, name) for name in flags},
+            "victims": list(map(names.index, enemy.victims)),
+            "traitors": list(map(names.index, enemy.traitors)),
+            "deaths": enemy.deaths,
+        },
+        "rounds": setup.rounds,
+        "capacity": setup.road,
+        "away": list(map(names.index, setup.away)),
+        "links": [list(map(names.index, setup.links.get(each, names))) for each in names]
+        if setup.links
+        else None,
+        "hasSeals": setup.has_seals,
+        "allowsBursts": allows_bursts(setup),
+        "dropsBadLies": setup.drops_bad_lies,
+        "candidates": [
+            {"word": encoded(word), "inputs": [(name, encoded(value)) for name, value in inputs.items()]}
+            for word, inputs in candidates(setup)
+        ],
+        "forged": _letters(setup.forged),
+        "repeatLimit": repeat_limit(setup),
+        "crashLimit": crash_limit(setup).limit,
+        "plays": [
+            [each._asdict() for each in parse_play(play, names, setup.service)]
+            for play in setup.simulation.playbook
+        ],
+        "service": setup.service and _service_data(setup.service),
+    }
+
+
+def _service_data(service: Service) -> dict[str, Any]:
+    return {
+        **{
+            name: getattr(service, name) for name in ("role", "request", "reply", "operations", "asks", "holds")
+        },
+        "requests": list(map(_letters, service.requests)),
+    }
+
+
+def plan_data(plan: Plan) -> list[Any]:
+    """Encode a plan as JSON data.
+
+    In JavaScript every event has a sender and a message, so an event that has only a name is encoded as a
+    message from its process to itself.
+    """
+    steps = []
+    for id_, process, event, crash, origin in plan:
+        own = Letter(event, (None,) if event == TIMER else ()) if isinstance(event, str) else event.letter
+        sender = process if isinstance(event, str) else event.sender
+        steps.append([id_, sender, process, *_letters([own]), crash, origin])
+    return steps
+
+
+def plan_from(data: Iterable[Any], machine: TypedMachine) -> Plan:
+    plan, setup = Plan(), machine.setup
+    for id_, sender, process, letter, crash, origin in data:
+        kind, *values = decoded(letter)
+        is_envelope = kind in setup.letters or sender != process or (kind == TIMER and setup.service)
+        event = Envelope(sender, process, Letter(kind, machine.stored(tuple(values)))) if is_envelope else kind
+        plan.append(PlannedStep(id_, process, event, crash, origin and tuple(origin)))
+    return plan

@@ -1,0 +1,206 @@
+"""Finds the winners of a night, and those among them that fall where its solution holds."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from random import Random
+from typing import Final, Literal
+
+from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import Orders, Setup
+from levels.cards.winners import candidates
+from levels.cards.winners.enemies import stronger_enemies
+from levels.cards.winners.equivalence import Trial, sliced
+from levels.cards.winners.judge import Budget, Judge, search, without_goal
+from levels.format.orders.night import Night
+
+CANDIDATES: Final = 25_000
+STATES: Final = 1_000_000
+
+
+@dataclass(frozen=True)
+class Fallen:
+    """A winner that falls. Without any one of its lines, it would not win, or is not known to fall.
+
+    `variants` counts the winners that shrink to it, including itself.
+    """
+
+    orders: Orders
+    attack: Trace
+    variants: int
+
+
+@dataclass(frozen=True)
+class Siege:
+    """What one stronger enemy did to a night's winners.
+
+    Attributes:
+        solution: whether the night's solution holds against it. Only then are the winners attacked.
+        goals: those that the solution meets, and so the winners must meet.
+        undecided: the number of winners whose search reached a limit.
+    """
+
+    enemy: str
+    solution: Literal["holds", "falls", "undecided"]
+    goals: tuple[str, ...] = ()
+    fallen: tuple[Fallen, ...] = ()
+    undecided: int = 0
+
+
+@dataclass(frozen=True)
+class Audit:
+    """The winners of a night.
+
+    Attributes:
+        arrangements: how many there are, of up to `longest` lines.
+        tried: how many of them were judged. That includes all of up to `all_up_to` lines.
+        wins, undecided: how many of those win, and how many reached a limit.
+        distinct: a winner for each way to behave against tonight's enemy, shortest first.
+        minimal: those of them in which no line can be deleted.
+        falling: how many of the `wins` fall to some stronger enemy.
+    """
+
+    night: Night
+    longest: int
+    arrangements: int
+    tried: int
+    all_up_to: int
+    wins: int
+    undecided: int
+    distinct: tuple[Orders, ...]
+    minimal: tuple[Orders, ...]
+    falling: int
+    sieges: tuple[Siege, ...]
+
+    @property
+    def is_exhaustive(self) -> bool:
+        return self.all_up_to == self.longest
+
+
+def is_built(night: Night) -> bool:
+    """Whether a night is won by writing orders, and its solution is known."""
+    return night.has_solutions and bool(night.open) and not (night.attack_wins or night.impossible)
+
+
+def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states: int = STATES) -> Audit:
+    """Judge up to about `tries` arrangements, and attack the winners. The result is deterministic.
+
+    Half of the `states` go into finding winners, and the stronger enemies share the rest.
+    """
+    enemies = list(stronger_enemies(night, nights))
+    essence = partial(sliced, [night.setups[0], *(setups[0] for _, setups in enemies)])
+    solved, budget = Trial(night.open, night.solution, night.verdict), Budget(states // 2)
+    tonight = Judge(night.open, night.setups, budget, solved.result.states)
+    tonight.learn(solved)
+
+    def wins(orders: Orders) -> bool | None:
+        # A closed block is not sliced, because trials compare only the open ones.
+        kept = essence(orders)
+        return tonight.holds(orders | {block: kept[block] for block in night.open})
+
+    sizes = [candidates.count(night, lines) for lines in range(candidates.longest(night) + 1)]
+    share = tries if sum(sizes) <= tries else tries // 2
+    all_up_to = max(lines for lines in range(len(sizes)) if lines == 0 or sum(sizes[: lines + 1]) <= share)
+    results = {night.solution: solved.result.holds}
+    for lines in range(all_up_to + 1):
+        results |= {each: wins(each) for each in candidates.arrangements(night, lines)}
+    rng = Random(night.title)
+    for _ in range(0 if sum(sizes) <= tries else 4 * tries):
+        if len(results) >= tries or budget.states <= 0:
+            break
+        if night.length(each := candidates.random_walk(night, tonight.searched, rng)) < len(sizes):
+            results[each] = wins(each)
+
+    distinct = sorted({_shortest(night, tonight, each): None for each in tonight.searched}, key=night.length)
+    results |= dict.fromkeys(distinct, True)
+    winners = sorted((each for each, holds in results.items() if holds), key=night.length)
+    left, sieges, falling = states // 2 + max(0, budget.states), [], set[Orders]()
+    budget.states = states // 10  # For shrinking.
+    minimal = [each for each in distinct if not any(map(wins, candidates.one_line_shorter(night, each)))]
+    for at, (name, setups) in enumerate(enemies):
+        own = Budget(allowed := left // (len(enemies) - at))
+        sieges.append(_besiege(night, name, setups, own, [*minimal, *distinct, *winners], wins, falling))
+        left -= allowed - max(0, own.states)
+    return Audit(
+        night=night,
+        longest=len(sizes) - 1,
+        arrangements=sum(sizes),
+        tried=len(results),
+        all_up_to=all_up_to,
+        wins=len(winners),
+        undecided=sum(each is None for each in results.values()),
+        distinct=tuple(distinct),
+        minimal=tuple(minimal),
+        falling=len(falling),
+        sieges=tuple(sieges),
+    )
+
+
+def _shortest(night: Night, tonight: Judge, orders: Orders) -> Orders:
+    """A winner without the lines that never change anything tonight."""
+    return _shrunk(night, orders, tonight.trial_of(orders).covers)
+
+
+def _shrunk(night: Night, orders: Orders, is_alike: Callable[[Orders], object]) -> Orders:
+    while (shorter := next(filter(is_alike, candidates.one_line_shorter(night, orders)), None)) is not None:
+        orders = shorter
+    return orders
+
+
+def _besiege(
+    night: Night,
+    name: str,
+    setups: Sequence[Setup],
+    budget: Budget,
+    winners: Sequence[Orders],
+    wins: Callable[[Orders], bool | None],
+    falling: set[Orders],
+) -> Siege:
+    """Attack the winners on the goals that the solution meets, and add those that fall to `falling`."""
+    setups = _with_readable_goals(setups, night.solution)
+    while setups[0].goals:
+        solved = search(night.open, setups, night.solution, budget.states, budget)
+        if solved.result.holds:
+            break
+        if not (solved.result.attack or solved.result.error):
+            return Siege(name, "undecided")
+        failure = solved.result.attack and solved.result.attack.failure
+        if not (failure and any(each.id == failure.goal for each in setups[0].goals)):
+            return Siege(name, "falls")
+        setups = without_goal(setups, failure.goal)
+    else:
+        return Siege(name, "falls")
+    enemy = Judge(night.open, setups, budget, solved.result.states)
+    enemy.learn(solved)
+    results = {each: enemy.holds(each) for each in winners}
+    falling.update(own := [each for each, holds in results.items() if holds is False])
+    undecided = sum(each is None for each in results.values())
+    goals = tuple(each.id for each in setups[0].goals)
+    return Siege(name, "holds", goals, tuple(_grouped(night, enemy, own, wins)), undecided)
+
+
+def _with_readable_goals(setups: Sequence[Setup], orders: Orders) -> Sequence[Setup]:
+    """Another night's goal may name a process or a constant that these setups lack."""
+    for goal in setups[0].goals:
+        try:
+            for setup in setups:
+                world = World(replace(setup, goals=(goal,)), orders)
+                list(world.machine.failing_items(goal, world.view(world.initial())))
+        except CodeError:
+            setups = without_goal(setups, goal.id)
+    return setups
+
+
+def _grouped(
+    night: Night, enemy: Judge, fallen: Sequence[Orders], wins: Callable[[Orders], bool | None]
+) -> Iterator[Fallen]:
+    """Shrink each winner that falls. Of those that differ only in the order of their lines, one is shown."""
+    groups: dict[object, list[Orders]] = {}
+    for orders in fallen:
+        core = _shrunk(night, orders, lambda each: wins(each) and enemy.holds(each) is False)
+        groups.setdefault(tuple(tuple(sorted(core[block])) for block in night.open), []).append(core)
+    for first, *others in groups.values():
+        if attack := enemy.attack_on(first):
+            yield Fallen(first, attack, 1 + len(others))

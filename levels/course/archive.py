@@ -1,0 +1,146 @@
+"""Reads a pack's text files from a folder or zip file, with size limits, and writes them to a zip file.
+
+The output is reproducible on every computer: files are sorted by name, have no timestamps, and are not
+compressed, because compression depends on the zlib version.
+"""
+
+import os
+import zipfile
+import zlib
+from collections.abc import Iterator, Mapping
+from io import BytesIO
+from pathlib import Path
+from typing import Final
+
+from levels.course import scrambling
+from levels.format.io.file_errors import file_error
+from levels.format.io.files import Unreadable, read_bytes, reason
+from levels.format.io.toml_source import BYTES
+
+MAX_BYTES: Final = 8 * 2**20
+MAX_FILES: Final = 152
+"""Limits: bytes per zip file, and TOML files per pack. Each file may be as large as a level."""
+
+SUFFIX: Final = ".toml"
+_READ_BYTES: Final = BYTES + scrambling.CHECKSUM_BYTES
+_SIGNATURE: Final = b"PK"
+_ENCRYPTED: Final = 1
+_TIMESTAMP: Final = (1980, 1, 1, 0, 0, 0)
+"""The timestamp of every entry: the earliest that the zip format allows."""
+
+
+def is_archive(path: str | os.PathLike[str]) -> bool:
+    """Whether a path is a zip file, whatever its name."""
+    try:
+        return read_bytes(path, 1) == _SIGNATURE
+    except Unreadable:
+        return False
+
+
+def text_files(path: str | os.PathLike[str], main: str, remedy: str = "") -> Mapping[str, bytes]:
+    """The TOML files of a folder or a zip file, by name. Other files, and hidden ones, are ignored.
+
+    A file with a scrambled copy has that copy's text. Each file is cut off just past the level size limit, so
+    that the reader can detect oversized files.
+
+    Args:
+        main: the required file. In a zip file, it and the others may be in a folder.
+        remedy: what to do if it is missing.
+
+    Raises:
+        LevelErrors: this is neither a folder nor a zip file, has too many files, or lacks `main`.
+    """
+    file = os.fspath(path)
+    try:
+        found = (
+            _in_folder(Path(path)) if os.path.isdir(path) else _in_archive(read_bytes(path, MAX_BYTES), main)
+        )
+    except Unreadable as unreadable:
+        raise file_error(file, str(unreadable)) from None
+    except OSError as error:
+        raise file_error(file, f"cannot be read: {reason(error)}") from None
+    if main not in found:
+        hidden = next((name for name in found if name.startswith(main)), None)
+        message = f"there is no {main} in it"
+        if hidden is not None:
+            message += f", but there is {hidden}: rename it to {main}"
+        elif remedy:
+            message += f": {remedy}"
+        raise file_error(file, message)
+    return {
+        name: scrambling.unscrambled(raw, found.get(scrambling.scrambled_name(name), b""))
+        for name, raw in found.items()
+        if name.endswith(SUFFIX)
+    }
+
+
+def _in_folder(folder: Path) -> dict[str, bytes]:
+    names = sorted(entry.name for entry in folder.iterdir())
+    found = {_normalized(name): folder / name for name in names if _is_relevant(name)}
+    _check_count(found)
+    return {name: read_bytes(path, _READ_BYTES) for name, path in found.items()}
+
+
+def _in_archive(raw: bytes, main: str) -> dict[str, bytes]:
+    if not raw.startswith(_SIGNATURE):
+        raise Unreadable("this is neither a folder nor a zip file")
+    if len(raw) > MAX_BYTES:
+        raise Unreadable(f"is larger than {MAX_BYTES // 2**20} MiB")
+    try:
+        with zipfile.ZipFile(BytesIO(raw)) as archive:
+            entries = list(_entries(archive, main))
+            if len({name for name, _ in entries}) < len(entries):
+                raise Unreadable("two files in it have the same name")
+            found = dict(entries)
+            _check_count(found)
+            return {name: _content(archive, entry) for name, entry in found.items()}
+    except (zipfile.BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError, RuntimeError):
+        raise Unreadable("this zip file is damaged: copy or download it again") from None
+
+
+def _entries(archive: zipfile.ZipFile, main: str) -> Iterator[tuple[str, zipfile.ZipInfo]]:
+    """The relevant files by name. If a folder was zipped rather than its contents, they are in that folder."""
+    files = [(entry.filename.replace("\\", "/"), entry) for entry in archive.infolist() if not entry.is_dir()]
+    places = [name.rpartition("/")[0] for name, _ in files if _normalized(name.rpartition("/")[2]) == main]
+    place = min(places, key=len, default="")
+    for name, entry in files:
+        folder, _, own = name.rpartition("/")
+        if folder == place and _is_relevant(own):
+            yield _normalized(own), entry
+
+
+def _content(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes:
+    if entry.flag_bits & _ENCRYPTED:
+        raise Unreadable("this zip file has a password: zip it without one")
+    # The size in the archive's directory may be wrong, so the content itself is counted.
+    with archive.open(entry) as stream:
+        return stream.read(_READ_BYTES + 1)
+
+
+def _is_relevant(name: str) -> bool:
+    return (SUFFIX in name.lower() or name.endswith(scrambling.SUFFIX)) and not name.startswith(".")
+
+
+def _normalized(name: str) -> str:
+    """Convert a TOML file's name to lower case. Windows writes some names in capitals."""
+    return name.lower() if name.lower().endswith(SUFFIX) else name
+
+
+def _check_count(found: Mapping[str, object]) -> None:
+    scrambled = sum(name.endswith(scrambling.SUFFIX) for name in found)
+    for kind, count in (("TOML", len(found) - scrambled), ("scrambled", scrambled)):
+        if count > MAX_FILES:
+            raise Unreadable(f"has {count:,} {kind} files: at most {MAX_FILES} are allowed")
+
+
+def archive_of(files: Mapping[str, str | bytes]) -> bytes:
+    """A zip file with these contents, by name. Text is stored as UTF-8."""
+    buffer = BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_STORED) as archive:
+        for name in sorted(files):
+            entry = zipfile.ZipInfo(name, _TIMESTAMP)
+            # The default depends on the operating system.
+            entry.create_system = 3
+            entry.external_attr = 0o644 << 16
+            archive.writestr(entry, files[name])
+    return buffer.getvalue()

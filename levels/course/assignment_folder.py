@@ -1,0 +1,152 @@
+"""Compares the assignments that a roster needs with those that an earlier run left in the folder."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from copy import copy
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Literal
+
+from levels.course.assignment import SUFFIX, _mark, _stem, assigned_level, assignment_of, file_names
+from levels.course.identity import same_id
+from levels.course.pack import Assignment, Pack, digest_of, open_pack, read_assignment
+from levels.course.roster import Roster, Student
+from levels.course.variants import variant
+from levels.course.versions import versions
+from levels.format.io.errors import LevelErrors
+from levels.format.io.file_errors import file_error
+from levels.format.upgrade.formats import PackFormat
+from levels.format.wording import identity
+
+
+@dataclass(frozen=True, slots=True)
+class StudentFile:
+    """An assignment to write. If it replaces different levels, `cause` says why they differ."""
+
+    student: Student
+    path: Path
+    content: bytes
+    status: Literal["new", "unchanged", "changed"]
+    cause: str = ""
+
+
+def in_assigned_format(pack: Pack, folder: Path | None) -> Pack:
+    """The pack in the format of any assignments in `folder`, so that late students are graded like the rest."""
+    earlier = folder and earlier_assignment(pack, folder)
+    if not earlier:
+        return pack
+    if earlier.format < pack.format and not pack.upgraded:
+        fix = f"write format = {earlier.format} in pack.toml, or pass --replace if no student has it yet"
+        raise file_error(
+            earlier.file, f"has format {earlier.format}, but the pack has format {pack.format}: {fix}"
+        )
+    return pack.in_format(earlier.format)
+
+
+def earlier_assignment(pack: Pack, folder: Path) -> Pack | None:
+    """The first readable assignment of this pack in a folder."""
+    for path in sorted(folder.glob(f"*{SUFFIX}")):
+        with suppress(LevelErrors):
+            if read_assignment(path).pack == pack.id:
+                return open_pack(path)
+    return None
+
+
+def as_assigned(pack: Pack, folder: Path, key: bytes) -> Pack:
+    """The pack with the versions of its campaign levels that the folder's assignments were made from.
+
+    An update may change a campaign level while the homework is out. Late students then get what the others got.
+    """
+    found: Pack | None = None
+    for path in sorted(folder.glob(f"*{SUFFIX}")):
+        with suppress(LevelErrors):
+            about, best = read_assignment(path), found or pack
+            if about.pack != pack.id or (found and about.pack_digest != found.digest):
+                continue
+            # Versions that differ only in their texts share a digest and may share a student's variant.
+            levels = [assigned_level(best, id, key, about.student) for id in pack.ids]
+            if (about.pack_digest, about.digest) != (best.digest, digest_of(pack.id, levels)):
+                best = _with_versions_of(open_pack(path), best, pack, key)
+            if best.digest == about.pack_digest:
+                found = best
+    return found or pack
+
+
+def _with_versions_of(assignment: Pack, best: Pack, pack: Pack, key: bytes) -> Pack:
+    """`best`, with those versions of the pack's levels that give a student this assignment."""
+    given = {level.play_digest for level in assignment.levels}
+    earlier = copy(best)
+    earlier._loaded = dict(best._loaded)
+    for level in pack.levels:
+        for version in (best.level(level.id), *versions(level)):
+            theirs = version if level.id in pack.alike else variant(version, key, assignment.student)
+            if theirs.play_digest in given:
+                earlier._loaded[level.id] = (
+                    pack._for_play(version) if PackFormat(pack.format).marks_each_night else version
+                )
+                break
+    earlier.digest = digest_of(pack.id, earlier.levels)
+    return earlier
+
+
+class AssignmentFolder:
+    """Plans a run of `assign` without writing anything. `files` has one entry per student, in roster order."""
+
+    def __init__(self, folder: Path, pack: Pack, key: bytes, roster: Roster) -> None:
+        self._folder, self._pack, self._key, self._roster = folder, pack, key, roster
+        # By lower-case name, because Windows and macOS ignore case.
+        self._earlier: dict[str, tuple[Path, Assignment]] = {}
+        for path in sorted(folder.glob(f"*{SUFFIX}")):
+            with suppress(LevelErrors):
+                self._earlier[path.name.lower()] = path, read_assignment(path)
+        names = file_names(roster.by_id)
+        self.files = [self._file(student, names[student.id]) for student in roster.students]
+
+    def _file(self, student: Student, name: str) -> StudentFile:
+        """Students keep their file names, even if someone with a similar ID joins or leaves."""
+        content = assignment_of(self._pack, self._key, student.id, student.name)
+        unique = _stem(student.id) + _mark(student.id) + SUFFIX
+        for candidate in (name, unique, _stem(student.id) + SUFFIX):
+            if candidate.lower() in self._earlier:
+                path, earlier = self._earlier[candidate.lower()]
+                if same_id(earlier.student) == same_id(student.id):
+                    cause = self._difference(path, earlier)
+                    return StudentFile(student, path, content, "changed" if cause else "unchanged", cause)
+        path = self._folder / (unique if name.lower() in self._earlier else name)
+        if path.exists():
+            return StudentFile(student, path, content, "changed", "the old file is damaged")
+        return StudentFile(student, path, content, "new")
+
+    def _difference(self, path: Path, earlier: Assignment) -> str:
+        """Why a student would now get different levels; "" if only texts, points or dates may differ."""
+        pack = self._pack
+        levels = [assigned_level(pack, id, self._key, earlier.student) for id in pack.ids]
+        if earlier.digest == digest_of(pack.id, levels):
+            return ""
+        with suppress(LevelErrors):
+            theirs = {each.id: (identity(each), each.set_nights) for each in open_pack(path).levels}
+            if earlier.pack == pack.id and theirs == {e.id: (identity(e), e.set_nights) for e in levels}:
+                return ""
+        if earlier.pack_digest != pack.digest:
+            return "the pack has changed"
+        return "the key or a level's set of variants has changed"
+
+    def leftovers(self) -> Iterator[str]:
+        """Warnings about earlier assignments whose ID is not in the roster."""
+        enrolled = {same_id(id) for id in self._roster.by_id}
+        new = {file.student.id for file in self.files if file.status == "new"}
+        absent: dict[str, list[str]] = {}
+        for path, earlier in self._earlier.values():
+            if same_id(earlier.student) in enrolled:
+                continue
+            found = self._roster.candidates(earlier.student) or self._roster.candidates(earlier.name or "")
+            if renamed := [student.label for student in found if student.id in new]:
+                yield (
+                    f"changed ID: {' or '.join(renamed)} was “{earlier.student}”. Variants depend on the ID: "
+                    f"restore it in the roster's “id” column, or send the new file and delete {path}"
+                )
+            else:
+                absent.setdefault(self._difference(path, earlier), []).append(earlier.student)
+        for cause, ids in absent.items():
+            outdated = f" but out of date, because {cause}" if cause else ""
+            yield f"not in the roster: {', '.join(ids)}. Their files are kept{outdated}"

@@ -1,0 +1,1 @@
+"""Turns replayed attempts into marks, with the lecturer's decisions and late days."""

@@ -1,0 +1,405 @@
+"""Each student's final mark, after suspicions, decisions and late days. Every output is made from these."""
+
+import hashlib
+from collections.abc import Iterator, Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from itertools import groupby
+from typing import Final, NamedTuple
+
+from levels.course.grading.graded import Attempt
+from levels.course.grading.homework import Homework
+from levels.course.grading.marking.decisions import EVERYBODY, Decisions
+from levels.course.grading.marking.lateness import (
+    CLOCK,
+    FLAG,
+    LECTURER,
+    UNKNOWN,
+    UNREADABLE,
+    Lateness,
+    lateness,
+)
+from levels.course.grading.marking.marks import Mark, Marks, _Entry, _fingerprints, _Person
+from levels.course.grading.ownership.copies import Suspect, is_released
+from levels.course.grading.reports.cells import Cell
+from levels.course.numbers import out_of, points_text
+from levels.course.pack import round_points
+from levels.phrases import count
+
+FIELDS: Final = ("decision", "total", "maximum", "total_status", "late_days", "late_from", "penalty")
+"""What a result adds to each row of the CSV and JSON output."""
+
+_NOT_REPLAYED: Final = ("other-level", "unreadable")
+
+
+class Case(NamedTuple):
+    """A suspicion to review. Its code changes with the evidence, so an old decision never covers new work."""
+
+    code: str
+    row: Mark
+    attempt: Attempt | None
+
+    @property
+    def replayed(self) -> bool:
+        """Whether the points at stake are known."""
+        return self.attempt is None or self.attempt.verdict not in _NOT_REPLAYED
+
+    @property
+    def kind(self) -> str:
+        """The code for all cases like this one; "" if it has to be decided on its own."""
+        is_alone = self.row.verdict in ("ok", "unfinished", "disputed") and not self.row.same_as
+        return f"case-{self.row.suspicion}" if self.row.suspicion and is_alone else ""
+
+    def is_about_file(self, file: str) -> bool:
+        return self.attempt is None and self.row.verdict == "other-student" and self.row.file in ("", file)
+
+
+@dataclass(frozen=True)
+class Result:
+    """A student's rows, with the decisions applied, and the mark that follows from them.
+
+    Attributes:
+        late, times: how late the work that counts was, and each of the student's submissions.
+        work: the fingerprints of all the student's attempts.
+        omits_late_work: whether later work is left out, because the mark is at least as high without it.
+        cleared: the codes of the cases that there would be without `--earlier`.
+    """
+
+    rows: Sequence[Mark]
+    maximum: float
+    decisions: Decisions = field(default_factory=Decisions)
+    cases: Sequence[Case] = ()
+    late: Lateness = field(default_factory=Lateness)
+    per_day: float = 0
+    due: datetime | None = None
+    times: Sequence[Lateness] = ()
+    work: frozenset[str] = frozenset()
+    omits_late_work: bool = False
+    cleared: frozenset[str] = frozenset()
+
+    @property
+    def student(self) -> str:
+        return self.rows[0].student
+
+    @property
+    def label(self) -> str:
+        name = self.rows[0].name
+        return f"{name} ({self.student})" if name else self.student or max(row.file for row in self.rows)
+
+    @property
+    def status(self) -> str:
+        if any(row.decision == "undecided" for row in self.rows):
+            return "withheld"
+        if self.decisions.mark is not None:
+            return "overridden"
+        if self.is_pending or (self.per_day and self.has_unreadable_time):
+            return "withheld"
+        return "graded" if any(row.plays for row in self.rows) else "none"
+
+    @property
+    def has_unreadable_time(self) -> bool:
+        return any(each.source == UNREADABLE for each in (self.late, *self.times))
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether the mark waits only for work that is not graded yet."""
+        if self.decisions.mark is not None or any(row.decision == "undecided" for row in self.rows):
+            return False
+        return any(row.verdict == "pending" and row.decision != "confirmed" for row in self.rows)
+
+    @property
+    def dropped_cases(self) -> list[str]:
+        """The confirmed or open cases of a student who now gets a mark with no suspicion at all."""
+        if self.cases or self.status != "graded":
+            return []
+        listed = ((code, word) for code, word in self.decisions.cases.items() if word != "accepted")
+        return [code for code, word in listed if word == "confirmed" or code not in self.cleared]
+
+    @property
+    def late_days(self) -> int:
+        """The number of days late, rounded up, after any extension."""
+        return self.late.days(self.decisions.extension, self.due)
+
+    @property
+    def earned(self) -> float:
+        return sum(row.points for row in self.rows)
+
+    @property
+    def penalty(self) -> float:
+        return round_points(min(self.earned, self.late_days * self.per_day)) if self.status == "graded" else 0
+
+    @property
+    def total(self) -> float | None:
+        """The mark for the gradebook; None if there is none to write."""
+        if self.status in ("withheld", "none"):
+            return None
+        return round_points(self.earned - self.penalty if self.decisions.mark is None else self.decisions.mark)
+
+    @property
+    def text(self) -> str:
+        """The total in words. Students read this too."""
+        if self.is_pending:
+            return "not graded yet"
+        if self.total is None:
+            return "withheld until the lecturer has reviewed it" if self.status == "withheld" else "no mark"
+        parts = [out_of(self.total, self.maximum)]
+        if self.status == "overridden":
+            parts.append("set by the lecturer")
+        elif self.decisions.extension:
+            parts.append(f"with a {self.decisions.extension / timedelta(days=1):.3g}-day extension")
+        if self.penalty:
+            days = count(self.late_days, "late day")
+            parts.append(f"{points_text(self.penalty)} deducted for {days}, according to {self.late.source}")
+        if self.omits_late_work:
+            parts.append("later work does not count, because it would not raise the mark after its penalty")
+        return "; ".join(parts)
+
+    def cells(self, row: Mark) -> tuple[Cell, ...]:
+        """The values of `FIELDS` for one of the rows."""
+        return (
+            row.decision,
+            self.total,
+            self.maximum,
+            self.status,
+            self.late_days,
+            self.late.source,
+            self.penalty,
+        )
+
+
+def _maximum(homework: Homework, rows: Sequence[Mark]) -> float:
+    """What the homework is worth; without a pack, what the submitted levels are worth, except rehearsals."""
+    levels = [level for row in rows if (level := homework.level(row.level))]
+    exams = [level for level in levels if level.exam]
+    others = {row.level for row in rows if row.suspicion and row.decision != "accepted"} if exams[1:] else set()
+    worth = sum(homework.max_points_of(each.id) for each in levels if not (each.exam and each.id in others))
+    return round_points(homework.max_points or worth)
+
+
+def results_of(
+    marks: Marks, decisions: Mapping[str, Decisions], statuses: Mapping[str, str], per_day: float
+) -> Iterator[Result]:
+    """A result for each student, and for each file without one. `statuses` come from Moodle's worksheet."""
+    people = list(marks._people.values())
+    for_all = decisions.get(EVERYBODY, Decisions()).cases
+    own = (decisions.get(each.id) if each.id else None for each in people)
+    first = [
+        _result(marks, person, replace(decided or Decisions(), for_all=for_all), statuses, per_day)
+        for person, decided in zip(people, own, strict=True)
+    ]
+    copies = _copies(first)
+    for person, result in zip(people, first, strict=True):
+        codes = {case.code for case in result.cases if case.row.same_as}
+        if released := {code for code in codes if is_released(result.student, code, copies[code])}:
+            yield _result(marks, person, replace(result.decisions, _released=released), statuses, per_day)
+        else:
+            yield result
+    for rows in marks._unowned_rows():
+        yield Result(rows, _maximum(marks.homework, rows), Decisions(for_all=for_all))
+
+
+def _copies(results: Sequence[Result]) -> dict[str, dict[str, Suspect]]:
+    """The students in each case of copying, by its code."""
+    found: dict[str, dict[str, Suspect]] = {}
+    for result in results:
+        for code in {case.code for case in result.cases if case.row.same_as}:
+            rows = [case.row for case in result.cases if case.code == code]
+            found.setdefault(code, {})[result.student] = Suspect(rows, result.decisions)
+    return found
+
+
+def _result(
+    marks: Marks, person: _Person, own: Decisions, statuses: Mapping[str, str], per_day: float
+) -> Result:
+    status = statuses.get(person.id, "")
+    result = _Submissions(marks, person, own, status, per_day).best()
+    if per_day and result.total is not None and any(e.partner for e in marks._choose(person.entries).values()):
+        # A late attack or fix may cost more than it adds.
+        uncombined = copy(marks)
+        uncombined._combines = False
+        other = _Submissions(uncombined, person, own, status, per_day).best()
+        return max(result, other, key=lambda each: each.total or 0)
+    return result
+
+
+class _Submissions:
+    """One student's submissions. Each is graded together with the earlier ones, and the best mark counts."""
+
+    def __init__(self, marks: Marks, person: _Person, own: Decisions, status: str, per_day: float) -> None:
+        self._marks, self._person, self._own, self._per_day = marks, person, own, per_day
+        files = {number: list(group) for number, group in groupby(person.entries, lambda each: each.number)}
+        times = {number: self._lateness(entries, status) for number, entries in files.items()}
+        self._entries = sorted(person.oldest_first(), key=lambda each: times[each.number].delay)
+        self._times = times | self._decided_times(files, times)
+        self._file_cases = [
+            case for case in _cases(list(marks._rows_of(person, self._entries))) if case.attempt is None
+        ]
+
+    def _lateness(self, file: Sequence[_Entry], status: str) -> Lateness:
+        marks = self._marks
+        chosen = marks._choose(sorted(file, key=lambda each: each.attempt.began)).values()
+        rows = [
+            marks._row(self._person, "", each, 1) for main in chosen for each in (main, main.partner) if each
+        ]
+        counted = [row for row in rows if row.points] or rows
+        return max(lateness(row, status, file[0].graded.submitted, marks.homework.due) for row in counted)
+
+    def _decided_times(
+        self, files: Mapping[int, Sequence[_Entry]], times: Mapping[int, Lateness]
+    ) -> dict[int, Lateness]:
+        """Apply `late` to the work it was made for, except submissions that the platform dates earlier."""
+        if self._own.late is None:
+            return {}
+        decided, known = Lateness(timedelta(days=self._own.late), LECTURER), self._own.work.get("late")
+        covered = {key: times[key] for key in files if known is None or _fingerprints(files[key]) <= known}
+        limit = min(decided.delay, max(covered.values(), default=decided).delay)
+        return {
+            number: decided
+            for number, time in covered.items()
+            if time.delay >= limit or time.source in (CLOCK, FLAG, UNKNOWN, UNREADABLE)
+        }
+
+    def best(self) -> Result:
+        """The highest mark, unless a case that may affect it is undecided."""
+        options = list(self._options())
+        everything = options[0]
+        best = max(options, key=lambda each: (each.status == "withheld", each.total or 0, -each.late_days))
+        omitted = best.earned < everything.earned
+        submitted = {row.level: row for row in everything.rows if row.plays}
+        rows = [
+            _not_counted(submitted[row.level]) if row.level in submitted and not row.plays else row
+            for row in best.rows
+        ]
+        if (self._own.extension or self._own.late is not None) and not best.late_days:
+            rows = [replace(row, late="") if row.points or not omitted else row for row in rows]
+        return replace(
+            best,
+            rows=rows,
+            cases=list({(case.code, case.row.level): case for each in options for case in each.cases}.values()),
+            times=list(self._times.values()),
+            work=_fingerprints(self._entries),
+            omits_late_work=omitted,
+            cleared=frozenset(
+                _case_code(level, attempt.overruled, attempt.fingerprint)
+                for attempt, *_ in self._entries
+                if attempt.overruled
+                for level in (attempt.level, "")
+            ),
+        )
+
+    def _options(self) -> Iterator[Result]:
+        """Candidate results: all submissions, then those up to each late day, also without confirmed cases."""
+        marks, own = self._marks, self._own
+        yield self._result(self._entries)
+        if marks._last or own.mark is not None:
+            return
+        # A later attempt at an exam never takes the first one's place.
+        first = marks._choose(self._entries)
+        entries = [
+            each
+            for each in self._entries
+            if each.attempt.right is None or each.attempt.began == first[each.attempt.level].attempt.began
+        ]
+        days = {key: time.days(own.extension, marks.homework.due) for key, time in self._times.items()}
+        for limit in sorted(set(days.values()), reverse=True)[: None if self._per_day else 1]:
+            pool = [each for each in entries if days[each.number] <= limit]
+            while pool:
+                yield (result := self._result(pool))
+                confirmed = [case for case in result.cases if own.ruling(case.code, case.kind) == "confirmed"]
+                kept = [each for each in pool if not any(_disqualifies(case, each) for case in confirmed)]
+                pool = kept if len(kept) < len(pool) else []
+
+    def _joined(self, case: Case) -> Case:
+        """Gives a shared attempt the code of the whole copy, unless the decisions file lists it on its own."""
+        if case.attempt is None or not case.row.same_as or case.code in self._own.cases:
+            return case
+        return case._replace(code=_case_code("copy", *self._marks._copy_evidence(case.attempt)))
+
+    def _result(self, entries: Sequence[_Entry]) -> Result:
+        homework, own = self._marks.homework, self._own
+        evidence = list(self._marks._rows_of(self._person, entries))
+        cases = [
+            *self._file_cases,
+            *(self._joined(case) for case in _cases(evidence) if case.attempt is not None),
+        ]
+        rulings = {case.row: own.ruling(case.code, case.kind) for case in cases}
+        rows = [
+            replace(_apply_decisions(row, cases, own, homework), decision=rulings.get(row, ""))
+            for row, _ in evidence
+        ]
+        # Files from different folders may have the same name. The earliest comes first in `entries`.
+        times = {
+            (graded.file, attempt.level, attempt.began, attempt.moves): self._times[number]
+            for attempt, graded, number, *_ in reversed(entries)
+        }
+        counted = [row for row in rows if row.points] or [row for row in rows if row.plays]
+        late = max((times[row.file, row.level, row.began, row.moves] for row in counted), default=Lateness())
+        partners = (each.partner for each in self._marks._choose(entries).values())
+        late = max([late, *(self._times[each.number] for each in partners if each)])
+        return Result(rows, _maximum(homework, rows), own, cases, late, self._per_day, homework.due)
+
+
+def _disqualifies(case: Case, entry: _Entry) -> bool:
+    """Whether confirming a case takes away points, which the student's next best attempt may earn instead."""
+    same = case.attempt is not None and case.attempt.fingerprint == entry.attempt.fingerprint
+    return entry.attempt.counts and (same or case.is_about_file(entry.graded.file))
+
+
+def _not_counted(row: Mark) -> Mark:
+    return replace(row, points=0, reason=f"{row.reason}; too late to raise the mark") if row.points else row
+
+
+def _cases(evidence: Sequence[tuple[Mark, Attempt | None]]) -> Iterator[Case]:
+    everything = sorted(attempt.fingerprint for _, attempt in evidence if attempt)
+    lost_level = any(row.level and row.verdict == "unreadable" for row, _ in evidence)
+    for row, attempt in evidence if everything else ():
+        if attempt is not None:
+            suspect = row.verdict not in ("ok", "unfinished", "pending") or bool(row.same_as or row.suspicion)
+            facts = [attempt.fingerprint, *row.same_as]
+        else:
+            # A stray file matters only if it may hold a level that is otherwise missing.
+            damaged = row.verdict == "unreadable" and lost_level and not row.level
+            suspect, facts = row.verdict == "other-student" or damaged, [row.reason, *everything]
+        if suspect and row.student:
+            yield Case(_case_code(row.level, row.verdict, *facts), row, attempt)
+
+
+def _case_code(*evidence: str) -> str:
+    return "case-" + hashlib.sha256("\n".join(evidence).encode()).hexdigest()[:10]
+
+
+def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, homework: Homework) -> Mark:
+    """A row with the points of accepted attempts, and without those of confirmed suspicions."""
+    for case in cases:
+        if decisions.ruling(case.code, case.kind) == "confirmed" and (
+            case.row == row or case.is_about_file(row.file)
+        ):
+            return replace(row, points=0)
+    for case in cases:
+        code, about, attempt = case
+        if (
+            decisions.ruling(code, case.kind) == "accepted"
+            and attempt is not None
+            and attempt.level == row.level
+        ):
+            points = homework.points_of(attempt)
+            if points > row.points:
+                row = replace(
+                    row,
+                    points=points,
+                    reason=_reason_if_accepted(row, about),
+                    file=about.file,
+                    nights=tuple(each.text for each in homework.nights_of(replace(attempt, counts=True))),
+                    **{
+                        name: getattr(attempt, name)
+                        for name in ("solved", "stars", "moves", "began", "seconds", "help")
+                    },
+                )
+    return row
+
+
+def _reason_if_accepted(row: Mark, case: Mark) -> str:
+    if case.verdict == "disputed":
+        return f"the lecturer accepted the result that the game recorded; for today's judge, {row.reason}"
+    return row.reason if case.level else "another attempt was accepted by the lecturer"

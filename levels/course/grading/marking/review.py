@@ -1,0 +1,94 @@
+"""Compares a run's suspicions with the decisions file, and adds the new ones to it."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from levels.course.grading.marking.decisions import KINDS, work_code
+from levels.course.grading.marking.decisions_file import DecisionsFile
+from levels.course.grading.marking.lateness import LECTURER
+from levels.course.grading.marking.results import Case, Result
+from levels.format.io.sanitize import clean
+from levels.phrases import count, join_names
+
+
+def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str = "") -> list[str]:
+    """Append the cases that the file lacks and the ID of its `homework`, and return notes for the lecturer.
+
+    Raises:
+        LevelErrors: a decision cannot be applied, or the file cannot be written.
+    """
+    notes, added, errors = [], [], {}
+    for result in results:
+        own, cases = result.decisions, {case.code: case for case in result.cases}
+        for word, message in _outdated(result):
+            # An old `late` is still right for the old submissions, if this run has any.
+            if word == "late" and any(each.source == LECTURER for each in result.times):
+                notes.append(f"{clean(file.path)}:{own.lines[word]}: {message}")
+            else:
+                errors[own.lines[word]] = message
+        for code, case in cases.items():
+            row = case.row
+            if code not in own.cases:
+                added.append(
+                    {
+                        "student": row.student,
+                        # An empty cell would let the earlier mark settle this case unseen.
+                        "decision": "" if own.mark is None else "undecided",
+                        "name": row.name,
+                        "problem": _problem([each for each in result.cases if each.code == code]),
+                        "case": code,
+                    }
+                )
+            elif own.cases[code] == "accepted" and not case.replayed and own.mark is None:
+                errors[own.lines[code]] = (
+                    "this attempt cannot be replayed, so its points are unknown: write “mark” and the total"
+                )
+        notes += [
+            f"{clean(file.path)}:{own.lines[code]}: “{word}” was not used: that case no longer occurs"
+            for code, word in own.cases.items()
+            if word in ("accepted", "confirmed") and code not in cases
+        ]
+        notes += [
+            f"{clean(file.path)}:{own.lines[code]}: {result.student} gets a mark despite this case. "
+            "Grade all submissions together, or delete the row if it is resolved"
+            for code in result.dropped_cases
+        ]
+    kinds = Counter(kind for each in results for kind in {case.kind for case in each.cases})
+    rows_for_all = [
+        {"student": "all", "problem": f"{whom}, unless their own row is decided", "case": kind}
+        for kind, whom in KINDS.items()
+        if kinds[kind] > 1 and kind not in results[0].decisions.for_all
+    ]
+    unlabelled = homework if not file.homeworks() else ""
+    listed = {code: each.decisions.lines[code] for each in results for code in each.decisions.cases}
+    if unlabelled and listed and not any(case.code in listed for each in results for case in each.cases):
+        errors[min(listed.values())] = (
+            f"none of these cases occurs: if the file is for this homework, add “# homework: {homework}”"
+        )
+    if errors:
+        raise file.error(errors)
+    file.append([*added, *rows_for_all], unlabelled)
+    if file.is_new:
+        notes.append(f"{clean(file.path)}: created, so no earlier decisions were applied")
+    return [*notes, f"{clean(file.path)}: added {count(len(added), 'case')}"] if added else notes
+
+
+def _problem(parts: Sequence[Case]) -> str:
+    """Describes a case, which has a part for each level of a copied file."""
+    row = parts[0].row
+    if len(parts) == 1:
+        return ": ".join(filter(None, (row.level or row.file, row.reason)))
+    edited = [each.row.level for each in parts if each.row.verdict == "edited"]
+    text = f"{count(len(parts), 'level')}: same file as {join_names(row.same_as)}"
+    return f"{text}; edited: {join_names(edited)}" if edited else text
+
+
+def _outdated(result: Result) -> Iterator[tuple[str, str]]:
+    """Each decision that was made before some of the student's work, with a message."""
+    for word, known in result.decisions.work.items():
+        if not result.work <= known and (word == "mark" or result.decisions.mark is None):
+            message = (
+                f"this “{word}” does not cover the work that {result.student} has submitted since. "
+                f"Change or delete it, or write {work_code(result.work)} in its comment to cover that too"
+            )
+            yield word, message

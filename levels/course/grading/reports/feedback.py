@@ -1,0 +1,138 @@
+"""A feedback file for each student. It names nobody else, and leaves out the lecturer's comments."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+from levels.course.grading.graded import Attempt, Graded
+from levels.course.grading.homework import Homework
+from levels.course.grading.marking.marks import Mark
+from levels.course.grading.marking.results import Result
+from levels.course.grading.ownership.submissions import NOT_EXPORTED
+from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.replaying.grader import UNCHECKED
+from levels.course.grading.replaying.last_try import LastTry
+from levels.course.grading.reports.feedback_folder import update_folder
+from levels.course.identity import same_id
+from levels.course.moodle_zip import feedback_zip, participant_number
+from levels.course.numbers import out_of
+from levels.course.roster import Student
+from levels.format.io.sanitize import clean
+from levels.format.level import Level
+from levels.phrases import count, join_names
+from levels.store.outputs import Outputs
+
+_DECISIONS: Final = {
+    "accepted": "accepted by the lecturer",
+    "confirmed": "not accepted by the lecturer",
+    "mark": "reviewed by the lecturer",
+}
+
+
+def write_feedback(
+    outputs: Outputs,
+    folder: str,
+    homework: Homework,
+    results: Sequence[Result],
+    worksheet: Mapping[str, Student],
+    places: Mapping[str, str] | None = None,
+    tries: Mapping[str, str] | None = None,
+) -> list[str]:
+    """Write the files, and a zip for the students in Moodle's `worksheet`. Returns notes for the lecturer.
+
+    `places` has the end of each student's text, which depends on the rest of the class. Before it come
+    their `tries`, from `last_tries`.
+    """
+    texts = {
+        each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student
+    }
+    absent = [
+        each.student
+        for each in results
+        if each.total is None and all(row.verdict == "missing" for row in each.rows)
+    ]
+    endings = {id: (tries or {}).get(id, "") + (places or {}).get(id, "") for id in texts}
+    own, texts = texts, {id: text + endings[id].encode() for id, text in texts.items()}
+    kept = update_folder(Path(folder), texts, absent, own)
+    texts |= kept
+    notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
+    if kept:
+        notes.append(
+            f"Feedback kept, because you edited it or this run has no submission: {_first_few(list(kept))}"
+        )
+    archive, claims = Path(folder, "moodle-feedback.zip"), Counter(worksheet.values())
+    rows = {id: row for id, row in worksheet.items() if claims[row] == 1 and participant_number(row)}
+    if rows:
+        outputs.write(archive, feedback_zip((row, "feedback.txt", texts[id]) for id, row in rows.items()))
+        notes.append(
+            f"{clean(str(archive))}: upload the marks first, or Moodle will skip them. "
+            "Then choose “Upload multiple feedback files in a zip”"
+        )
+        if left_out := [id for id in texts if id not in rows]:
+            notes.append(f"Not in that zip, because no row of the worksheet is theirs: {join_names(left_out)}")
+    elif archive.exists():
+        outputs.protect(archive, keep=True)
+        archive.unlink()
+        notes.append(
+            f"{clean(str(archive))} was out of date. For a new one, pass Moodle's worksheet with --gradebook"
+        )
+    return notes
+
+
+def last_tries(
+    homework: Homework,
+    results: Sequence[Result],
+    files: Iterable[Graded],
+    steps_of: Callable[[Level, LastTry], Sequence[str]],
+) -> dict[str, str]:
+    """By ID, why the student's last try failed in each level that lacks points.
+
+    `steps_of` describes a run on cards.
+    """
+    attempts: dict[str, list[Attempt]] = {}
+    for file in files:
+        for id in (file.student, *file.teammates):
+            attempts.setdefault(same_id(id), []).extend(file.attempts)
+    texts = {}
+    for result in results:
+        tries, lines = latest_tries(attempts.get(same_id(result.student), ())), list[str]()
+        for row in result.rows if result.status != "withheld" else ():
+            level, found = homework.level(row.level) if row.level else None, tries.get(row.level)
+            if level and found and not row.decision and row.points < homework.max_points_of(row.level):
+                lines += ["", level.title, *found.lines(steps_of(level, found))]
+        texts[result.student] = "".join(f"{line}\n" for line in lines)
+    return texts
+
+
+def latest_tries(attempts: Iterable[Attempt]) -> dict[str, LastTry]:
+    """By level, the failure that ends the student's latest attempt."""
+    own = (each for each in attempts if each.counts)
+    by_time = sorted(own, key=lambda each: (each.began, each.moves, each.last_try is not None))
+    latest = {each.level: each.last_try for each in by_time}
+    return {level: found for level, found in latest.items() if found}
+
+
+def _lines(homework: Homework, result: Result) -> Iterator[str]:
+    yield from (homework.title, result.label, "", f"Total: {result.text}")
+    if result.status == "withheld" and not result.is_pending:
+        return
+    yield ""
+    for row in result.rows:
+        if row.verdict == "pending":
+            yield f"{homework.title_of(row.level) if row.level else 'Part of your submission'}: not graded yet"
+        elif row.level:
+            points = out_of(row.points, homework.max_points_of(row.level))
+            yield f"{homework.title_of(row.level)}: {points} ({_explanation(row)})"
+            yield from (f"    {night}" for night in row.nights if row.points)
+        elif row.decision:
+            yield f"Part of your submission was {_DECISIONS[row.decision]}."
+        elif row.reason == NOT_EXPORTED:
+            yield f"One of your files could not be graded, because {row.reason}."
+        elif row.verdict != "missing":
+            yield "One of your files could not be graded. Submit the file that the game exports."
+
+
+def _explanation(row: Mark) -> str:
+    # Only the reason for a suspicion can name another student.
+    return _DECISIONS[row.decision] if row.decision else row.reason.replace(f"; {UNCHECKED}", "")

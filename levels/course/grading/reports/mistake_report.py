@@ -1,0 +1,139 @@
+"""The class's mistakes in words: a part of the HTML report, and a few lines for the terminal."""
+
+from collections.abc import Callable, Iterator, Sequence
+from html import escape
+from typing import Final, NamedTuple
+
+from levels.course.grading.graded import Graded
+from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.reports.misconceptions import Mistake, NightMistakes, most_common
+from levels.course.grading.reports.pictures import PICTURE_STYLE, Picture, picture_html
+from levels.format.io.sanitize import clean
+from levels.phrases import count
+
+EXAMPLES: Final = 8
+"""The most mistakes of one night that are shown with their orders."""
+_IN_TERMINAL: Final = 3
+_MAX_LINE: Final = 400
+
+_ABOUT_ORDERS: Final = (
+    "Failed orders, grouped by the cause of the run that breaks them. Percentages are of the students"
+    " who ran orders in that night, and a team counts as one student. A student never got past a mistake"
+    " if it was their last one in a night that they did not win."
+)
+_ABOUT_PROTOCOLS: Final = (
+    "Failed protocols, grouped by the goal that they break in the mildest weather, and by a fact of that"
+    " run. A title has the names and values of one typical run. Percentages are"
+    " of the students who ran a protocol in that level, and a team counts as one student. A student never got"
+    " past a mistake if it was their last one, and none of their protocols won."
+)
+
+MISTAKE_STYLE: Final = (
+    """
+.mistake { border-top: 1px solid var(--line); padding: .6rem 0; overflow-wrap: anywhere }
+.mistake p { margin: .2rem 0 }
+.mistake .bar { height: .5rem; max-width: 24rem; margin: .3rem 0 }
+.mistake .last { background: var(--bad) }
+.example { display: flex; flex-wrap: wrap; gap: 0 1rem }
+.example pre { flex: 1 1 22rem; min-width: 0; margin: .5rem 0; padding: .6rem; background: #8882 }
+.example pre { font-size: .85rem; white-space: pre-wrap }
+summary { cursor: pointer }
+"""
+    + PICTURE_STYLE
+)
+
+
+class ExampleText(NamedTuple):
+    """Typical `orders` and their `run`, line by line, and what goes wrong in it."""
+
+    orders: Sequence[str]
+    run: Sequence[str]
+    conclusion: str
+    picture: Picture = ()
+
+
+Describe = Callable[[NightMistakes, Mistake], ExampleText | None]
+
+
+def place_of(night: NightMistakes) -> str:
+    return night.level.title + (f", night {night.night}: {night.title}" if night.night else "")
+
+
+def percent(part: int, whole: int) -> str:
+    """Never rounds to 0% or 100% unless that is exact."""
+    return f"{min(max(round(100 * part / whole), min(part, 1)), 100 - (part < whole))}%"
+
+
+def shares(night: NightMistakes, mistake: Mistake) -> str:
+    total, stuck = night.students, mistake.stuck
+    made = f"{mistake.students} of {count(total, 'student')} ({percent(mistake.students, total)})"
+    rest = f"{stuck} ({percent(stuck, total)}) never got past it" if stuck else "nobody is stuck on it"
+    return f"{made} made this mistake; {rest}."
+
+
+def present_command(report: str) -> str:
+    name = clean(f"./{report}" if report.startswith("-") else report)
+    is_plain = all(each.isalnum() or each in "._-/:" for each in name)
+    return f"strategikon present {name}" if is_plain else f'strategikon present "{name}"'
+
+
+def mistakes_summary(nights: Sequence[NightMistakes], report: str) -> Iterator[str]:
+    for night, each in (common := most_common(nights, _IN_TERMINAL)):
+        yield f"{place_of(night)}\n  {clean(each.title, _MAX_LINE).rstrip('.')}.\n  {shares(night, each)}"
+    yield from (f"{place_of(night)}\n  {_undecided(night)}" for night in nights if night.undecided)
+    if common:
+        yield f"To show the most common mistakes in a lecture: {present_command(report)}"
+
+
+def analysis_errors_note(files: Sequence[Graded]) -> str:
+    """Names the submissions that the report may describe only in part; "" if there are none."""
+    attempts = ((graded.file, each.analysis_error) for graded in files for each in graded.attempts)
+    names = _first_few(sorted({f"{file} ({error})" for file, error in attempts if error}))
+    return names and f"The report may be incomplete: its analysis failed on {names}. No mark is affected"
+
+
+def _undecided(night: NightMistakes) -> str:
+    students = _first_few(night.undecided)
+    if night.level.is_page:
+        return f"Some protocols by {students} are only tested. They do not win, as this homework needs a proof."
+    return f"The search gave up on some orders by {students}. That does not count as a win."
+
+
+def mistakes_html(nights: Sequence[NightMistakes], describe: Describe, report: str) -> Iterator[str]:
+    if not nights:
+        return
+    yield "<section><h2>Mistakes</h2>"
+    if not all(night.level.is_page for night in nights):
+        yield f"<p>{_ABOUT_ORDERS}</p>"
+    if any(night.level.is_page for night in nights):
+        yield f"<p>{_ABOUT_PROTOCOLS}</p>"
+    if any(night.mistakes for night in nights):
+        command = _text(present_command(report))
+        yield f"<p>To show the most common in a lecture, without names: <code>{command}</code></p>"
+    for night in nights:
+        yield f"<h3>{_text(place_of(night))}</h3>"
+        for at, mistake in enumerate(night.mistakes):
+            yield from _mistake(night, mistake, describe(night, mistake) if at < EXAMPLES else None, at == 0)
+        if night.undecided:
+            yield f"<p>{_text(_undecided(night))}</p>"
+    yield "</section>"
+
+
+def _mistake(night: NightMistakes, each: Mistake, example: ExampleText | None, is_open: bool) -> Iterator[str]:
+    parts = {"last": each.stuck, "stuck": each.students - each.stuck, "missing": night.students - each.students}
+    bar = "".join(f'<div class="{name}" style="flex:{part}"></div>' for name, part in parts.items() if part)
+    yield f'<div class="mistake"><p><strong>{_text(each.title)}</strong></p>'
+    yield f'<div class="bar">{bar}</div><p>{shares(night, each)}</p>'
+    if example:
+        orders, run = ("\n".join(map(_text, lines)) for lines in (example.orders, example.run))
+        yield f"<p>For example: {escape(clean(example.conclusion))}</p>"
+        if example.picture:
+            yield picture_html(example.picture)
+        summary = "A typical protocol, and its run" if night.level.is_page else "Typical orders, and their run"
+        yield f"<details{' open' if is_open else ''}><summary>{summary}</summary>"
+        yield f'<div class="example"><pre>{orders}</pre><pre>{run}</pre></div></details>'
+    yield "</div>"
+
+
+def _text(text: str) -> str:
+    return escape(clean(text, _MAX_LINE))

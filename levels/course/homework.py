@@ -1,0 +1,64 @@
+"""Opens what a student was given to play: a pack, an assignment, or a single level file."""
+
+import os
+from dataclasses import replace
+
+from levels.course.pack import HOMEWORK, Pack, PackTables, is_pack, open_pack
+from levels.course.versions import versions
+from levels.format.io.sanitize import clean
+from levels.format.io.toml_source import read_source
+from levels.format.load import level_in
+from levels.format.play_id import fits
+from levels.format.wording import identity
+from levels.store.home import Home
+from levels.store.marks import SELECTED
+
+
+def open_homework(path: str | os.PathLike[str]) -> Pack:
+    """Load a pack, assignment or level file (which becomes a one-level pack), or raise `LevelErrors`."""
+    if is_pack(path):
+        return open_pack(path)
+    source = read_source(path)
+    level = level_in(source)
+    name = f"{level.id}.toml"
+    tables = PackTables.model_validate({"format": 1, "id": level.id, "title": level.title})
+    pack = Pack(os.fspath(path), tables, {name: level}, {name: source.text})
+    pack.single = True
+    pack = pack.in_format(1)  # A level file has a different rule on proofs.
+    # Show the file name in place of a chapter title.
+    (chapter,) = pack.chapters
+    pack.chapters = (replace(chapter, number=0, title=clean(os.path.basename(path), 60)),)
+    return pack
+
+
+def select_homework(home: Home, homework: Pack) -> None:
+    """Restrict a home to this homework's games, and save new ones under it.
+
+    For a level file, the games that an earlier release saved outside any pack count too.
+    """
+    home.pack, SELECTED[home] = homework.id, homework
+    if homework.single:
+        home.digests = frozenset(
+            digest for each in homework.levels for digest in (each.play_digest, each.digest)
+        )
+    else:
+        home.levels = frozenset(each.play_digest for level in homework.levels for each in versions(level))
+        home.nights = {level.id: level.set_nights for level in homework.levels}
+        known = {level.id: identity(level) for level in homework.levels}
+        home.is_reworded = lambda game: game.level in known and fits(known[game.level], game.digest, game.play)
+    if homework.student:
+        home.student = homework.student
+
+
+def remember_homework(home: Home, path: str | os.PathLike[str]) -> None:
+    """Remember the homework that was opened last, so that the student can export it without naming it.
+
+    Call this before `select_homework`, because an assignment may belong to a different student.
+    """
+    home.save_settings({**home.settings, home.personal(HOMEWORK): os.path.abspath(path)})
+
+
+def last_opened(home: Home) -> str:
+    """The path of the homework that the student opened last; "" if there is none."""
+    path = home.settings.get(home.personal(HOMEWORK))
+    return path if isinstance(path, str) else ""

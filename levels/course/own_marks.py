@@ -1,0 +1,42 @@
+"""The marks that a student's saved games would get from `grade`, for the screens."""
+
+from pathlib import Path
+from typing import Final
+from weakref import WeakKeyDictionary
+
+from levels.course.export import Attempt, _attempt, _files, _mark, _told
+from levels.course.pack import Pack
+from levels.store.home import Home
+from levels.store.marks import SELECTED, OwnMark, with_marks
+from levels.store.progress import Progress
+
+_REPLAYS: Final = WeakKeyDictionary[Pack, dict[Path, tuple[object, Attempt | None]]]()
+"""Each saved game's result, with the stamp that its file had."""
+
+
+def own_mark(home: Home, id: str) -> OwnMark | None:
+    """The mark for a level of the selected homework; None without homework or a saved attempt.
+
+    It replays the games that have changed, and raises `Stopped` if the job's limits cancel that.
+    """
+    pack = SELECTED.get(home)
+    if not isinstance(pack, Pack) or id not in pack.ids:
+        return None
+    level, plays, cache = pack.level(id), home.plays(), _REPLAYS.setdefault(pack, {})
+    files = _files(level, plays)
+    for file in files:
+        if file not in cache or cache[file][0] != plays[file].stamp:
+            cache[file] = plays[file].stamp, _attempt(file, level, home)
+    if not (attempts := [each for file in files if (each := cache[file][1])]):
+        return None
+    mark, sources = _mark(pack, attempts)
+    return OwnMark(
+        mark.attempt.solved, mark.attempt.stars, mark.points, _told(pack, mark, sources), pack.max_points_of(id)
+    )
+
+
+def marked_progress(home: Home) -> Progress:
+    """The progress in the selected homework, with its marks."""
+    progress = home.progress()
+    marks = {id: mark for id in sorted(progress.played) if (mark := own_mark(home, id))}
+    return with_marks(progress, marks)

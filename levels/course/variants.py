@@ -1,0 +1,128 @@
+"""Variants of a level: each student plays the same level, with equivalent generals exchanged.
+
+In an exam, each gets different questions of the same kinds.
+
+A level has few variants, so that each can be proved and cached. A student's variant is derived from the
+lecturer's secret key, so nobody else can predict it, and grading can recompute it.
+"""
+
+import hashlib
+import hmac
+import json
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from itertools import islice, permutations, product
+from math import factorial, prod
+from typing import Any, Final
+
+from levels.course.exam_variants import exam_variants
+from levels.course.exchange import Exchange
+from levels.course.identity import same_id
+from levels.course.seat_tables import NotExchangeable
+from levels.format.io.toml_source import source_of
+from levels.format.io.toml_text import toml_text
+from levels.format.level import Level
+from levels.format.load import level_in
+
+VERSION: Final = 1
+"""The version of the rules in this module and in `exchange`. Assignments name it, and old ones stay valid."""
+
+MAX_VARIANTS: Final = 24
+_MAX_PERMUTATIONS: Final = 240
+"""The maximum number of permutations to try. Many of them give the same game."""
+
+_GAMEPLAY_TABLES: Final = ("scenario", "cast", "player", "task")
+"""The tables in which variants have to differ. A different question alone is not enough."""
+
+
+def variant(level: Level, key: bytes, student: str, version: int = VERSION) -> Level:
+    """A student's variant of a level; the level itself if it has no variants.
+
+    `key` is the lecturer's secret, and `student` is case-insensitive. Raises `ValueError` for an unknown
+    `version`.
+    """
+    if version != VERSION:
+        raise ValueError(
+            f"version {version} of the variants is not known: a newer release made this assignment"
+        )
+    message = json.dumps([same_id(student), level.id, version], ensure_ascii=False).encode()
+    mac = hmac.new(key, message, hashlib.sha256).digest()
+    # Rendezvous hashing: if an edit removes some variants, students with the remaining ones keep theirs.
+    return max(variants(level), key=lambda each: hashlib.sha256(mac + each.play_digest.encode()).digest())
+
+
+def variants(level: Level) -> tuple[Level, ...]:
+    """All variants of a level, the level itself first. Only the first contains the solution."""
+    return _generate(_Key(level))[0]
+
+
+def why_no_variants(level: Level) -> str:
+    """Why a level is the same for all students, as the end of a sentence; "" if it has variants."""
+    return _generate(_Key(level))[1]
+
+
+class _Key:
+    def __init__(self, level: Level) -> None:
+        self.level = level
+        # The first variant is the level itself, with whatever its pack has changed.
+        self._identity = level.digest, level.is_marked_by_night, level.set_nights, len(level.hints), *level.data
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, _Key) and other._identity == self._identity
+
+    def __hash__(self) -> int:
+        return hash(self._identity)
+
+
+@lru_cache(maxsize=512)
+def _generate(key: _Key) -> tuple[tuple[Level, ...], str]:
+    """The variants of a level, and why there is only one."""
+    level = key.level
+    if level.exam:
+        others = (_level(data, level.file) for data in islice(exam_variants(level), MAX_VARIANTS - 1))
+        return (level, *others), ""
+    try:
+        exchange = Exchange(level)
+    except NotExchangeable as reason:
+        return (level,), str(reason)
+    found: dict[str, Any] = {}
+    for seats in _permutations(level.id, exchange.size, exchange.groups):
+        data = exchange.data(seats)
+        found.setdefault(_gameplay_key(data), data)
+        if len(found) == MAX_VARIANTS:
+            break
+    if len(found) == 1:
+        return (level,), "its interchangeable generals all behave the same"
+    _, *permuted = found.values()
+    return (level, *(_level(data, level.file) for data in permuted)), ""
+
+
+def _level(data: dict[str, Any], file: str) -> Level:
+    return level_in(source_of(toml_text(data), file))
+
+
+def _gameplay_key(data: dict[str, Any]) -> str:
+    """The tables that affect play, as a string for comparison."""
+    tables = [{name: stage.get(name) for name in _GAMEPLAY_TABLES} for stage in data.get("stage", [data])]
+    return json.dumps(tables, sort_keys=True)
+
+
+def _permutations(id: str, size: int, groups: Sequence[Sequence[int]]) -> Iterator[tuple[int, ...]]:
+    """At most `_MAX_PERMUTATIONS` permutations, starting with the identity."""
+    if prod(factorial(len(group)) for group in groups) <= _MAX_PERMUTATIONS:
+        orders: Iterator[Sequence[Sequence[int]]] = product(*(permutations(group) for group in groups))
+    else:
+        orders = ([_shuffled(group, id, number) for group in groups] for number in range(_MAX_PERMUTATIONS))
+    for order in orders:
+        seats = list(range(size))
+        for group, new in zip(groups, order, strict=True):
+            for old, seat in zip(group, new, strict=True):
+                seats[old] = seat
+        yield tuple(seats)
+
+
+def _shuffled(group: Sequence[int], id: str, number: int) -> Sequence[int]:
+    """A level's permutation with this number, the same in all versions of Python. Number 0 changes nothing."""
+    if number == 0:
+        return group
+    return sorted(group, key=lambda seat: hashlib.sha256(f"{id} {number} {seat}".encode()).digest())

@@ -1,0 +1,217 @@
+"""Turns the moves of a trace into scenes, and links the arrival of each message to the step that sent it."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import takewhile
+from typing import Any, Final
+
+from engine.checker.world.state import Envelope, Move, Reaction, State
+from engine.checker.world.trace import Trace
+from engine.language.run.machine import Variables
+from engine.language.run.typed_machine import Effect, TypedMachine
+from engine.language.seals import seals_in
+from engine.language.setup import CLIENT, CLIENT_EVENTS, START, TIMER, Letter
+from engine.model.events import Send
+
+DEATH: Final = "death"
+ROUND: Final = "round"
+CALM: Final = "calm"
+PARTITION: Final = "partition"
+HEAL: Final = "heal"
+"""The events of the scenes in which no code runs. In `CALM`, the enemy stops, except for harassing lies."""
+
+
+@dataclass(eq=False)
+class Sent:
+    """A message that was sent, and what became of it.
+
+    `scene` is the step that sent it, or None if a traitor wrote it. `lost` tells a lost message from one in
+    transit.
+
+    One that a partition stops is `lost`, and `blocked` is the index of the state after that move, or else 0.
+    """
+
+    envelope: Envelope
+    scene: "Scene | None" = field(repr=False)
+    arrivals: list["Scene"] = field(default_factory=list, repr=False)
+    lost: bool = False
+    blocked: int = 0
+
+
+@dataclass(eq=False)
+class Scene:
+    """One step of a process, or an event that concerns all of them, such as a partition.
+
+    Attributes:
+        at: the index of its move in the trace.
+        process: -1 if it concerns everybody.
+        lines: the statements that run, up to a crash. `skipped` is the first that the crash prevents.
+        before, after: the process's variables; `after` a crash, if there is one.
+        past: the scenes that it depends on, and itself.
+        number: from 1; 0 if it concerns everybody.
+        call: in a service, the request or the timer that it handles.
+        given: the names that its event gives to the handler.
+    """
+
+    at: int
+    process: int
+    event: str
+    before: Variables = ()
+    after: Variables = ()
+    letter: Sent | None = None
+    lines: tuple[Effect, ...] = ()
+    crashed: bool = False
+    skipped: Effect | None = None
+    sent: list[Sent] = field(default_factory=list)
+    past: set["Scene"] = field(default_factory=set, repr=False)
+    number: int = 0
+    round: int = 0
+    call: Letter | None = None
+    given: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def is_repeat(self) -> bool:
+        """Whether the step reads a duplicate of a message that has already arrived."""
+        return self.letter is not None and self.letter.arrivals[0] is not self
+
+
+class SceneBuilder:
+    """Builds the scenes of one trace, once. `is_violation` says whether it ends by breaking a safety goal."""
+
+    def __init__(self, trace: Trace, is_violation: bool) -> None:
+        assert isinstance(trace.world.machine, TypedMachine)
+        self.trace, self.machine, self.is_violation = trace, trace.world.machine, is_violation
+        self.names, self.service = self.machine.names, trace.world.setup.service
+        self._letters: list[Sent] = []
+        self._latest: dict[int, Scene] = {}
+
+    def build(self) -> list[Scene]:
+        """All the scenes in order, not yet numbered."""
+        scenes = list(self._scenes())
+        if all(each.process < 0 for each in scenes):
+            scenes = [*self._idle_starts(), *scenes]
+        return scenes
+
+    def _scenes(self) -> Iterator[Scene]:
+        trace, world = self.trace, self.trace.world
+        steps = list(zip(trace.states, trace.moves, strict=False))
+        endings = ("release", "heal")
+        tricks = [at for at, step in enumerate(steps) if world.tricks(*step) or step[1].kind in endings]
+        if trace.ending == "harassed":
+            tricks = [at for at, step in enumerate(steps) if not _is_on_time(*step)]
+        for at, (state, move) in enumerate(steps):
+            if reaction := world.reaction(state, move):
+                yield self._scene(at, reaction)
+            elif move.kind == "kill":
+                own = world.variables(state)[move.subject]
+                yield Scene(at, move.subject, DEATH, own, own)
+            elif move.kind == "bell" and state.round < world.setup.rounds:
+                yield Scene(at, -1, ROUND, round=state.round + 1)
+            elif move.kind in (PARTITION, HEAL):
+                on_road = set(map(world.envelope, (*state.road, *state.held)))
+                waiting = [each for each in self._letters if not each.arrivals and each.envelope in on_road]
+                _block(waiting, trace.states[at + 1], at)
+                yield Scene(at, -1, move.kind)
+            if tricks and at == tricks[-1] and not (self.is_violation or world.setup.rounds):
+                yield Scene(at, -1, CALM)
+
+    def _idle_starts(self) -> Iterator[Scene]:
+        """The steps to show if no handler ever runs: each process starts, and does nothing."""
+        world = self.trace.world
+        for process, own in enumerate(world.variables(self.trace.states[0])):
+            if process not in world.traitors and self.names[process] not in world.setup.away:
+                scene = Scene(0, process, START, own, own)
+                scene.past = {scene}
+                yield scene
+
+    def _scene(self, at: int, reaction: Reaction) -> Scene:
+        world, (process, event, envelope, ran) = self.trace.world, reaction
+        state, crash = self.trace.states[at], self.trace.moves[at].crash
+        before, after = (world.variables(each)[process] for each in self.trace.states[at : at + 2])
+        scene = Scene(at, process, event, before, after, crashed=crash is not None, round=state.round)
+        given = self.machine.fields_of(envelope.sender, envelope.letter) if envelope else {}
+        scene.given = given | {"round": min(state.round, world.setup.rounds)}
+        lines, changing = self.machine.effects(process, before, event, scene.given)
+        if crash is not None:
+            scene.skipped = next(iter(changing[crash:]), None)
+            lines = list(takewhile(lambda each: each is not scene.skipped, lines))
+        elif len(ran) < len(changing):  # A deed breaks a goal, which ends the run.
+            lines = list(takewhile(lambda each: each is not changing[len(ran)], lines))
+        scene.lines = tuple(lines)
+        causes = [self._latest.get(process)]
+        if envelope and self.service and event in (*CLIENT_EVENTS, TIMER):
+            scene.call = envelope.letter
+        elif envelope:
+            scene.letter = self._source(envelope, state.round)
+            causes += (scene.letter.scene, *scene.letter.arrivals[:1])
+            causes += () if scene.letter.scene else self._lenders_of_seals(envelope)
+            scene.letter.arrivals.append(scene)
+        scene.past = {scene}.union(*(each.past for each in causes if each))
+        sends = (each for line in lines for each in line.commands if isinstance(each, Send))
+        sends = (each for each in sends if each.receiver != CLIENT)
+        scene.sent = [Sent(Envelope(process, each.receiver, each.payload), scene) for each in sends]
+        self._letters += scene.sent
+        _block(scene.sent, state, at)
+        # A service is full of heartbeats. Later steps do not depend on one that leaves its process as it was.
+        is_idle = before == after and set(state.timers) == set(self.trace.states[at + 1].timers)
+        if not (self.service and is_idle):
+            self._latest[process] = scene
+        return scene
+
+    def _lenders_of_seals(self, lie: Envelope) -> Iterator[Scene | None]:
+        """The scenes whose letters first showed the traitors each loyal seal that a lie has."""
+        traitors = self.trace.world.traitors
+        wanted = {each for each in seals_in(lie.letter.values) if self.names.index(each.signer) not in traitors}
+        for letter in (
+            sorted(self._letters, key=lambda each: each.envelope.receiver not in traitors) if wanted else ()
+        ):
+            if found := wanted.intersection(seals_in(letter.envelope.letter.values)):
+                wanted -= found
+                yield letter.scene
+
+    def _source(self, envelope: Envelope, round_: int) -> Sent:
+        """Find the sent message that a delivery belongs to, or make one if a traitor wrote it.
+
+        Among equal messages, those still in flight come first: the newest in an asynchronous network or in
+        rounds, and otherwise the oldest.
+        """
+        world = self.trace.world
+        is_calm = not (world.enemy.asynchronous or world.setup.rounds)
+        equal = [each for each in self._letters[:: 1 if is_calm else -1] if each.envelope == envelope]
+        if world.setup.rounds:  # What a handler sends in this round arrives in the next.
+            equal = [e for e in equal if e.scene and (e.scene.event == START or e.scene.round < round_)]
+        equal.sort(key=lambda each: (bool(each.blocked), bool(each.arrivals)))
+        return equal[0] if equal else Sent(envelope, None)
+
+    def mark_losses(self, scenes: list[Scene]) -> None:
+        """Decide which messages are `lost`, given the scenes that are shown.
+
+        Unless a partition stops it, a message counts as lost only in a liveness failure. Otherwise it may still
+        be in transit.
+        """
+        calm = next((each.at for each in scenes if each.event == CALM), -1)
+        if self.trace.ending == "harassed":  # What is still on the road arrives after the last step.
+            calm = -1
+        for letter in self._letters:
+            assert letter.scene is not None
+            is_dead = letter.envelope.receiver in self.trace.states[-1].down
+            is_missing = not (self.is_violation or letter.arrivals) and (letter.scene.at <= calm or is_dead)
+            is_for_traitor = letter.envelope.receiver in self.trace.world.traitors  # No step shows it arrive.
+            letter.lost = (is_missing and not is_for_traitor) or bool(letter.blocked)
+
+
+def _block(letters: list[Sent], state: State, at: int) -> None:
+    """Mark the messages that cross the state's partition as blocked by move `at`."""
+    for letter in (each for each in letters if not each.blocked):
+        if (letter.envelope.sender in state.cut_off) != (letter.envelope.receiver in state.cut_off):
+            letter.blocked = at + 1
+
+
+def _is_on_time(state: State, move: Move) -> bool:
+    """Whether a move could happen in a timely network.
+
+    There the oldest message arrives first, and the oldest timer fires only when no message is in flight.
+    """
+    if move.kind == "timeout":
+        return not state.road and move.subject == state.timers[0]
+    return move.kind != "deliver" or state.road[move.subject] == state.road[0]

@@ -1,0 +1,199 @@
+"""Follows a stall from the message that never comes to its sender, and on to why it is not sent."""
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Final
+
+from engine.language.run.recording.control import guards
+from engine.language.run.recording.executions import Execution
+from engine.language.setup import TIMER
+from levels.explain.counterfactuals import counterfactuals, route
+from levels.explain.story import DEATH, Sent
+from levels.explain.why.answers import Finding, Part
+from levels.explain.why.arrivals import loss, sent_in
+from levels.explain.why.goals import living
+from levels.explain.why.omissions import Blocked, blocked_lines, obstacle
+from levels.explain.why.parts import events_of, in_part, is_answer, is_for_others, own_sends, sends_to
+from levels.explain.why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named
+from levels.explain.why.questions import END, Awaited, Never
+from levels.explain.why.stoppages import last_timer, undone
+
+_Chain = Collection[tuple[int, str]]
+"""The senders that have been followed so far, each with a kind of message."""
+
+_MAX_SENDERS: Final = 3
+"""The length of the longest chain of senders that is followed."""
+_MAX_LINES: Final = 2
+_MAX_LISTED: Final = 3
+
+
+def missing_messages(say: Phrases, question: Never, has_reason: bool) -> list[Finding]:
+    """Say which message a stall waits for, and why it does not come.
+
+    A loss is described only if the message would end the stall. If the caller `has_reason`, that is all.
+    """
+    replays, alive = counterfactuals(say.story), living(say.story)
+    chain = [] if has_reason else _awaited(say, question, alive, ())
+    if _is_explained(chain) or not replays.missed:
+        return chain
+    is_final = bool(replays.never_resent)
+    lost = [each for each in replays.missed if is_final or each.envelope.receiver == question.process]
+    for sender, receiver, kind in () if has_reason else dict.fromkeys(map(route, reversed(lost))):
+        if sender in alive and _is_explained(found := _silence(say, sender, kind, receiver, ())):
+            return found
+    return [_losses(say, lost, is_final)] if lost else chain
+
+
+def _is_explained(findings: Sequence[Finding]) -> bool:
+    """Whether a chain gets to a step in which a condition blocks a line, or a timer stops."""
+    return any(each.step for each in findings)
+
+
+def _losses(say: Phrases, letters: Sequence[Sent], is_final: bool = False) -> Finding:
+    last, (sender, receiver, kind) = letters[-1], route(letters[-1])
+    again = Part("not sent again", _next_send(say, sender, kind, receiver))
+    if all(each.envelope == last.envelope for each in letters):
+        letter = f"{say.names[sender]}'s {say.letter(last)} to {say.names[receiver]}, sent in "
+        end: Phrase = [", and ", again] if is_final else ""
+        return finding(letter, sent_in(say, letters[-_MAX_LISTED:]), f", {loss(say, last)}", end, ".")
+    kinds = joined(list(dict.fromkeys(each.envelope.letter.kind for each in letters)))
+    source, end = sent_in(say, letters), [", and are ", again] if is_final else ""
+    if len(letters) > _MAX_LISTED and all(route(each) == route(last) for each in letters):
+        source = [f"{say.names[sender]} to {say.names[receiver]}, the last from ", sent_in(say, [last]), ","]
+    return finding(kinds, " letters from ", source, " never arrive", end, ".")
+
+
+def _awaited(say: Phrases, question: Never, senders: Sequence[int], seen: _Chain) -> list[Finding]:
+    """Say why a message that could lead to a question's lines is not sent; empty if none is missing.
+
+    A sender counts if the process has not heard from it, or has asked it again in vain.
+    """
+    record, process = say.record, question.process
+    heard = {route(each.letter) for each in record.steps_of(process, question.steps) if each.letter}
+    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
+    losers = {end for each in counterfactuals(say.story).missed for end in each.envelope[:2]}
+    found = [
+        (not _is_explained(own), sender not in losers, -_progress(say, own), len(own), own)
+        for kind in kinds
+        for sender in senders
+        if sender != process and (sender, kind) not in seen and len(seen) < _MAX_SENDERS
+        if (sender, process, kind) not in heard or _is_asked_again(say, sender, kind, process)
+        if (own := _silence(say, sender, kind, process, seen))
+    ]
+    return min(found, key=lambda each: each[:-1])[-1] if found else []
+
+
+def _progress(say: Phrases, findings: Sequence[Finding]) -> int:
+    """How far into its handler a sender gets before it is stopped. That tells a token's holder from others."""
+    steps = ((say.record.executions(say.record.step(each.step)), each.line) for each in findings if each.step)
+    tests = (each for own, line in steps for each in own if each.line == line)
+    return max((len(guards(each)) + len(each.site.ancestry) for each in tests), default=0)
+
+
+def dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
+    """The processes that stop for good without ever having sent a message that a question's lines need."""
+    record, process = say.record, question.process
+    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
+    for death in (each for each in say.story.steps if each.event == DEATH):
+        sends = {kind: _next_send(say, death.process, kind, process) for kind in kinds}
+        links = [
+            Part(kind, each)
+            for kind, each in sends.items()
+            if each.steps.start == 1 and not all(is_for_others(record, death.process, e) for e in each.sites)
+        ]
+        if links:
+            stops = f"{say.names[death.process]} stops for good in ", steps_named([death])
+            yield finding(stops, ", and has sent no ", joined(links, "or"), f" to {say.names[process]}.")
+
+
+def _is_asked_again(say: Phrases, sender: int, kind: str, receiver: int) -> bool:
+    later = _next_send(say, sender, kind, receiver)
+    events = events_of(say.record, sender, filter(is_answer, later.sites))
+    read = (each.letter for each in say.record.steps_of(sender, later.steps) if each.event in events)
+    return any(each and each.envelope.sender == receiver for each in read)
+
+
+def _next_send(say: Phrases, sender: int, kind: str, receiver: int) -> Never:
+    """The question of why a process sends another no message of a kind, after the last that it does send."""
+    steps = say.record.steps_of(sender)
+    last = max((e.number for e in steps if (sender, receiver, kind) in map(route, e.sent)), default=0)
+    action = f"send {kind} to {say.names[receiver]}{' again' if last else ''}"
+    return Never(sender, sends_to(say.record, sender, kind, receiver), action, range(last + 1, END))
+
+
+def _silence(say: Phrases, sender: int, kind: str, receiver: int, seen: _Chain) -> list[Finding]:
+    """Say why a process sends another no further message of a kind; empty if it does, or no reason shows."""
+    story, record = say.story, say.record
+    question = in_part(record, _next_send(say, sender, kind, receiver))
+    if question.sites and all(is_for_others(record, sender, each) for each in question.sites):
+        return []
+    since, who = question.steps.start - 1, say.names[sender]
+    may_go_on = story.trace.ending not in ("quiet", "loop") and 2 * since > len(story.steps)
+    if may_go_on or (since and record.step(since) in story.loop):
+        return []
+    reasons, further = [*_conditions(say, question, receiver)], list[Finding]()
+    events, after = events_of(record, sender, question.sites), f" after step {since}" if since else ""
+    if TIMER in events:
+        reasons += list(last_timer(say, sender, reasons))
+    steps, askers = record.steps_of(sender, question.steps), living(story)
+    if question.sites and all(map(is_answer, question.sites)):  # Only the receiver's own messages count.
+        steps, askers = [e for e in steps if e.letter and e.letter.envelope.sender == receiver], [receiver]
+    else:
+        reasons = reasons or list(_other_receivers(say, question, kind))
+    handled = {each.event for each in steps}
+    if not reasons and (kinds := [e for e in events if e in story.program.letters and e not in handled]):
+        links = joined([Part(each, Awaited(sender, each)) for each in kinds], "or")
+        source = f" from {say.names[receiver]}" if askers == [receiver] else ""
+        reasons = [finding("That needs ", links, f"{source}, and {who} gets none{after}.")]
+        further = _awaited(say, question, askers, {*seen, (sender, kind)})
+    link = Part(f"no {'other ' if since else ''}{kind}", question)
+    heading = finding(f"{who} sends ", link, f" to {say.names[receiver]}{after}:")
+    lost = [each for each in counterfactuals(story).missed if route(each) == (sender, receiver, kind)]
+    return [*([_losses(say, lost)] if lost else ()), heading, *indented(reasons), *further] if reasons else []
+
+
+def _conditions(say: Phrases, question: Never, receiver: int) -> Iterator[Finding]:
+    """The last conditions that block a question's lines, after any change that has made one do so."""
+    blocked = list[Blocked]()
+    for line in blocked_lines(say, question):
+        if line.ran and not is_answer(line.site) and _when(say, line.ran[-1]) > _when(say, line.tests[-1]):
+            continue  # It does run in the end, but writes to somebody else.
+        answers = {e.ancestry[0] for e in question.sites if e.line == line.site.line and is_answer(e)}
+        if tests := [e for e in line.tests if e.site.ancestry[0] not in answers or _asker(say, e) == receiver]:
+            blocked.append(line._replace(tests=tests))
+    loop = say.story.loop
+    blocked = [each for each in blocked if say.record.step_of(each.tests[-1]) in loop] or blocked
+    blocked.sort(key=lambda each: _when(say, each.tests[-1]))
+    if causes := [(found, each) for each in blocked if (found := undone(say, each.tests[-1:]))]:
+        changes, line = causes[0]
+        yield from (*changes[-1:], obstacle(say, line))
+    elif blocked:
+        # What follows an early exit is not tested, and what comes before it has been passed.
+        last = blocked[-1].tests[-1]
+        own = [each for each in blocked if each.tests[-1].recording is not last.recording or not last.outcome]
+        lines = {each.tests[-1]: each for each in (*own, blocked[-1])}
+        shown = list(lines.values())[-_MAX_LINES:]
+        # The latest step comes first, since a long opening is cut at its end.
+        shown.sort(key=lambda each: -_when(say, each.tests[-1])[0])
+        yield from (obstacle(say, each) for each in shown)
+
+
+def _asker(say: Phrases, execution: Execution) -> int | None:
+    letter = say.record.step_of(execution).letter
+    return letter.envelope.sender if letter else None
+
+
+def _when(say: Phrases, execution: Execution) -> tuple[int, int]:
+    return say.record.step_of(execution).number, execution.time
+
+
+def _other_receivers(say: Phrases, question: Never, kind: str) -> Iterator[Finding]:
+    """The last message of a kind in a question's steps, or a line that could send one elsewhere."""
+    record = say.record
+    sent = (each for step in record.steps_of(question.process, question.steps) for each in step.sent)
+    if letters := [each for each in sent if each.envelope.letter.kind == kind]:
+        send = record.senders[letters[-1]]
+        yield finding(say.opening(record.step_of(send)), ", and ", say.does(send), ".")
+    elif not question.sites:
+        for site in own_sends(record, question.process, kind)[:1]:
+            quote = code(say.quotes.of_statement(site))
+            yield finding(f"Line {site.line}, ", quote, ", has another receiver.", line=site.line)

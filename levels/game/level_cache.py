@@ -1,0 +1,106 @@
+"""Caches a level's playable stages and their solutions.
+
+An interactive game has its own cache. To replay many attempts in sequence, pass the same `LevelCache` to all
+of them, so that each stage is built and solved only once.
+"""
+
+from typing import Final
+
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.format.level import Level
+from levels.format.stage_tables import Claim
+from levels.game.played_claim import with_cases
+from levels.stage.advice import claims
+from levels.stage.advice.solver import solve
+from levels.stage.advice.solver_cache import SolverCache
+from levels.stage.playable import PlayableStage
+from levels.stage.solution import Solution
+
+Oracle = SolverCache[PlayableStage, Solution]
+
+MAX_LEVELS: Final = 500
+MAX_PLAYS: Final = 1_000
+"""The limits of `SharedLevelCache`: the number of cached levels, and of attempts before a cache is rebuilt.
+
+Each submission visits its levels in turn, so unless all of them fit, with their variants, none is ever reused.
+"""
+
+
+class LevelCache:
+    """The playable stages of a level, each with its oracle. All are created on first use.
+
+    `undealt` is the cache of the same level without its deal. It serves the stages that deal no cases.
+    """
+
+    def __init__(self, level: Level, seed: int = 0, undealt: "LevelCache | None" = None) -> None:
+        self.level, self._seed, self._undealt = level, seed, undealt
+        self._stages: dict[int, PlayableStage] = {}
+        self._oracles: dict[int, Oracle] = {}
+        self._numbers: dict[int, int] = {}
+        self._claims: dict[int, LevelCache] = {}
+
+    def make(self, stage: int) -> PlayableStage:
+        """A new playable form of a stage, with agents of its own."""
+        return PlayableStage(self.level.stages[stage], self._seed)
+
+    def _shared(self, stage: int) -> "LevelCache | None":
+        task = self.level.stages[stage].task
+        return None if task is not None and task.kind == "cases" else self._undealt
+
+    def playing(self, stage: int, patience: SearchLimits) -> PlayableStage:
+        """The playable form of a stage. `patience` limits its agents if it is not cached yet."""
+        if shared := self._shared(stage):
+            return shared.playing(stage, patience)
+        if stage not in self._stages:
+            self._stages[stage] = self.make(stage)
+            self._stages[stage].set_limits(patience)
+        return self._stages[stage]
+
+    def set_limits(self, patience: SearchLimits) -> None:
+        """Set new limits for the agents of all cached stages."""
+        for playing in self._stages.values():
+            playing.set_limits(patience)
+        if self._undealt:
+            self._undealt.set_limits(patience)
+
+    def oracle(self, stage: int) -> Oracle:
+        """The oracle of a stage. It works on a copy of the stage, so it can run in any thread."""
+        if shared := self._shared(stage):
+            return shared.oracle(stage)
+        if stage not in self._oracles:
+            self._oracles[stage] = SolverCache(lambda: self.make(stage), solve)
+        return self._oracles[stage]
+
+    def number(self, stage: int, claim: Claim) -> int:
+        """The correct answer to the question after a claim."""
+        if stage not in self._numbers:
+            self._numbers[stage] = claims.answer(self.playing(stage, DEFAULT_LIMITS), claim)
+        return self._numbers[stage]
+
+    def after_claim(self, stage: int) -> "LevelCache":
+        """The cache of the level in which the cases of a played claim replace this stage."""
+        if stage not in self._claims:
+            self._claims[stage] = LevelCache(with_cases(self.level, stage), self._seed)
+        return self._claims[stage]
+
+
+class SharedLevelCache:
+    """Shares one `LevelCache` between successive attempts with the same level and seed.
+
+    Caches are discarded periodically, so that memory use stays bounded.
+    """
+
+    def __init__(self) -> None:
+        self._caches: dict[tuple[str, tuple[int, ...], int], tuple[LevelCache, int]] = {}
+
+    def __call__(self, level: Level, seed: int) -> LevelCache:
+        if level.deal:
+            return LevelCache(level, seed, self(level.with_deal(0), seed))
+        key = level.digest, level.stage_rules, seed
+        workings, used = self._caches.pop(key, (None, 0))
+        if workings is None or used >= MAX_PLAYS:
+            workings, used = LevelCache(level, seed), 0
+        while len(self._caches) >= MAX_LEVELS:
+            del self._caches[next(iter(self._caches))]
+        self._caches[key] = workings, used + 1
+        return workings

@@ -1,0 +1,40 @@
+"""Read-only sessions for stepping through a saved game."""
+
+from collections.abc import Sequence
+
+from engine.oracle.question import DEFAULT_LIMITS
+from engine.util.cached import cached_property
+from levels.game.level_session import LevelSession
+from levels.game.moments import replay_steps
+from levels.game.recording import Recording, view_recording
+from levels.game.session import Record, Session, Shorthand
+
+
+class RecordedPlay(Session):
+    """A session whose position is a step of a `Recording`."""
+
+    _recording = Shorthand[Recording]("viewing")
+    loss = Shorthand[int | None]()
+    unrated = Shorthand[int | None]()
+    oracle_on = Shorthand[bool]()
+
+    def load_recording(self, played: Session, records: Sequence[Record], quiet: bool = False) -> None:
+        moments = replay_steps(played, records)
+        played.set_default_limits(DEFAULT_LIMITS)
+        Session.__init__(self, position=view_recording(played.step.position, moments, quiet))
+
+    @cached_property
+    def ended(self) -> bool:
+        """Whether the saved game was played to its end."""
+        return self._recording.final.over
+
+    @property
+    def length(self) -> int:
+        return len(self._recording.moments)
+
+
+class RecordedLevel(RecordedPlay, LevelSession):
+    """A saved game of a level. It is replayed in `played`, a new session. See `Recording` for `quiet`."""
+
+    def __init__(self, played: LevelSession, moves: Sequence[Record], quiet: bool = False) -> None:
+        self.load_recording(played, moves, quiet)

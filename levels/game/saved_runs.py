@@ -1,0 +1,71 @@
+"""Saves the failing runs on a blank page with a player's own game, and uses them when it is replayed."""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Final
+
+from levels.format.level import Level
+from levels.game.moves import Write
+from levels.game.position import Position
+from levels.game.session import Session
+from levels.stage.known_results import KnownResult, assuming
+from levels.store.recorder import Recorder
+from levels.store.transcript import move_error
+
+if TYPE_CHECKING:
+    from levels.typed.rulings import Ruling
+
+MAX_BYTES: Final = 2**20
+"""A transcript of this size gets no more runs, so that they cannot make a submission too large."""
+
+Results = Callable[[int, Position], KnownResult | None]
+"""Given the index of a move and the position before it, the result of its try; None to search for it."""
+
+
+def save_run(position: Position, recorder: Recorder) -> None:
+    """Save the result of the try that has just been recorded, if it failed on a blank page."""
+    if position.level is None or not position.level.is_page or recorder.size > MAX_BYTES:
+        return
+    from levels.typed.saved_tries import text_with_result
+
+    text = text_with_result(position.run.now.last)
+    record = Write(text).record
+    # A run that is too long for one move is left out.
+    if text and record and not move_error(record):
+        recorder.write(record)
+
+
+def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | None:
+    """Believes how many weathers a failed try survived, so marks must not rest on it."""
+    if not level.is_page:
+        return None
+    from levels.format.page.page import page_of
+    from levels.typed.saved_tries import saved_ruling, saved_tries
+
+    page = page_of(level)
+    tries = {each.at: each for each in saved_tries(page, moves)}
+
+    def results(at: int, position: Position) -> KnownResult | None:
+        ruling = saved_ruling(page, tries[at]) if at in tries else None
+        return KnownResult(ruling.text, ruling) if ruling else None
+
+    return results
+
+
+def replay_move(session: Session, at: int, move: Mapping[str, Any], results: Results | None) -> None:
+    """Play the move with this index in a transcript."""
+    with assuming(results(at, session.step.position) if results else None):
+        session.move(move)
+
+
+def overturned_win(session: Session, moves: Sequence[Mapping[str, Any]]) -> "Ruling | None":
+    """After a replay: the ruling on a protocol that no longer wins, if that costs a recorded star."""
+    position = session.step.position
+    if position.level is None or not position.level.is_page:
+        return None
+    from levels.format.page.page import page_of
+    from levels.typed.saved_tries import starred_tries
+
+    stars = sum(star.earned for star in session.stars)
+    texts = {each.text for each in starred_tries(page_of(position.level), moves) if each.stars > stars}
+    rulings = (node.run.now.last for node in (position.node, *position.node.ancestors()))
+    return next((each for each in rulings if each and each.text in texts and not each.verdict.holds), None)

@@ -1,0 +1,249 @@
+"""Holds the current step of a game and records its moves. The rules are in `play`."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from operator import attrgetter
+from threading import RLock
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
+
+from engine.model.configuration import Choice
+from engine.model.run import Run
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.format.level import Level
+from levels.game import moves
+from levels.game.debrief import Debrief
+from levels.game.move_rules import Refused, Status
+from levels.game.moves import Move
+from levels.game.play import in_current_wording, play, recorded_move
+from levels.game.position import Position, Step
+from levels.game.stars import Star
+from levels.stage.snapshot import MoveKind, Part, Snapshot
+from levels.stage.task import Repaired
+from levels.stage.tree import TimelineStep
+from levels.stage.turns import Turns
+
+if TYPE_CHECKING:
+    from levels.typed.rulings import Ruling
+
+Record = Mapping[str, Any]
+_T = TypeVar("_T")
+
+
+class Shorthand(Generic[_T]):
+    """Reads an attribute of a session's current position. `path` defaults to the attribute's own name."""
+
+    def __init__(self, path: str = "") -> None:
+        self.path = path
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        self.path = self.path or name
+
+    def __get__(self, session: "Session | None", owner: type | None = None) -> _T:
+        return cast("_T", self if session is None else attrgetter(self.path)(session.step.position))
+
+
+class Session:
+    """A game in progress. `step` is its current step, and `play` makes a move.
+
+    Attributes such as `status` are shorthand for those of `step.position`. Methods such as `dispatch` are
+    shorthand for one move.
+
+    Args:
+        chapter: the chapter name in the header of the board.
+        record: called after each move with its transcript line.
+    """
+
+    step: Step
+    overturned: "Ruling | None" = None
+    """Of a resumed game: the ruling on a protocol that won when it was played, but no longer does."""
+
+    def __init__(
+        self,
+        chapter: str = "",
+        record: Callable[[dict[str, Any]], None] | None = None,
+        *,
+        position: Position | None = None,
+    ) -> None:
+        if position is None:
+            raise TypeError("a session needs a position")
+        self._record, self._lock = record, RLock()
+        self.step = Step(position.updated(chapter=chapter) if chapter else position)
+
+    def play(self, move: Move, limits: SearchLimits = DEFAULT_LIMITS) -> Step:
+        """Play a move from the current position, and commit it."""
+        return self._play(move, limits, answers=True)
+
+    def move(self, record: Record) -> None:
+        """Play a line of a transcript."""
+        if move := recorded_move(in_current_wording(record, self.step.position), self.step.position.game.kinds):
+            self._play(move, DEFAULT_LIMITS, answers=False)
+        self._show_cached()
+
+    def compute_step(self, move: Move, limits: SearchLimits = DEFAULT_LIMITS, *, answers: bool = True) -> Step:
+        """The step that a move would lead to. Commits nothing, so it can run in any thread."""
+        return play(self.step.position, move, limits, answers=answers)
+
+    def commit(self, step: Step) -> None:
+        """Make a step the current one, and save its record."""
+        self.step = step
+        if step.record is not None and self._record is not None:
+            self._record(step.record)
+
+    def commit_moves(self, played: Sequence[tuple[Move, Step]]) -> Step:
+        """Commit consecutive moves whose steps were computed in another thread. Returns the last step."""
+        for _, step in played:
+            self.commit(step)
+        return self.step
+
+    def update_position(self, **changes: Any) -> None:
+        """Change fields of the current position, such as `chapter`, without recording a move."""
+        with self._lock:
+            self.step = replace(self.step, position=self.step.position.updated(**changes))
+
+    def set_default_limits(self, patience: SearchLimits) -> None:
+        """Limit the agents' searches in moves that have no limits of their own."""
+        self.step.position.game.set_default_limits(patience)
+
+    # Shorthand for the position.
+
+    level = Shorthand[Level | None]("game.level")
+    chapter = Shorthand[str]()
+    title = Shorthand[str]()
+    stage = Shorthand[int]()
+    status = Shorthand[Status]()
+    over = Shorthand[bool]()
+    feedback = Shorthand[str]()
+    part = Shorthand[Part]()
+    turns = Shorthand[Turns]()
+    run = Shorthand[Run[Any]]()
+    beginning = Shorthand[Run[Any]]()
+    batch = Shorthand[tuple[Choice, ...]]()
+    drafts = Shorthand[Mapping[int, str]]()
+    undecided = Shorthand[tuple[int, ...]]()
+    notes = Shorthand[Mapping[int, str]]()
+    steps = Shorthand[tuple[TimelineStep, ...]]()
+    old = Shorthand[frozenset[int]]()
+    moves = Shorthand[frozenset[MoveKind]]()
+    never = Shorthand[frozenset[MoveKind]]()
+    may_go_back = Shorthand[bool]()
+    obstacle = Shorthand[str | None]()
+    can_forge = Shorthand[bool]()
+    question = Shorthand[str]()
+    claims_that = Shorthand[str]()
+    argued = Shorthand[bool]()
+    missed = Shorthand[Run[Any] | None]()
+    asking_costs = Shorthand[bool]()
+    stars = Shorthand[tuple[Star, ...]]()
+    repaired = Shorthand[Repaired | None]()
+    oracle = Shorthand[tuple[str, ...] | None]()
+    snapshot = Shorthand[Snapshot]()
+    slow = Shorthand[bool]("game.slow")
+    slow_board = Shorthand[bool]("game.slow_board")
+
+    @property
+    def before(self) -> str:
+        """The text of the briefing, or ""."""
+        return self.level.text.before if self.level else ""
+
+    @property
+    def bet_question(self) -> str:
+        return self.level.bet.question if self.level and self.level.bet else ""
+
+    @property
+    def bet_options(self) -> tuple[str, ...]:
+        return self.level.bet.options if self.level and self.level.bet else ()
+
+    def refusal(self, move: MoveKind) -> str | None:
+        """Why a kind of move cannot be made now; None if it can."""
+        return self.step.position.refusal(move)
+
+    def can_forge_at(self, place: int) -> bool:
+        return self.step.position.can_forge_at(place)
+
+    # Shorthand for the moves and queries in `moves`. These may run the oracle.
+
+    def set(self, place: int, label: str) -> None:
+        self._make(moves.Draft(place, label))
+
+    def dispatch(self) -> None:
+        self._make(moves.Dispatch())
+
+    def empty(self) -> None:
+        self._make(moves.DeliverOld())
+
+    def finish(self) -> None:
+        self._make(moves.Finish())
+
+    def forge(self, place: int) -> None:
+        self._make(moves.Forge(place))
+
+    def undo(self) -> None:
+        self._make(moves.Undo())
+
+    def redo(self) -> None:
+        self._make(moves.Redo())
+
+    def goto(self, node: int) -> None:
+        self._make(moves.Goto(node))
+
+    def restart(self) -> None:
+        self._make(moves.Restart())
+
+    def consult(self) -> None:
+        self._make(moves.ToggleOracle())
+
+    def bet(self, option: int) -> None:
+        self._make(moves.Bet(option))
+
+    def claim(self) -> None:
+        self._make(moves.Claim())
+
+    def withdraw(self) -> None:
+        self._make(moves.Withdraw())
+
+    def argue(self, number: int) -> None:
+        self._make(moves.Argue(number))
+
+    def next_stage(self) -> None:
+        self._make(moves.NextStage())
+
+    def hint(self) -> str:
+        """Take the next hint, and return its text."""
+        self._make(moves.Hint(), answers=True)
+        return self.hints_shown[-1]
+
+    def back_to_losing_move(self) -> None:
+        """Go back to the position before the move that lost the stage."""
+        if self.status != "lost":
+            raise Refused("You have not lost.")
+        if (fatal := self.debrief.fatal) is None:
+            raise Refused(self.refusal("undo") or "You cannot go back: restart this stage.")
+        self.goto(fatal)
+
+    @property
+    def hints_shown(self) -> tuple[str, ...]:
+        """The hints taken at the current position."""
+        return play(self.step.position, moves.AskHints(), answers=False).hints if self.level else ()
+
+    @property
+    def debrief(self) -> Debrief:
+        debrief = self.step.debrief or self.compute_step(moves.AskDebrief(), answers=False).debrief
+        assert debrief is not None
+        return debrief
+
+    def _play(self, move: Move, limits: SearchLimits, answers: bool) -> Step:
+        with self._lock:
+            self.commit(step := self.compute_step(move, limits, answers=answers))
+        return step
+
+    def _make(self, move: Move, answers: bool = False) -> Step:
+        with self._lock:
+            self.commit(step := self.compute_step(move, answers=answers))
+            self._show_cached()
+        return step
+
+    def _show_cached(self) -> None:
+        """Show the oracle's verdict if that needs no search."""
+        position = self.step.position
+        if position.oracle == () and position.game.verdict_is_cached(position):
+            self.commit(play(position, moves.AskVerdict(), answers=False))

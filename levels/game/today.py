@@ -1,0 +1,84 @@
+"""The question of the day: whether it was answered, the result to share, and the streak."""
+
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, timedelta
+from typing import Final
+
+from levels.format.level import Level
+from levels.format.today_file import day_in_words, today_day, today_id
+from levels.game.level_session import LevelSession
+from levels.game.move_rules import Refused
+from levels.game.opening import replay
+from levels.game.session import Session
+from levels.stage.task import Task
+from levels.store.home import Home
+from levels.store.transcript import TranscriptError, read_transcript
+
+
+def today() -> date:
+    """The date on this computer's clock."""
+    return datetime.now().date()
+
+
+def has_begun(day: date) -> bool:
+    """Whether a day has begun somewhere on earth: the players of one day live in all time zones."""
+    return day <= max(today(), (datetime.now(UTC) + _MAX_UTC_OFFSET).date())
+
+
+_MAX_UTC_OFFSET: Final = timedelta(hours=14)
+"""How far the first time zone is ahead of UTC."""
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """The player's result for one day.
+
+    Attributes:
+        marks: whether each part of the answer was right, or each star of a level was earned.
+        row: the length of the streak, including this day.
+    """
+
+    day: date
+    marks: tuple[bool, ...]
+    row: int
+
+    @property
+    def line(self) -> str:
+        """A spoiler-free line to share."""
+        marks = "".join("+" if mark else "-" for mark in self.marks)
+        row = f", {self.row} days in a row" if self.row > 1 else ""
+        return f"Strategikon, {day_in_words(self.day)}: [{marks}]{row}"
+
+
+def result_of(level: Level, home: Home, match: Session | None = None) -> Result | None:
+    """The result of the first finished attempt at a daily level, or None.
+
+    `match` is a game that has just ended, in case it could not be saved.
+    """
+    day = today_day(level.id)
+    if day is None:
+        return None
+    for file, play in home.plays().items():
+        if play.header.level == level.id and play.won:
+            try:
+                match = replay(read_transcript(file), level).match
+            except (Refused, TranscriptError):
+                continue
+            break
+    if not isinstance(match, LevelSession) or match.status != "won":
+        return None
+    return Result(day, _marks(match), days_in_a_row(home, day))
+
+
+def _marks(session: LevelSession) -> tuple[bool, ...]:
+    model = session.playing.model
+    if isinstance(model, Task) and (parts := model.right_parts(session.run.now)):
+        return parts
+    return tuple(star.earned for star in session.stars)
+
+
+def days_in_a_row(home: Home, day: date) -> int:
+    progress, count = home.progress(), 0
+    while progress.won(today_id(day - timedelta(count))):
+        count += 1
+    return count

@@ -1,0 +1,1 @@
+"""A class in a lecture hall: its votes (`hall`), and its armies (`room`)."""

@@ -1,0 +1,145 @@
+"""The audience question for a stage, with a few options that the engine can play.
+
+A level can define the question in `[hall]`. Otherwise it is generated from the player's first choice.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from itertools import combinations
+from typing import Any, Final
+
+from engine.model.actions import Capture
+from engine.model.configuration import Choice
+from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.run import Run
+from levels.format.build_model import build
+from levels.option_text import option_text
+from levels.phrases import format_sentence, join_names, number_word, shown
+from levels.stage.letters import possible_forgeries
+from levels.stage.picks import split_dispatches
+from levels.stage.playable import PlayableStage
+from levels.stage.task import Task
+
+MAX_OPTIONS: Final = 6
+"""The maximum number of options to offer an audience."""
+
+_ASKS: Final = {
+    "decision": "What do you decide?",
+    "seat": "Which general will you play?",
+    "word": "What do you say?",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Option:
+    """An option in a vote: its caption, and for each dispatch that it plays, index in the batch -> label.
+
+    If several moves fit the caption, `variants` lists them all. The option loses only if they all do.
+    """
+
+    says: str
+    picks: tuple[Mapping[int, str], ...] = ()
+    variants: tuple["Option", ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Ballot:
+    question: str
+    options: tuple[Option, ...]
+
+
+def ballot_of(playing: PlayableStage) -> Ballot | None:
+    """The stage's audience question, or None if its first choice is unsuitable for a vote."""
+    ballot, start = _legal_moves(playing), playing.begin()
+    forgeries = possible_forgeries(playing.model, start.now, playing.batch(start))
+    if ballot is None or not forgeries:
+        return ballot
+    # The page lists these too. A forgery is discarded, so it has the effect of silence.
+    silence = ({0: playing.protocol.machine.label(None)},)
+    return Ballot(ballot.question, (*ballot.options, *(Option(each, silence) for each in forgeries)))
+
+
+def _legal_moves(playing: PlayableStage) -> Ballot | None:
+    start = playing.begin()
+    if (hall := playing.stage.hall) is not None:
+        options = (Option(each.says, split_dispatches(playing, start, each.picks)) for each in hall.options)
+        return Ballot(hall.question, tuple(options))
+    batch = playing.batch(start)
+    if isinstance(playing.model, Task) and not playing.model.votable:
+        return None
+    free = {place: choice for place, choice in enumerate(batch) if len(choice.options) > 1}
+    if len(free) == 1:
+        ((place, choice),) = free.items()
+        if choice.subject.kind == "fate":
+            return _capture_ballot(playing, start)
+        return _choice_ballot(playing, place, choice)
+    return _lie_count_ballot(playing, free)
+
+
+def _choice_ballot(playing: PlayableStage, place: int, choice: Choice) -> Ballot | None:
+    """A vote on a single choice. A long range of numbers is sampled evenly."""
+    labels = choice.labels
+    if len(labels) > MAX_OPTIONS and all(label.isdecimal() for label in labels):
+        step = -(-len(labels) // MAX_OPTIONS)
+        labels = labels[step - 1 :: step]
+    if len(labels) > MAX_OPTIONS:
+        return None
+    question = _ASKS.get(choice.subject.kind, "")
+    if choice.subject.kind not in ("decision", "seat"):
+        question = f"{format_sentence(choice.subject.text)} {question}".strip()
+    return Ballot(
+        question,
+        tuple(Option(option_text(playing.model, choice, label), ({place: label},)) for label in labels),
+    )
+
+
+def _lie_count_ballot(playing: PlayableStage, free: Mapping[int, Choice]) -> Ballot | None:
+    """A vote on how many messages to lie in, if an honest sender would put the same order in them all."""
+    honest_labels = {choice.options[choice.honest].label for choice in free.values()}
+    if (
+        len(honest_labels) != 1
+        or not 1 < len(free) <= MAX_OPTIONS
+        or any(c.subject.kind != "word" for c in free.values())
+    ):
+        return None
+    (honest,) = honest_labels
+    if honest not in ORDERS or any(c.index(other(honest)) is None for c in free.values()):
+        return None
+    lie = other(honest)
+    # A task, such as "blame", has the processes of its scenario too.
+    name = build(playing.stage.scenario, playing.stage.player, playing.stage.cast).name
+    receivers = {place: name(choice.subject.receiver) for place, choice in free.items()}
+    one_each = len(set(receivers.values())) == len(free)
+
+    def variant(lies: tuple[int, ...]) -> Option:
+        says = f"goes to {join_names(list(dict.fromkeys(receivers[place] for place in sorted(lies))))}"
+        return Option(f"{shown(lie)} {says}", ({place: lie if place in lies else honest for place in free},))
+
+    options = []
+    for lies in range(len(free) + 1):
+        variants = tuple(map(variant, combinations(reversed(list(free)), lies)))
+        order, amount = (lie, number_word(lies)) if lies else (honest, "all")
+        says = f"{shown(order)} {'to' if one_each else 'in'} {amount}"
+        options.append(Option(says, variants[0].picks, variants if len(variants) > 1 else ()))
+    question = f"Your {number_word(len(free))} messages should say {shown(honest)}."
+    return Ballot(f"{question} How many say {shown(lie)} instead?", tuple(options))
+
+
+def other(order: str) -> str:
+    return RETREAT if order == ATTACK else ATTACK
+
+
+def _capture_ballot(playing: PlayableStage, run: Run[Any]) -> Ballot | None:
+    """A vote on which letter to capture, if the letters are sent one at a time and can only be captured."""
+    options: list[Option] = []
+    through: tuple[Mapping[int, str], ...] = ()
+    while batch := playing.batch(run):
+        fates = batch[0].options
+        if len(batch) > 1 or len(fates) != 2 or fates[1].action != Capture() or len(options) + 1 == MAX_OPTIONS:
+            return None
+        options.append(Option(f"letter {len(options) + 1}", (*through, {0: fates[1].label})))
+        through = (*through, {0: fates[0].label})
+        run = playing.dispatch(run, {0: fates[0].label})
+    if len(options) < 2:
+        return None
+    return Ballot("Which letter do you capture?", (*options, Option("none", through)))

@@ -1,0 +1,70 @@
+"""Caches the oracle's answers for the positions of a game.
+
+The oracle works on its own copy of the model, so it can run in another thread while play continues. Its
+limits count positions, not time, so that a replay gets the same answers. If it is stopped, there is no answer.
+"""
+
+from collections.abc import Callable
+from threading import Lock
+from typing import Any, Final, Generic, TypeVar
+
+from engine.model.run import Run
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.stage.turns import Stopped, Turns
+
+W = TypeVar("W", bound=Turns)
+A = TypeVar("A")
+
+MAX_CACHED: Final = 500
+"""The maximum number of cached answers, which is more than a game has positions."""
+
+
+class SolverCache(Generic[W, A]):
+    """Caches the oracle's answers for one game.
+
+    `make` creates a copy of the game on first use, and `answer` solves a run of that copy.
+    """
+
+    def __init__(self, make: Callable[[], W], answer: Callable[[W, Run[Any], SearchLimits], A]) -> None:
+        self._make, self._answer = make, answer
+        self._turns: W | None = None
+        self._answers: dict[tuple[int, ...], A] = {}
+        self._last: Run[Any] | None = None
+        self._lock = Lock()
+
+    def known(self, run: Run[Any]) -> A | None:
+        return self._answers.get(run.picks)
+
+    def ask(self, run: Run[Any], patience: SearchLimits = DEFAULT_LIMITS) -> A:
+        """The cached answer for a position, computed if necessary. Raises `Stopped` if cancelled."""
+        known = self.known(run)
+        if known is not None:
+            return known
+        stopped = False
+
+        def stop() -> bool:
+            nonlocal stopped
+            stopped = stopped or patience.stopped
+            return stopped
+
+        with self._lock:
+            if self._turns is None:
+                self._turns = self._make()
+            here = self._run_for(self._turns, run.picks)
+            found = self._answer(self._turns, here, SearchLimits(patience.states, stop, patience.on_progress))
+        if stopped:
+            raise Stopped
+        while len(self._answers) >= MAX_CACHED:
+            self._answers.pop(next(iter(self._answers)))
+        self._answers[run.picks] = found
+        return found
+
+    def _run_for(self, turns: W, picks: tuple[int, ...]) -> Run[Any]:
+        """The run of the copy with these picks. Usually it extends the previous one."""
+        last, known = self._last, len(self._last.picks) if self._last is not None else 0
+        if last is None or picks[:known] != last.picks:
+            self._last = Run(turns.model, picks)
+        elif picks[known:]:
+            self._last = last.then(*picks[known:])
+        assert self._last is not None
+        return self._last

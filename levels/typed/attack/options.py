@@ -1,0 +1,127 @@
+"""The things that an attacker can select, and the decisions about each."""
+
+from collections.abc import Collection, Iterator
+from itertools import combinations
+from typing import Final, Literal, NamedTuple
+
+from engine.checker.by_hand import naming
+from engine.checker.by_hand.decisions import Decision
+from engine.checker.by_hand.lies import inbox
+from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.rules import attempt, crash_points, verbs
+from engine.checker.world.state import Envelope
+
+_SMALL_CAST: Final = 5
+"""The most loyal processes for which groups of any size are offered.
+
+With more, only pairs are offered a talk, and only single processes a cut.
+"""
+
+
+class Item(NamedTuple):
+    """Something to select: a process, a message, or the end of the round or of the faults.
+
+    `at` is its index among those of its kind.
+    """
+
+    kind: Literal["process", "in flight", "end", "received", "earlier"]
+    at: int = 0
+    envelope: Envelope | None = None
+
+
+def items(now: Position, quiet: Collection[str] = ()) -> list[Item]:
+    """All that can be selected, in the board's order.
+
+    Messages that would have an effect come first, and past ones last.
+
+    Those in flight are left out if their kind is `quiet`.
+    """
+    envelope, cast = now.world.envelope, list(now.setup.cast.values())
+    processes = sorted(range(len(cast)), key=lambda each: cast.index(cast[each]))
+    allowed = () if now.is_over else verbs(now)
+    flying = (
+        Item("in flight", at, each)
+        for at, each in enumerate(map(envelope, now.in_flight))
+        if each.letter.kind not in quiet
+    )
+    return [
+        *(Item("process", each) for each in processes),
+        *([Item("end")] if "round" in allowed else []),
+        *sorted(flying, key=lambda each: is_idle(now, each)),
+        *([Item("end")] if "calm" in allowed else []),
+        *reversed([Item("received", at, each) for at, each in enumerate(inbox(now))]),
+        *reversed([Item("earlier", at, envelope(each)) for at, each in enumerate(now.repeatable)]),
+    ]
+
+
+def first_item(now: Position, quiet: Collection[str] = ()) -> Item:
+    """The item to select at first: the traitor, or else the first about which anything can be decided."""
+    every = items(now, quiet)
+    traitors = (each for each in every if is_traitor(now, each))
+    return next(traitors, None) or next((each for each in every if options(now, each)), every[0])
+
+
+def is_idle(now: Position, item: Item) -> bool:
+    """Whether an item is a message in flight that its receiver would ignore now."""
+    if item.kind != "in flight" or item.envelope is None:
+        return False
+    return not now.world.line_count(now.run.cause(item.envelope.receiver, now.in_flight[item.at]))
+
+
+def is_traitor(now: Position, item: Item) -> bool:
+    """Whether an item is a traitor or a message to one, so that the decision about it is a lie."""
+    return item.kind == "received" or (item.kind == "process" and item.at in now.world.traitors)
+
+
+def options(now: Position, item: Item) -> list[Decision]:
+    """The decisions about an item, except lies. Those about a process are all possible."""
+    if now.is_over or is_traitor(now, item):
+        return []
+    if item.kind == "process":
+        return list(_distinct(now, _about_process(now, item.at)))
+    if item.envelope is None:
+        return [Decision("round" if now.setup.rounds else "calm")]
+    if item.kind == "earlier":
+        return [naming.about_message(now, "repeat", now.repeatable, item.at)]
+    own = [naming.about_message(now, verb, now.in_flight, item.at) for verb in ("deliver", "hold", "lose")]
+    own.append(naming.about(now, "talk", sorted(set(item.envelope[:2]))))
+    return [each for each in own if each.verb in verbs(now)]
+
+
+def process_options(now: Position) -> list[Decision]:
+    """The possible decisions about any loyal process, without duplicates."""
+    return list(dict.fromkeys(each for p in now.loyal for each in options(now, Item("process", p))))
+
+
+def _about_process(now: Position, process: int) -> Iterator[Decision]:
+    loyal, others = now.loyal, [each for each in now.loyal if each != process]
+    sizes = range(len(others) if len(loyal) <= _SMALL_CAST else 2)
+    groups = [sorted((process, *more)) for size in sizes for more in combinations(others, size)]
+    clients = [each for each, act in naming.client_choices(now).items() if act.process == process]
+    again = [each for each in clients if each.verb == "ask" and not is_new_request(now, each)]
+    yield from (each for each in clients if each not in again)
+    yield from (each for each, act in naming.timer_choices(now).items() if act.process == process)
+    yield from (naming.about(now, "talk", each) for each in groups)
+    yield Decision("talk")
+    largest = len(loyal) // 2 if len(loyal) <= _SMALL_CAST else 1
+    yield from (naming.about(now, "cut", each) for each in groups if len(each) <= largest)
+    yield Decision("heal")
+    yield naming.about(now, "crash", [process])
+    yield from (naming.about(now, "crash", [process], str(each)) for each in crash_points(now, process)[1:-1])
+    yield naming.about(now, "kill", [process])
+    yield from again
+
+
+def _distinct(now: Position, decisions: Iterator[Decision]) -> Iterator[Decision]:
+    """Keep the decisions that are possible, except a talk that does no more than one in a smaller group."""
+    seen = set[object]()
+    for decision in decisions:
+        if after := attempt(now, decision):
+            effect = tuple(after.run.acts) if decision.verb == "talk" and decision.words else decision
+            if effect not in seen:
+                seen.add(effect)
+                yield decision
+
+
+def is_new_request(now: Position, decision: Decision) -> bool:
+    return decision.words[1] in now.world.service.operations

@@ -1,0 +1,83 @@
+"""Tracks the player's attack. A saved game stores it as a `write` move whose first line marks it."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
+from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.rules import decide
+from levels.format.page.attack import Target
+
+_UNAIDED, _HINTED = "[attack]\n", "[attack, hinted]\n"
+_MARKS: Final = _UNAIDED, _HINTED
+
+
+@dataclass(frozen=True)
+class Progress:
+    """The player's current attack, and their best so far.
+
+    Attributes:
+        decisions: those on the board.
+        best: the shortest attack that has broken the starter; empty until one has.
+        is_hinted: whether the enemy has shown a decision.
+        unaided: the length of the best attack before that; 0 if there was none.
+    """
+
+    decisions: tuple[Decision, ...] = ()
+    best: tuple[Decision, ...] = ()
+    is_hinted: bool = False
+    unaided: int = 0
+
+    def may_gain_star(self, par: int, is_marked: bool) -> bool:
+        """Whether a shorter attack would add a star. In homework, one after help never replaces one without."""
+        return len(self.best) > par and not (is_marked and self.is_hinted and self.unaided)
+
+
+def is_attack(written: str) -> bool:
+    """Whether the text of a `write` move is an attack. No protocol begins like one."""
+    return written.startswith(_MARKS)
+
+
+def attack_text(decisions: Sequence[Decision], is_hinted: bool = False) -> str:
+    return _MARKS[is_hinted] + script_of(decisions)
+
+
+def advanced(target: Target, now: Position, decision: Decision) -> Position:
+    """The position after one more decision. Raises `DecisionError` if it is illegal or over the move limit."""
+    if not now.is_over and len(now.decisions) >= target.table.limit:
+        raise DecisionError(f"an attack may have {target.table.limit} moves, so undo some")
+    return decide(now, decision)
+
+
+def position_after(target: Target, decisions: Sequence[Decision]) -> Position:
+    """Replay decisions from the start, and return the position that they reach. Raises `DecisionError`."""
+    now = target.start()
+    for each in decisions:
+        now = advanced(target, now, each)
+    return now
+
+
+class AttackReplay:
+    """Replays the successive saves of an attack. Each has all its decisions, but most add or undo only one."""
+
+    def __init__(self, target: Target) -> None:
+        self._target = target
+        self._cache: dict[str, Position] = {}
+        """The last position. It is taken out while in use, since threads cannot share its world."""
+
+    def progress(self, before: Progress, written: str) -> Progress:
+        """The progress after a `write` move. Raises `DecisionError`."""
+        decisions, best = parse_script(written.partition("\n")[2]), before.best
+        if self._position(decisions).is_broken:
+            best = min(decisions, best or decisions, key=len)
+        is_hinted = before.is_hinted or written.startswith(_HINTED)
+        return Progress(decisions, best, is_hinted, before.unaided if is_hinted else len(best))
+
+    def _position(self, decisions: tuple[Decision, ...]) -> Position:
+        path = (self._cache.pop("last", None) or self._target.start()).path
+        for at, decision in enumerate(decisions, 1):
+            if at == len(path) or path[at].decision != decision:
+                path[at:] = [advanced(self._target, path[at - 1], decision)]
+        self._cache["last"] = path[-1]
+        return path[len(decisions)]

@@ -1,0 +1,40 @@
+"""Opens any `OrdersCode` as a puzzle: a dare, a protocol from an earlier release, or standing orders."""
+
+import zlib
+
+from engine.language.parse.outline import MAX_CHARACTERS
+from levels.cards import orders_code
+from levels.cards.puzzle import NoPuzzleError
+from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
+from levels.format.io.toml_text import toml_text
+from levels.format.level import Level
+from levels.typed.attack import dare_code
+from levels.typed.puzzle import typed_puzzle_file
+
+
+def puzzle_text(code: OrdersCode) -> str:
+    """The level file for a code. Raises `FriendCodeError`, or `Stopped` if the search is cancelled."""
+    level = orders_code.level_of(code)
+    if level.is_page and code.night == dare_code.DARE_NIGHT:
+        return dare_code.dare_text(level, _text_in(code.lines, dare_code.MAX_BYTES, 4 * MAX_CHARACTERS))
+    if code.night or not level.is_page:
+        return orders_code.puzzle_text(code)
+    try:
+        return _file(level, _text_in(code.lines, MAX_PROTOCOL_BYTES, MAX_CHARACTERS))
+    except NoPuzzleError as error:
+        raise FriendCodeError(f"this code is not a puzzle: {error}") from None
+
+
+def _file(level: Level, text: str) -> str:
+    return toml_text(typed_puzzle_file(level, text, "a friend", "Break my protocol"))
+
+
+def _text_in(number: int, max_bytes: int, max_characters: int) -> str:
+    packed, reader = number.to_bytes((number.bit_length() + 7) // 8), zlib.decompressobj()
+    try:
+        text = reader.decompress(packed, 4 * max_characters).decode()
+    except (zlib.error, UnicodeDecodeError):
+        raise FriendCodeError(dare_code.FORGED) from None
+    if not reader.eof or len(packed) > max_bytes or len(text) > max_characters:
+        raise FriendCodeError(dare_code.FORGED)
+    return text

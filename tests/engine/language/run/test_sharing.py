@@ -1,0 +1,195 @@
+"""Two names can hold the same list, as in Python, in a handler and from one event to the next."""
+
+from collections import Counter
+
+import pytest
+
+from engine.language.parse.sharing.nodes import SHARING, CellCall
+from engine.language.parse.syntax import CodeError
+from engine.language.run.prints import printed
+from engine.language.run.typed_machine import TypedMachine
+from engine.language.values import brief
+from tests.engine.language import student_programs
+from tests.engine.language.harness import in_python, in_the_game, parsed, protocol
+from tests.engine.language.parse.test_language import HELPERS, MEMORY
+from tests.levels.typed.doorbell import STORM, judged
+from tests.levels.typed.treaty import PAGE
+from tests.soak import soak, times_scale
+from tui.view.debugger.report import paragraphs
+
+SHARED = [
+    "d = {1: {'open': {1, 2}}}; audit = d[1]; audit['open'].discard(1); x = len(audit['open'])",
+    "d = {1: {'n': 0}, 2: {'n': 1}}\nfor audit in d.values(): audit['n'] += 5",
+    "d = {1: [], 2: [3]}\nfor key, items in d.items(): items.append(key)",
+    "words = d.setdefault(1, []); words.append(2); n = len(words)",
+    "group = d.get(1, set()); group.add(1); d[1] = group; d.get(1).add(2); d.get(2, set()).add(3)",
+    "group = set(); d[1] = group; group.add(1)",
+    "old = s; s.add(1); x = len(old)",
+    "x = s; s |= {1}",
+    "x = l = []; l += [1]",
+    "l = [[]]; x = l.copy(); x[0].append(1); x.append(2)",
+    "l = [[]] * 2; l[0].append(1)",
+    "d = dict.fromkeys(OTHERS, []); d[Bruno].append(1)",
+    "l = [[], []]; _, *x = l; x[0].append(1)",
+    "l = [[1], [0]]; min(l).append(2); sorted(l)[1].append(3); l.sort(); l.remove([1, 3])",
+    "l = [[], []]; x = [1]; max(*l, x).append(2); min(x, *l[:0], [9]).append(3)",
+    "l = [[1], [2]]; max(l, *[]).append(3); x = min(*[], l); x.append(4)",
+    "l = [[1], [2]]; first = l[0]; l.pop(0); first.append(3); x = first",
+    "d = {1: []}; old = d[1]; d[1] = [5]; old.append(1); x = old",
+    "put(l); put(l).append(2); (l if n else s).add(1)",
+    "l = [[1, 2], [3]]; x = [each.pop() for each in l]",
+    "l = [1, 2]; x = l + [l.pop()]",
+    "l = [1]; x = l == put(l)",
+    # Equal lists are not the same list, and a tuple is never changed.
+    "x = []; reasons = x if n else []; reasons.append(1); l = reasons",
+    "x = (1,); before = x; x += (2,); l = before",
+    "x = (1,); more = (2,); before = x; x += more; l = before",
+    "x = frozenset(); before = x; x |= {1}; n = len(before)",
+    "before = l; l += (1,); x = len(before)",
+    # Views follow their dictionary.
+    "keys = d.keys(); values = d.values(); d[1] = 2; x = len(keys), sum(values), bool(keys)",
+    "d = {1: 2}; pairs = d.items(); d[3] = 4; x = {0: 0}.items() <= pairs, {3: 4}.items() <= pairs",
+    "l = [1]; pairs = zip(l, [5, 6]); l.append(2); x = list(pairs)",
+    "pairs = zip([], []); x = 1 if pairs else 2",
+    "d = {1: 2}; x = d.items().isdisjoint([(1, 2)]), d.items().isdisjoint({3: 4}.items())",
+]
+
+
+@pytest.mark.parametrize("code", SHARED)
+def test_a_shared_value_changes_as_in_python(code):
+    parts = MEMORY, code, "pass", HELPERS
+    assert in_the_game(*parts) == in_python(*parts)
+
+
+@pytest.mark.parametrize(
+    ("memory", "start", "timer"),
+    [
+        (MEMORY, "x = l", "l.append(1)"),
+        (MEMORY, "x = l; x = []", "l.append(1)"),
+        (MEMORY, "x = []; d[1] = d[2] = x", "d[1].append(1); x = [7]; d[2].append(2)"),
+        (MEMORY, "l = [[1], [2]]; x = l[1]; l.pop(0)", "x.append(3)"),
+        ("a = []; b = a; c = []", "pass", "a.append(1); c.append(2)"),
+        ("rows = [[]] * 2", "pass", "rows[0].append(1)"),
+    ],
+)
+def test_a_value_stays_shared_from_one_event_to_the_next(memory, start, timer):
+    assert in_the_game(memory, start, timer) == in_python(memory, start, timer)
+
+
+@pytest.mark.parametrize(("memory", "start"), [("x = OTHERS", "pass"), ("x = 0", "x = [OTHERS][0]")])
+def test_a_constant_cannot_be_changed_in_a_later_event(memory, start):
+    with pytest.raises(CodeError, match="this would change “OTHERS”, which is a constant"):
+        in_the_game(memory, start, "x.remove(Bruno)")
+
+
+REFUSALS = "this loop changes what it reads", "can be read only once", "does not remember what came first"
+
+
+@pytest.mark.parametrize("seeds", [range(40), soak(range(40, times_scale(2_000)))], ids=str)
+def test_a_program_in_the_style_of_a_student_does_what_it_does_in_python_or_says_why_not(seeds):
+    outcomes = Counter()
+    for seed in seeds:
+        parts = student_programs.program(seed)
+        try:
+            found = in_the_game(*parts)
+        except CodeError as error:
+            if not any(each in str(error) for each in (*REFUSALS, "grows beyond", "too much work")):
+                with pytest.raises((LookupError, ValueError)):
+                    in_python(*parts)
+            outcomes["refused"] += 1
+        else:
+            assert found == in_python(*parts), f"seed {seed}:\n{protocol(*parts)}"
+            outcomes["same"] += 1
+    assert outcomes["same"] > 5 * outcomes["refused"]
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "d.setdefault(1, set()).add(me); x = len(d[1]) > 1",
+        "s.add(1); x = is_quorum(s); send(OTHERS, PING, (n, s))",
+        "l.append((1, 2)); l = l[:1] + [(3, 4)]\nfor term, word in l: n += term",
+        "n += len(l); x = n; d[1] = n",
+    ],
+)
+def test_code_that_shares_nothing_needs_no_cells(code):
+    program = parsed(protocol(MEMORY, code, top=f"on PING(value):\n{HELPERS}"))
+    assert SHARING not in program.roles["city"].variables
+    assert not any(isinstance(node, CellCall) for [each] in program.cards.values() for node in each.nodes)
+
+
+def machine_for(text):
+    program = parsed(text)
+    return TypedMachine(program.within(PAGE.scored), program.orders), list(program.roles["city"].variables)
+
+
+def test_each_change_through_a_local_name_is_a_line_after_which_a_crash_can_come():
+    code = "on start():\n    own = d[1]\n    own.append(1)\n    sign()\n    own.append(2)"
+    machine, names = machine_for(f"disk:\n    d = {{1: []}}\n{code}")
+    lines = machine.run_block(0, machine.begin(0), "start", {})
+    assert [brief(each.variables[names.index("d")]) for each in lines] == [
+        "{1: [1]}",
+        "{1: [1]}",
+        "{1: [1, 2]}",
+    ]
+    assert machine.outcome(0, machine.begin(0), "start", {})[0] == lines[-1].variables
+
+
+def test_memory_that_begins_as_a_disk_variable_shares_it_again_after_a_crash():
+    machine, names = machine_for(
+        "disk:\n    kept = []\nmemory:\n    own = kept\non start():\n    own.append(1)"
+    )
+    state = machine.begin(0)
+    for _ in range(2):
+        state = machine.after_crash(0, machine.outcome(0, state, "start", {})[0])
+    assert state[names.index("kept")] == (1, 1)
+
+
+def test_a_letter_holds_a_copy():
+    visitor = "visitor, on start():\n    a = []\n    b = a\n    send(Bruno, RING, a, b)\n    b.append(1)\n"
+    host = "host, on RING(x, y):\n    z = x\n    z.append(2)\n    note((x, y))\n"
+    assert judged(
+        visitor + host, never="Bruno.note not in ((), (((2,), ()),))", at_the_end="False"
+    ).verdict.holds
+
+
+def test_the_enemy_sees_what_is_shared():
+    """The two states after RING have equal values, and differ only in what they share."""
+    text = """\
+visitor, on start():
+    send(Bruno, RING, False)
+    send(Bruno, RING, True)
+    send(Bruno, RING, False)
+    send(Bruno, GO)
+host, memory:
+    a = []
+    b = []
+host, on RING(shares):
+    b = a if shares else []
+host, on GO():
+    a.append(1)
+    assert not b
+    a.pop()
+"""
+    ruling = judged(text, at_the_end="False", weather=STORM)
+    assert (ruling.passed, str(ruling.error)) == (1, "this assertion is false")
+    text = " ".join(paragraphs(ruling))
+    assert SHARING not in text
+    assert "Then: no value changes, only which variables share one." in text
+
+
+def test_print_shows_shared_values_and_uses_no_iterator_up():
+    code = "own = l; own.append(1); pairs = zip(l, l); print(own, l, list(pairs)); x = list(pairs); print(x)"
+    machine, _ = machine_for(protocol(MEMORY, code))
+    assert [each.text for each in printed(machine, 0, machine.begin(0), "start", {})] == [
+        "[1] [1] [[1, 1]]",
+        "[[1, 1]]",
+    ]
+
+
+def test_print_does_not_let_a_value_that_is_too_large_pass():
+    code = "a = []; b = [a] * 200; a += range(200); print(b); print(b)"
+    machine, _ = machine_for(protocol(MEMORY, code))
+    first, second = (each.text for each in printed(machine, 0, machine.begin(0), "start", {}))
+    assert first == second
+    assert first.startswith("(error in print")

@@ -1,0 +1,34 @@
+"""`pack` does not understate what an independent guesser earns in plain mode with the same budget."""
+
+from random import Random
+
+import pytest
+
+from levels.certification.limits import Limits
+from levels.course.guessers import FAILURES, SLOW_FAILURES, guessed, guessers
+from tests.levels.course.plain_guesser import PlainGuesser
+from tests.levels.course.test_honest_marks import desk, graded, opened, week  # noqa: F401
+from tests.paths import BOTH_PATHS
+from tests.soak import soak_except
+
+
+def pack_of(id):
+    return week(id, format=9)
+
+
+@pytest.mark.parametrize("id", soak_except([*BOTH_PATHS, "own-medicine"], "borrowed-seals"))
+def test_pack_does_not_understate_guessing(id, capsys, record_property):
+    pack = pack_of(id)
+    level = pack.level(id)
+    PlainGuesser(Random(0), SLOW_FAILURES if level.slow else FAILURES).play(opened(pack, id))
+    earned = graded(capsys)["points"]
+    record_property("earned", earned)
+    # The figure is the best of these marks, so the first that is high enough settles it.
+    assert any(each.points >= earned - 0.005 for each in guessers(pack, level, Limits()))
+
+
+def test_the_figure_is_the_best_of_the_guessers_marks():
+    pack = pack_of("your-own-lies")
+    level = pack.level("your-own-lies")
+    marks = [each.points for each in guessers(pack, level, Limits())]
+    assert min(marks) < max(marks) == guessed(pack, level, Limits()).points == 10

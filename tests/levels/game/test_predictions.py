@@ -1,0 +1,115 @@
+"""Predictions and free tries."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from levels.certification.reference_play import follow
+from levels.format.io.toml_text import toml_text
+from levels.format.level import Level
+from levels.format.load import LevelErrors, loads
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.opening import open_match, replay
+from levels.store.home import Home
+from levels.store.transcript import read_transcripts
+from tests.earlier_levels import earlier_level
+from tui.view.certification import certify
+from tui.view.game_board import board_of
+from tui.view.pages.hall.show import Show
+
+ASKED = {"after": "first-change", "question": "Will it rain?", "options": ["yes", "never"], "answer": "never"}
+
+
+def text_of(id: str, free: Any = True, **asked: Any) -> str:
+    """An earlier level with a prediction instead of its bet."""
+    data = {key: value for key, value in earlier_level(id).data.items() if key != "bet"}
+    text = {"before": "It is dusk.", "won": "Well done."}
+    return toml_text({**data, "text": text, "score": {"free": free}, "predict": [ASKED | asked]})
+
+
+def level_of(id: str = "last-word", free: Any = True, **asked: Any) -> Level:
+    return loads(text_of(id, free, **asked))
+
+
+@pytest.mark.parametrize(("after", "move"), [("first-change", "set"), ("first-try", "dispatch"), (1, "next")])
+def test_a_prediction_opens_on_time_and_blocks_nothing(after: int | str, move: str) -> None:
+    seen = []
+    match = open_match(level_of(after=after))
+    match._record = lambda record: seen.append((record["move"], "predict" in match.moves))
+    with pytest.raises(Refused, match="nothing to predict"):
+        match.play(moves.Predict(0))
+    follow(match)
+    assert [is_open for _, is_open in seen].index(True) == [name for name, _ in seen].index(move)
+    assert match.status == "won"
+    assert match.step.position.prediction is None
+
+
+@pytest.mark.parametrize(
+    ("move", "right"), [(moves.Predict(1), True), (moves.Predict(0), False), (moves.SkipPrediction(), False)]
+)
+def test_the_small_star_is_saved_and_not_graded(move: moves.Move, right: bool, tmp_path: Path) -> None:
+    level = level_of()
+    match = open_match(level, home=Home(tmp_path))
+    match.set(0, "capture")
+    with pytest.raises(Refused, match="no such option"):
+        match.play(moves.Predict(2))
+    match.play(move)
+    match.undo()
+    assert match.step.position.prediction is match.step.position.small_star is None
+    follow(match)
+    assert match.debrief.small_star.earned is right
+    assert "“never”" in match.debrief.small_star.why
+    for _ in ("from the transcript", "from the cache"):
+        progress = Home(tmp_path).progress()
+        assert (progress.stars(level.id), progress.small_star(level.id)) == (3, right)
+    replayed = replay(next(iter(read_transcripts(progress.best(level.id)))), level)
+    assert (replayed.reason, replayed.stars) == ("", 3)
+
+
+@pytest.mark.parametrize(
+    ("free", "terms", "stars"),
+    [(True, "Trying is free", 3), ("except-decisions", "A wrong decision costs a star", 2), (False, "", 2)],
+)
+def test_the_board_says_what_a_wrong_decision_costs(free: Any, terms: str, stars: int) -> None:
+    match = open_match(level_of("hold-the-line", free))
+    assert board_of(match).terms == terms
+    match.set(0, "retreat" if match.tables.reference.picks[0] == "attack" else "attack")
+    match.dispatch()
+    match.restart()
+    follow(match)
+    assert sum(star.earned for star in match.stars) == stars
+
+
+def test_the_digest_covers_the_rules_but_not_the_wording() -> None:
+    levels = level_of(), level_of(answer="yes"), level_of(after=1), level_of(free=False)
+    assert len({level.play_digest for level in levels}) == len(levels)
+    assert level_of(question="Snow?").play_digest == levels[0].play_digest
+
+
+@pytest.mark.parametrize(
+    ("wrong", "message"),
+    [
+        ({"after": 2}, "a stage before the last"),
+        ({"after": "first"}, "must be a stage number"),
+        ({"answer": "maybe"}, "maybe"),
+        ({"free": "yes"}, "must be true, false or"),
+    ],
+)
+def test_invalid_predictions_are_reported(wrong: dict[str, Any], message: str) -> None:
+    with pytest.raises(LevelErrors, match=message):
+        level_of(**wrong)
+
+
+def test_check_reports_a_prediction_that_does_not_fit() -> None:
+    level = level_of(options=["never", *(f"{'word ' * 18}{n}" for n in range(4))])
+    assert [each.path for each in certify(level, plays=3).findings] == [("predict", 0, "question")]
+
+
+def test_an_audience_votes_on_a_prediction() -> None:
+    show = Show(level_of(), "0 p0=2,5")
+    vote = next(page for page in show._pages if page.kind == "vote")
+    assert vote.ballot.question == "Will it rain?"
+    tally = show._guess_result(vote.vote)
+    assert (tally.head, tally.big, tally.of) == ("“never”", "5", "of 7 of you")

@@ -1,0 +1,115 @@
+"""Every vote can be won, and the guide has something to show, and something else to set, for every slide."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from levels.certification.limits import Limits
+from levels.codex.entries import entries
+from levels.course.guessers import guessed
+from levels.course.pack import open_pack
+from levels.game.level_cache import LevelCache
+from levels.lecture.hall.ballot import ballot_of
+from levels.lecture.hall.outcome import outcome
+from levels.store.home import Home
+from tests.docs.pages import text
+from tests.levels.lecture.hall.test_show import PACK, WITH_VOTE, slides
+from tests.soak import soak_except
+from tui.view.pages.hall.evidence import stage_evidence
+from tui.view.pages.hall.show import Show, save_show
+from tui.view.pages.hall.talk import Talk
+
+ENTRIES = {each.id: each for each in entries()}
+ROWS = [
+    line.split("|")[2:6] for line in text("docs/lecture.md").splitlines() if re.match(r"\|[^|]+\| \d", line)
+]
+
+
+def named(cell):
+    return re.findall(r"(?:^ |, )\**(.+?) \(`([a-z-]+)`\)", cell)
+
+
+def talk_pages(talk):
+    pages = [talk.page]
+    while talk.forward():
+        pages.append(talk.page)
+    return pages
+
+
+@pytest.mark.parametrize("id", soak_except(WITH_VOTE, "four-computers", "third-round", "broken-wax"))
+def test_a_vote_offers_a_best_answer_and_every_move_that_its_page_lists(id):
+    level = PACK.level(id)
+    for number, stage in enumerate(level.stages):
+        playing = LevelCache(level, 0).make(number)
+        if (ballot := ballot_of(playing)) is None:
+            continue
+        assert len(ballot.options) >= sum(line.startswith("- ") for line in stage_evidence(level, number))
+        results = [outcome(playing, each) for each in ballot.options]
+        best = [
+            each
+            for each in results
+            if (each.reached is not False or each.right) and "above par" not in each.deed
+        ]
+        assert best or stage.goal.expect == "impossible"
+
+
+def test_too_few_generals_and_too_few_rounds_get_their_own_pages():
+    results = {page.head: " ".join(page.lines) for page in slides("seventh-general") if page.kind == "answer"}
+    assert results["Those who chose 7 generals, 4 rounds"].endswith("Generals: 10, not 7.")
+    assert results["Those who chose 10 generals, 3 rounds"].endswith("Rounds: 4, not 3.")
+
+
+def test_a_vote_on_a_plan_does_not_show_why_the_wrong_choices_fail():
+    level = PACK.level("the-forgery")
+    *_, number = (at for at, stage in enumerate(level.stages) if stage.hall)
+    assert stage_evidence(level, number) == ("Goal: Make three generals survive any traitor.",)
+
+
+def test_a_ship_that_is_not_the_cheapest_is_not_called_right():
+    deeds = {page.head: page.deed for page in slides("four-computers")}
+    assert deeds["Those who chose 3 computers that compare what they heard"] == "were right"
+    assert deeds["Those who chose 4 computers that compare what they heard"] == "did it, but above par"
+
+
+def test_the_talk_on_the_fallacies_names_all_eight_and_resumes(tmp_path):
+    talk = Talk(ENTRIES["eight-fallacies"], home := Home(tmp_path))
+    heads = {page.head.partition(". ")[2] for page in talk_pages(talk)}
+    fallacies = re.findall(r"(?m)^\d  (.+) \(", ENTRIES["eight-fallacies"].text)
+    assert len(fallacies) == 8
+    assert heads >= set(fallacies)
+    while talk.page.ballot is None:
+        talk.back()
+    talk.count(7)
+    save_show(talk, home)
+    resumed = Talk(ENTRIES["eight-fallacies"], home)
+    assert (resumed.page, resumed.total) == (talk.page, 7)
+
+
+def test_the_guide_covers_every_slide():
+    spans = (span.split("–") for slides, *_ in ROWS for span in slides.split(","))
+    assert {n for span in spans for n in range(int(span[0]), int(span[-1]) + 1)} == set(range(1, 40))
+
+
+@pytest.mark.parametrize(("show", "homework"), [(row[1], row[3]) for row in ROWS])
+def test_the_guide_names_things_by_title_and_sets_nothing_that_it_shows(show, homework, tmp_path):
+    assert named(show)
+    for title, id in named(show) + named(homework):
+        assert title == (PACK.level(id) if PACK.has(id) else ENTRIES[id]).title
+    assert not {id for _, id in named(homework)} & {id for row in ROWS for _, id in named(row[1])}
+    for _, id in named(show):
+        if id in ENTRIES:
+            assert talk_pages(Talk(ENTRIES[id], Home(tmp_path)))[-1].kind == "end"
+        elif not PACK.level(id).has_nights:  # test_nights.py presents those.
+            assert Show(PACK.level(id)).page.kind == "title"
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("id", [id for row in ROWS for _, id in named(row[3])])
+def test_the_recommended_homework_resists_guessing(id, tmp_path):
+    head = f'format = 9\nid = "week"\ntitle = "Week"\norder = ["{id}"]\npoints = {{ solved = 4, per_star = 2 }}'
+    if first := re.search(rf"\(`{id}`\) from night (\d+)", text("docs/lecture.md")):
+        head += f"\nnights.{id}.first = {first[1]}"
+    Path(tmp_path, "pack.toml").write_text(head, encoding="utf-8")
+    pack = open_pack(tmp_path)
+    assert not guessed(pack, pack.level(id), Limits()).is_most

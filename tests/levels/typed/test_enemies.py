@@ -1,0 +1,217 @@
+"""One judge, with or without Deno: in packs, in saved games, in grading, and in `challenge`."""
+
+import json
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from engine.judge import driver
+from engine.simulator import schedule
+from engine.simulator.host import EnemyUnavailableError
+from levels.course.homework import open_homework, select_homework
+from levels.format.page.page import page_of
+from levels.game import moves
+from levels.game.best_scores import best_scores
+from levels.game.opening import open_match, replay
+from levels.store import verdict_cache
+from levels.store.home import Home
+from levels.store.transcript import read_transcript
+from levels.typed import rulings
+from levels.typed.judging.late_proofs import with_proof
+from levels.typed.rulings import rule, tidied
+from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, STARTER, doorbell_text
+from tests.levels.typed.enemies import (
+    EXACT,
+    LEVEL,
+    MISSING,
+    NO_DENO,
+    PROVED,
+    REFUTES,
+    TESTED,
+    USUAL,
+    WITH_PROOF,
+    pack_with,
+)
+from tests.levels.typed.enemies import enemies as enemies
+from tui.cli.entry import run
+from tui.view.debugger.notes import never_ran_note
+
+PAGE = page_of(LEVEL)
+RIGHT = RINGS + "host, on RING():\n    open()\n"
+
+
+@pytest.fixture(autouse=True)
+def desk(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
+    Path("doorbell.toml").write_text(doorbell_text())
+    Path("rings.txt").write_text(STARTER)
+
+
+def saved_try(level, pack=None):
+    """Saves a try of a protocol that really fails, in a home without cached verdicts, as after an upgrade."""
+    home = Home(Path("home"))
+    home.student = "ada"
+    if pack:
+        select_homework(home, pack)
+    game = open_match(level, home=home)
+    game.play(moves.Write(STARTER.replace("open()", "open(); pass")))
+    game.play(moves.Dispatch())
+    (path,) = home.plays()
+    home._release(path)
+    shutil.copy(path, "ada.jsonl")
+    shutil.rmtree("home/verdicts")
+    return home
+
+
+def graded(capsys, *options):
+    capsys.readouterr()
+    code = run(["grade", "ada.jsonl", "--levels", "week", "--json", *options])
+    out, err = capsys.readouterr()
+    return code, [json.loads(line) for line in out.splitlines()], err
+
+
+@pytest.mark.parametrize(
+    ("head", "asked"),
+    [
+        ("format = 1", WITH_PROOF),
+        ("format = 4", USUAL),
+        ("format = 5\nupgraded = true", USUAL),
+        ("format = 9", USUAL),
+        ("format = 9\nneeds_proof = true", WITH_PROOF),
+    ],
+)
+def test_every_pack_has_the_same_judge_for_play_and_replay(head, asked, enemies):
+    enemies.answer(PROVED)
+    pack = pack_with(head, Path("week"))
+    select_homework(home := Home(Path("home")), pack)
+    open_match(pack.levels[0], home=home).play(moves.Dispatch())
+    enemies.answer(PROVED)
+    assert replay(read_transcript(*home.plays()), pack.levels[0]).won
+    assert enemies.asked == [asked, asked]
+
+
+def test_a_level_file_has_the_usual_enemy_and_the_api_adds_the_proof(enemies):
+    open_match(open_homework("doorbell.toml").levels[0]).play(moves.Dispatch())
+    rule(PAGE, tidied(STARTER))
+    rule(PAGE, tidied(STARTER), exact=True)
+    assert enemies.asked == [USUAL, WITH_PROOF, EXACT]
+
+
+def test_an_overturned_win_keeps_its_stars_and_shows_the_run(enemies):
+    home = saved_try(LEVEL)
+    enemies.answer(REFUTES)
+    game = open_match(LEVEL, home=home)
+    assert (game.status, bool(game.overturned.verdict.attack)) == ("playing", True)
+    game.play(moves.Dispatch())
+    assert home.progress().stars("doorbell") == 3
+    assert not replay(read_transcript("ada.jsonl"), LEVEL).won
+
+
+def test_a_saved_win_opens_without_deno(enemies):
+    home = saved_try(LEVEL)
+    enemies.answer(MISSING)
+    assert open_match(LEVEL, home=home).overturned.undecided
+    assert home.progress().stars("doorbell") == 3
+
+
+def test_export_includes_and_names_a_win_that_it_cannot_confirm(enemies, capsys):
+    pack = pack_with("format = 9", Path("week"))
+    saved_try(pack.levels[0], pack).save_settings({})
+    enemies.answer(MISSING)
+    assert run(["whoami", "ada"]) == run(["export", "week", "-o", "out.jsonl"]) == 0
+    assert "your game recorded 3 stars, which cannot be confirmed here" in capsys.readouterr().out
+    assert Path("out.jsonl").read_bytes() == Path("ada.jsonl").read_bytes()
+
+
+def test_an_undecided_try_earns_its_mark_where_deno_runs(enemies, capsys):
+    enemies.answer(MISSING)
+    pack = pack_with("format = 9", Path("week"))
+    assert not saved_try(pack.levels[0], pack).progress().stars("doorbell")
+    code, rows, err = graded(capsys)
+    assert (code, rows[0]["verdict"], rows[0]["total"], NO_DENO in err) == (2, "pending", None, True)
+    enemies.answer(TESTED)
+    code, rows, _ = graded(capsys)
+    assert (code, rows[0]["total"]) == (0, 3)
+
+
+def test_the_list_of_pages_has_a_later_proof(enemies):
+    enemies.answer(proof=PROVED)
+    game = open_match(LEVEL, home=(home := Home(Path("home"))))
+    game.play(moves.Dispatch())
+    assert best_scores(LEVEL, home.plays(), home.verdicts).verdict == "tested"
+    assert enemies.asked == [USUAL]
+    with_proof(game.run.now.last, store=home.verdicts)
+    assert best_scores(LEVEL, home.plays(), home.verdicts).verdict == "proved"
+
+
+def test_cached_verdicts_depend_on_the_javascript(monkeypatch):
+    monkeypatch.setattr(verdict_cache, "_ROOT", Path())
+    Path("engine").mkdir()
+    before = verdict_cache.engine_digest.__wrapped__()
+    Path("engine/worker.js").write_text("export {};")
+    assert verdict_cache.engine_digest.__wrapped__() != before
+
+
+@pytest.mark.soak
+def test_the_lines_that_never_ran_follow_the_text(monkeypatch):
+    for name in ("GLANCE_STEPS", "TEST_STEPS", "LONGER_STEPS", "FIXED_JOB_STEPS"):
+        monkeypatch.setattr(schedule, name, 2_000)
+    monkeypatch.setattr(rulings, "_searched", {})
+    text = COUNTS_RINGS + "    else:\n        close()\n"
+    assert rule(PAGE, tidied(text), full_proof=False).verdict.never_ran == (14,)
+    with monkeypatch.context() as patch:
+        patch.setattr(rulings, "check", None)
+        assert rule(PAGE, tidied(f"# Mine\n\n{text}"), full_proof=False).verdict.never_ran == (16,)
+    joined = text.replace("else:\n       ", "else:").replace("0:\n       ", "0:")
+    assert rule(PAGE, tidied(joined), full_proof=False).verdict.never_ran == (12,)
+
+
+def test_challenge_prints_a_tested_win_before_the_proof(enemies, capsys):
+    def proof(*_):
+        assert "Line 4 never ran" in capsys.readouterr().out
+        return PROVED
+
+    enemies.answer((2, replace(TESTED[1], never_ran=(4,))), proof=proof)
+    assert run(["challenge", "doorbell.toml", "rings.txt"]) == 0
+    assert "Storm: proved." in capsys.readouterr().out
+    assert enemies.asked == [USUAL, WITH_PROOF]
+
+
+def test_challenge_fails_if_the_proof_finds_a_failing_run(enemies, capsys):
+    enemies.answer(proof=REFUTES)
+    assert run(["challenge", "doorbell.toml", "rings.txt"]) == 1
+    after_win = capsys.readouterr().out.partition("It cannot change your stars.")[2]
+    assert ": fails." in after_win
+    assert "The search for a proof found this run." in after_win
+
+
+def test_challenge_prints_one_json_object_with_the_full_proof(enemies, capsys):
+    enemies.answer((2, replace(TESTED[1], never_ran=(4,))))
+    assert run(["challenge", "doorbell.toml", "rings.txt", "--json"]) == 0
+    assert json.loads(capsys.readouterr().out)["never_ran"] == [4]
+    assert enemies.asked == [WITH_PROOF]
+
+
+@pytest.mark.parametrize("options", [[], ["--slower-enemy"]])
+@pytest.mark.parametrize(
+    ("text", "code", "verdict"), [(STARTER, 1, "fails"), (RIGHT, 0, "proved"), (COUNTS_RINGS, 2, "undecided")]
+)
+def test_the_exact_search_never_gives_a_tested_win(text, code, verdict, options, monkeypatch, capsys):
+    def missing(*_):
+        raise EnemyUnavailableError("Run `pip install deno`.")
+
+    monkeypatch.setattr(driver, "compiled_attacker", missing)
+    monkeypatch.setattr(rulings, "_searched", {})
+    Path("rings.txt").write_text(text)
+    assert run(["challenge", "doorbell.toml", "rings.txt", *options]) == code
+    said = " ".join(capsys.readouterr().out.split())
+    assert f"Storm: {verdict}." in said
+    assert ("pip install deno" in said) == (verdict == "undecided")
+
+
+def test_lines_that_never_ran_are_named_in_ranges(enemies):
+    enemies.answer((2, replace(TESTED[1], never_ran=(1, 2, 4, 5, 6, 9))))
+    assert never_ran_note(rule(PAGE, tidied(STARTER))).startswith("Lines 1, 2, 4 to 6 and 9 never ran")

@@ -1,0 +1,143 @@
+"""Searches the options that the board offers for an attack that wins, guided by the enemy's own."""
+
+from heapq import heappop, heappush
+from itertools import count, takewhile
+from math import inf
+from typing import NamedTuple
+
+from engine.checker.world.state import Envelope
+from engine.checker.world.trace import Trace
+from levels.cards.attack_edits import with_lie_replaced
+from levels.cards.replay import wish_of, wishes_of
+from levels.cards.tricks import Trick
+from levels.cards.worlds import giveaway
+from levels.tasks.orders import OrdersState, _is_untouched
+from tui.view.board.cards.attack import changes_at, lies_at
+from tui.view.board.cards.crashes import crash_on_arrival
+from tui.view.draw.lines import Place
+from tui.view.stages.scenes.orders.run import Run
+from tui.view.stages.scenes.orders.scene import OrdersScene
+
+MOST_BOARDS = 300
+
+
+class Step(NamedTuple):
+    """An option by its index, and the run that it gives. If it opens the form, `lie` is what to enter.
+
+    The option None is the key that crashes the reader of a letter.
+    """
+
+    at: Place
+    option: int | None
+    trace: Trace
+    lie: Trick | None = None
+
+
+def plan(scene, model):
+    """The steps to a win. The run that is most like the `model` attack is always tried next."""
+    night, order, wanted = scene.night, count(), wishes_of(model) if model else []
+    if (
+        not night.typed
+        and any(each.kind == "capture" for each in wanted)
+        and (found := _by_losses(night, scene.run.trace, 2))
+    ):
+        return found
+    queue, seen = [((), next(order), scene.run.trace, [])], {scene.run.trace.moves}
+    for _ in range(MOST_BOARDS):
+        if not queue:
+            break
+        *_, trace, path = heappop(queue)
+        for step in _steps(night, trace, wanted):
+            if step.trace.moves not in seen:
+                if _wins(night, step.trace):
+                    return [*path, step]
+                seen.add(step.trace.moves)
+                if night.typed:
+                    cost = _lag(step.trace, model, wanted)
+                else:
+                    cost = (_distance(wishes_of(step.trace), wanted) + len(path) / 20,)
+                heappush(queue, (cost, next(order), step.trace, [*path, step]))
+    raise AssertionError(f"No options win “{night.title}”. The enemy's attack is {wanted}.")
+
+
+def _by_losses(night, trace, most):
+    """A win that only loses letters. The model is a poor guide to it if it holds those letters back instead."""
+    losses = list(_steps(night, trace, [], only="Lose it"))
+    for step in losses:
+        if _wins(night, step.trace):
+            return [step]
+    for step in losses if most > 1 else ():
+        if rest := _by_losses(night, step.trace, most - 1):
+            return [step, *rest]
+    return []
+
+
+def _wins(night, trace):
+    if night.futile:
+        return not _is_untouched(trace)
+    return trace.failure and not giveaway(night, trace) and not (night.par and trace.tricks > night.par.tricks)
+
+
+def _steps(night, trace, wanted, only=None):
+    scene = OrdersScene(night, OrdersState("attacking", trace.world.orders, trace), run := Run(night, trace))
+    letters = {each.subject for each in wanted}
+    for at in scene.choices():
+        entry = scene._board.entry_at(at) if night.typed else None
+        if crash := entry and crash_on_arrival(run, entry.step):
+            yield Step(at, None, crash.make()[0])
+        for index, change in enumerate(changes_at(run, at)):
+            if only not in (None, change.text):
+                continue
+            if change.make:
+                yield Step(at, index, change.make()[0])
+                continue
+            for lie in lies_at(run, scene._board.entry_at(at).step):
+                if wish_of(trace.world, trace.states[lie.at], lie.move).subject in letters:
+                    yield Step(at, index, with_lie_replaced(trace, lie.at, lie.move), lie)
+
+
+def _lag(trace, model, wanted):
+    """How early a run leaves the model, and how far off the model's next step is. This suits long attacks."""
+    same = sum(takewhile(bool, (a == b for a, b in zip(trace.states[1:], model.states[1:], strict=False))))
+    gaps = (
+        at + _difference(wish, goal) / 3
+        for goal in wanted[same : same + 1]
+        for at, wish in enumerate(wishes_of(trace)[same:])
+        if _difference(wish, goal) < 2 or wish.subject == goal.subject
+    )
+    return -same, min(gaps, default=inf), trace.tricks
+
+
+def _distance(wishes, wanted):
+    """How much the enemy's moves and each process's view have to change, less a reward for the same start."""
+    faults = ([each for each in run if each.is_fault] for run in (wishes, wanted))
+    actors = {each.actor for each in wanted} - {None}
+    views = ([[each for each in run if each.actor == actor] for run in (wishes, wanted)] for actor in actors)
+    start = takewhile(lambda each: each > 0, (1 - _difference(*e) for e in zip(wishes, wanted, strict=False)))
+    return 2 * _edits(*faults)[-1] + sum(min(_edits(*each)) for each in views) - 3 * sum(start)
+
+
+def _edits(wishes, wanted):
+    """The edit distance to `wanted` from each prefix of `wishes`."""
+    row = list(range(len(wishes) + 1))
+    for goal in wanted:
+        above, row = row, [row[0] + 1]
+        for at, wish in enumerate(wishes):
+            row.append(min(row[at] + 1, above[at + 1] + 1, above[at] + _difference(wish, goal)))
+    return row
+
+
+def _difference(one, other):
+    """A crash at another line, or a lie with other values, is on the way to the right one."""
+    crash = 0 if one.crash == other.crash else 0.6 if None in (one.crash, other.crash) else 0.2
+    timing = 0.2 * (one.round != other.round)
+    if one[:3] == other[:3]:
+        return crash + timing
+    if one.kind == other.kind == "lie" and _address(one.subject) == _address(other.subject):
+        parts = list(zip(one.subject.letter.values, other.subject.letter.values, strict=True))
+        return crash + timing + 0.1 + 0.4 * sum(a != b for a, b in parts) / max(1, len(parts))
+    return 2
+
+
+def _address(envelope: Envelope):
+    return envelope.receiver, envelope.letter.kind

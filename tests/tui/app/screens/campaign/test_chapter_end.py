@@ -1,0 +1,108 @@
+"""The end of a chapter: its summary, and a table for starting the remaining levels."""
+
+import io
+from dataclasses import replace
+
+import pytest
+
+from levels.certification.reference_play import follow
+from levels.format.campaign import Campaign, Chapter, shipped
+from levels.game import opening
+from levels.game.level_session import LevelSession
+from levels.store.progress import Progress
+from levels.tasks.arguments.idempotency import Idempotency
+from tests.tui.app.screens.player import player
+from tui.app.screens.campaign.chapter_end import ChapterEnd
+from tui.app.screens.generals.play import PlayScreen
+from tui.capture.screenshots import MemoryHome, studio
+from tui.plain import Ended, PlainGame, campaign
+from tui.view.pages.campaign.cards import numbered_cards
+from tui.view.pages.campaign.chapter_end import summary_rows
+
+PACK = Campaign(
+    tuple(replace(each, curious=frozenset({"secure", "who-goes-there"})) for each in shipped().chapters)
+)
+"""The campaign, with one optional row in the chapter that has a closing table."""
+
+
+def fallacies() -> Chapter:
+    return next(chapter for chapter in PACK.chapters if chapter.closing)
+
+
+def road(but: str = "") -> dict[str, int]:
+    """Three stars for each level of its road."""
+    chapter = fallacies()
+    return {id: 3 for id in chapter.names if id not in chapter.curious and id != but}
+
+
+def won(id: str) -> LevelSession:
+    """A level, just won by its reference."""
+    match = LevelSession(PACK.level(id))
+    follow(match)
+    assert match.status == "won"
+    return match
+
+
+async def test_a_summary_that_is_cut_names_its_scroll_keys_and_follows_the_cursor(tmp_path) -> None:
+    async with player(tmp_path) as you:
+        for lines in (1, 30):
+            chapter = replace(fallacies(), summary="\n".join(["A line."] * lines))
+            await you.app.push_screen(ChapterEnd(chapter, Progress((), road()), "", False))
+            await you.settled()
+            assert you.says("up down choose a level")
+            assert you.says("pgup pgdn scroll") == (lines == 30)
+            await you.press("up")
+            assert you.says("› ○")
+            await you.press("escape")
+
+
+def test_each_level_has_a_row_that_is_ticked_once_won() -> None:
+    heads, lines = summary_rows(fallacies(), Progress((), road()), "secure")
+    assert {line.level for line in lines} == set(fallacies().names) - {"who-goes-there"}
+    assert {line.level for line in lines if line.won} == {*road(), "secure"}
+    assert len({sum(map(len, cells)) for cells in (heads, *(line.cells for line in lines))}) == 1
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("unpainted")
+async def test_after_the_last_required_level_an_optional_one_can_be_chosen(monkeypatch) -> None:
+    async with studio((80, 24), pack=PACK, home=MemoryHome(road(but="reliable"))) as there:
+        app, pilot = there.app, there.pilot
+        app.show_board(won("reliable"))
+        await pilot.pause()
+        await pilot.press("s")
+        await pilot.pause()
+        assert isinstance(app.screen, ChapterEnd)
+        # The cursor begins below the table, where enter goes on; its last open line is the nearest.
+        left = [row.level for row in app.screen._rows if not row.won]
+        await pilot.press("up", "enter")
+        await app.workers.wait_for_complete()
+        await pilot.pause()
+        assert isinstance(app.screen, PlayScreen)
+        assert app.screen.match.level.id == left[-1]
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("number", [4, 6, 7, 8])
+async def test_a_summary_fits_a_small_terminal(number) -> None:
+    chapter = next(each for each in shipped().chapters if each.number == number)
+    async with studio((80, 24)) as there:
+        await there.app.push_screen(
+            ChapterEnd(chapter, Progress((), dict.fromkeys(chapter.names, 3)), "", False)
+        )
+        await there.settled()
+        assert there.app.screen.query_one("VerticalScroll").max_scroll_y == 0
+
+
+@pytest.mark.soak
+def test_plain_mode_prints_the_summary_once() -> None:
+    out, home, pack = io.StringIO(), MemoryHome(road(but="reliable")), PACK
+    number = [card.id for card in numbered_cards(pack)[0]].index("reliable") + 1
+    audit = Idempotency(pack.level("reliable").stages[1])
+    ticks = ("".join(f"{2 * at + 2}\n" for at in audit.case(0, each).answer) for each in range(audit.length))
+    play = f"{number}\nc\nskip\nx\n" + "submit\nnext case\n".join(ticks) + "submit\n"
+    with pytest.raises(Ended):
+        campaign(PlainGame(io.StringIO(play * 2), out, opening.Refused, home=home), opening, home, pack, "")
+    text = out.getvalue()
+    assert text.count("Eight Fallacies: summary") == 1
+    assert "not won yet: In cipher" in text

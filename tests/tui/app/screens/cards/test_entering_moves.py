@@ -1,0 +1,92 @@
+"""What the board says and selects while the player enters cards, crashes, delays and lies."""
+
+import pytest
+
+from tests.tui.app.screens.cards.test_tray import digit_of
+from tests.tui.app.screens.player import player
+from tests.tui.readable.test_evidence import open_stage
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+
+def options(you):
+    return {each.key: each.text for each in you.hands.tray.options}
+
+
+async def test_a_spare_card_keeps_its_number(tmp_path):
+    async with player(tmp_path, start="wolves-or-sheep") as you:
+        dealt = options(you)
+        assert list(dealt) == list("1234")
+        await you.press("1 3")
+        assert options(you) == {key: dealt[key] for key in "24"}
+        assert all(you.says(f"{key} {dealt[key]}") for key in "24")
+        await you.press("x")  # A card that the stage began with is numbered after the spare ones.
+        assert list(options(you)) == list("245")
+        await you.press("home x")
+        assert options(you)["1"] == dealt["1"]
+
+
+async def test_a_new_card_with_a_setting_is_selected_so_that_space_sets_it(tmp_path):
+    async with player(tmp_path, start="the-siege") as you:
+        await you.press(digit_of(you, "Act on"))
+        assert you.says("› Act on")
+        assert you.footer["space"] == "change"
+        await you.press("space")
+        assert you.says("› Act on [two equal votes]")
+
+
+async def test_cards_that_are_added_in_a_row_keep_that_order(tmp_path):
+    async with player(tmp_path, start="the-siege") as you:
+        await you.press(f"{digit_of(you, 'Act on')} space")
+        shown = you.shown()
+        assert shown.index("› Act on") < shown.index("a new card goes here")
+        await you.press(digit_of(you, "Send my VOTE"))
+        assert you.shown().index("Act on [two") < you.shown().index("Send my VOTE")
+
+
+@pytest.mark.parametrize(
+    ("keys", "label", "gone", "new"), [("", "remove", 1, 0), ("down*3", "swap", 1, 1), ("end", "add", 0, 1)]
+)
+async def test_the_footer_says_what_space_does(tmp_path, keys, label, gone, new):
+    def lines():
+        return {(at, line) for at in you.match.run.model.night.open for line in you.match.run.now.orders[at]}
+
+    async with player(tmp_path, start="post-office") as you:
+        await you.press(keys)
+        assert you.says(f"space {label}")
+        before = lines()
+        await you.press("space")
+        assert (len(before - lines()), len(lines() - before)) == (gone, new)
+
+
+async def test_a_crash_lists_what_is_done_before_it_and_offers_another_occasion(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "payday", 2)
+        await you.press("1")
+        assert you.says("Done before the clerk faints")
+        assert you.says("In this order, on reading PAY 1")
+        await open_stage(you, "payday", 5)
+        await you.press("1")
+        assert you.says("Also after reading PAY 2")
+
+
+async def test_a_letter_is_delayed_by_the_hour_and_delivered_at_once_again(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "two-emperors", 4)
+        calm = you.board.stage.scene.run.trace.moves
+        assert not you.says("Deliver it at once")
+        for waited in ("after 1 hour", "after 2 hours"):
+            await you.press(digit_of(you, "Delay it by 1 hour"))
+            assert you.says(waited)
+        await you.press(digit_of(you, "Deliver it at once"))
+        assert you.board.stage.scene.run.trace.moves == calm
+
+
+async def test_the_header_counts_the_lies_of_a_winning_attack_before_it_is_run(tmp_path):
+    async with player(tmp_path, start="count-the-seals") as you:
+        assert you.says("lies 0 of 3")
+        await you.press("1 <")
+        assert "lies 1 of 3" in you.shown().splitlines()[0]
+        assert you.match.status == "playing"
+        await you.press("enter")
+        assert you.match.status == "between"

@@ -1,0 +1,116 @@
+"""The spare cards and the options of a letter lie face up, each with a digit."""
+
+import pytest
+
+from engine.language.setup import Block
+from tests.levels.stages import at_stage
+from tests.tui.app.screens.player import PlayScreen, player
+
+pytestmark = pytest.mark.usefixtures("shared_answers")
+
+ORDER, VOTE = Block("lieutenant", "ORDER"), Block("lieutenant", "VOTE")
+
+
+def cards(you, block):
+    return [line.card for line in you.match.run.now.orders[block]]
+
+
+async def open_stage(you, id, number):
+    await you.app.push_screen(PlayScreen(at_stage(id, number)))
+    await you.settled()
+
+
+def digit_of(you, text):
+    [key] = [each.key for each in you.hands.tray.options if each.text.startswith(text)]
+    assert you.says(f"{key} {text}")
+    return key
+
+
+async def test_a_digit_adds_its_card_above_the_cursor_and_each_block_counts_from_1(tmp_path):
+    async with player(tmp_path, start="the-siege") as you:
+        await you.press(digit_of(you, "Act on"))
+        assert cards(you, ORDER) == ["act", "caesar", "today", "obey"]
+        assert [each.key for each in you.hands.tray.options] == ["1", "2", "3"]
+        assert you.says("space tries: two equal votes")
+        await you.press("space")
+        assert you.says("Act on [two equal votes]")
+        await you.press("end")
+        assert [each.key for each in you.hands.tray.options] == list("123456789")
+        await you.press(digit_of(you, "Act on"))
+        assert cards(you, VOTE) == ["act"]
+
+
+async def test_space_changes_every_line_and_one_undo_takes_it_back(tmp_path):
+    async with player(tmp_path, start="post-office") as you:
+        start = you.match.run.now.orders
+        for _ in range(6):
+            await you.press("space")
+            assert you.match.run.now.orders != start, you.shown()
+            await you.press("u")
+            assert you.match.run.now.orders == start
+            await you.press("down")
+
+
+async def test_a_run_marks_the_blamed_line_and_leaves_the_cursor(tmp_path):
+    async with player(tmp_path, start="pay-once") as you:
+        for keys in ("", "down down"):
+            await you.press(keys)
+            line = you.panel.cursor
+            await you.press("enter")
+            assert (you.panel.cursor, you.says("!Pay the rider a coin")) == (line, True)
+
+
+async def test_a_crash_is_a_row_and_a_line_of_orders_that_follows_its_checklist(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "pay-once", 2)
+        await you.press(digit_of(you, "After reading PAY 1"))
+        assert all(map(you.says, ("‹faints›", "× faints")))
+        for above, undone in (
+            ("Send Anna DONE", "DONE to Anna: [yes]"),
+            ("Stamp its number as paid", "Stamp its number as paid: [yes]"),
+            ("Pay the rider a coin", "Spare the clerk"),
+        ):
+            lines = you.shown().splitlines()
+            assert above in lines[next(at for at, each in enumerate(lines) if "faints here" in each) - 1]
+            await you.press(digit_of(you, undone))
+        assert you.match.run.now.trace.tricks == 0
+
+
+async def test_a_letter_is_written_under_its_receiver_and_changed_in_place(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "the-siege", 2)
+        await you.press("right space")
+        assert you.says("‹ATTACK›")
+        await you.press("up 1 down space")
+        assert (you.says("‹RETREAT›"), you.says("× faints")) == (True, True), you.shown()
+        await you.press("x")
+        assert you.match.run.now.trace.moves == ()
+
+
+async def test_a_man_who_has_had_his_one_letter_is_offered_no_other(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "one-man-one-vote", 1)
+        for left in (2, 1):
+            await you.press("space down")
+            assert you.shown().count("[+]") + you.shown().count("‹+›") == left
+        await you.press("space")
+        assert (you.says("write"), you.shown().count("ORDER┄")) == (False, 3), you.shown()
+
+
+async def test_a_winning_attack_shows_no_outcome_until_it_is_run(tmp_path):
+    async with player(tmp_path) as you:
+        await open_stage(you, "swordfish", 3)
+        await you.press("right")
+        await you.press(digit_of(you, "Copy OPEN 1"))
+        assert (you.match.status, you.says("BATHING"), you.says("opened")) == ("playing", False, False)
+        await you.press("enter")
+        assert (you.match.status, you.says("BATHING")) == ("between", True)
+
+
+async def test_escape_alone_never_leaves_the_level(tmp_path):
+    async with player(tmp_path, start="the-urn") as you:
+        screen = you.screen
+        await you.press("escape*4")
+        assert you.screen is screen
+        await you.press("escape enter")
+        assert screen not in you.app.screen_stack

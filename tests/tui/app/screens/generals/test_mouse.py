@@ -1,0 +1,86 @@
+"""A level won without a single key."""
+
+from pathlib import Path
+
+import pytest
+
+from levels.certification.reference_play import follow
+from levels.format.campaign import shipped
+from levels.game.opening import open_match
+from levels.store.home import Home
+from tests.tui.app.screens.player import Player, PlayScreen, player
+from tui.app.screens.campaign.level_list import Road
+
+
+async def click_through_cases(you: Player) -> None:
+    """Click the right targets of each case, and submit them from the footer."""
+    task = you.match.playing.model
+    while you.match.status == "playing":
+        now = you.match.run.now
+        for target in () if now.solved else task.case(now).answer:
+            # The first click on a check box may only select it.
+            for _ in range(2):
+                if target not in task.marks(now, you.match.drafts):
+                    await you.click("scene", at=(target, 0))
+        await you.click_key("enter")
+        assert not you.match.run.now.missed
+        assert you.match.run.now != now
+
+
+@pytest.mark.soak
+async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
+    # The title screen lists an exercise only once it has been played.
+    follow(open_match(shipped().level("retreat-to-be-safe"), home=Home(tmp_path)))
+    async with player(tmp_path) as traitor:
+        road = traitor.screen.query_one(Road)
+        # A click on a folded chapter opens it.
+        line = next(
+            y
+            for y, stop in enumerate(road._stops)
+            if stop.chapter and "retreat-to-be-safe" in stop.chapter.names
+        )
+        await traitor.pilot.click(Road, offset=(8, line))
+        # So does one on the label of its optional levels, which selects the first.
+        await traitor.pilot.click(Road, offset=(8, road.line_of("three-worlds") + 1))
+        await traitor.pilot.click(Road, offset=(8, road.line_of("three-worlds")))
+        for _ in range(2):
+            # The first click points at the level, the second opens it.
+            await traitor.pilot.click(Road, offset=(8, road.line_of("retreat-to-be-safe")))
+        await traitor.settled()
+        assert isinstance(traitor.screen, PlayScreen)
+
+        await traitor.click("scene", at=((0, 0, 0, 0), 1))
+        letter = max(traitor.panel.choices)
+
+        # A click on a letter changes it.
+        await traitor.click("scene", at=letter)
+        assert "RETREAT›" in traitor.shown()
+        await traitor.resize(100, 24)
+        await traitor.click_key("u")
+        assert "RETREAT›" not in traitor.shown()
+        await traitor.click("scene", at=letter)
+        await traitor.click_key("enter")
+        assert traitor.match.status == "between"
+        while traitor.match.status == "between":
+            await traitor.click_key("enter")
+        await click_through_cases(traitor)
+        assert traitor.is_over
+        assert traitor.stars == 3
+        await traitor.click_key("enter")
+        assert traitor.match.level.id == "three-worlds"
+
+
+@pytest.mark.soak
+@pytest.mark.usefixtures("ring")
+async def test_a_claim_is_made_and_argued_with_the_mouse_alone(tmp_path: Path) -> None:
+    async with player(tmp_path, start="three-all") as traitor:
+        await traitor.click_key("enter")
+        await traitor.click_key("enter")
+        for key in ("esc", "enter"):
+            await traitor.click_key("i")
+            keys = traitor.screen.query_one(".keys")
+            await traitor.pilot.click(keys, offset=(str(keys.content).index(f"{key} "), 1))
+            await traitor.settled()
+            assert (traitor.match.step.position.claimant is not None) == (key == "enter")
+        await click_through_cases(traitor)
+        assert (traitor.match.status, traitor.match.argued) == ("between", True)

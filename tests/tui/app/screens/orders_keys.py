@@ -1,0 +1,117 @@
+"""Makes any move of standing orders with the player's `hands`, and without a shortcut."""
+
+from itertools import count
+
+from levels.cards.drafts import drafted
+from levels.cards.edits import Edit
+from levels.cards.lie_switches import switches
+from levels.tasks.orders import CLAIM, label_of
+from tests.tui.app.screens.attack_plans import plan
+from tests.tui.app.screens.hands import Mouse
+from tui.view.board.cards.attack import changes_at
+from tui.view.board.cards.orders import spare_cards
+from tui.view.stages.scenes.orders.listing import place_of
+from tui.view.stages.scenes.orders.run import BOXES
+
+TOOLS = {"delete": "remove", "up": "line-up", "down": "line-down"}
+
+
+async def make_move(player, label):
+    """The board has no option for some tricks, so any trick stands for the whole attack."""
+    task, now = player.match.turns.model, player.match.run.now
+    [action] = [each for each in task.actions(now) if label_of(each) == label]
+    if action == CLAIM:
+        await player.hands.claim()
+    elif action is None:
+        gives_up = now.phase == "attacking" and not (now.trace.failure or task.night.futile)
+        await player.hands.key("l" if gives_up else "enter")
+    elif isinstance(action, Edit):
+        await _edit(player, task.night, action)
+    elif player.screen.board.scene.boxes:
+        await _switch_box(player, action)
+    else:
+        await attack(player)
+    await player.settled()
+
+
+async def _edit(player, night, edit):
+    hands, block = player.hands, edit.block
+
+    def lines():
+        return player.match.run.now.orders[block]
+
+    if edit.kind == "add":
+        opening = night.opening(player.match.turns.model.inherited)
+        spare = [each.line for each in spare_cards(night, player.match.run.now.orders, block, opening)]
+        # The last slot of the selected block is not drawn. A mouse adds above the last line, and moves that up.
+        own = [place_of(night, block, at) for at in range(len(lines()))]
+        is_detour = isinstance(hands, Mouse) and edit.at == len(own) and player.board.stage.cursor in own
+        await hands.select(place_of(night, block, edit.at - is_detour))
+        is_below = player.board.stage.cursor == player.board.stage.scene._newest
+        await hands.option(
+            min(range(len(spare)), key=lambda n: (spare[n].card != edit.line.card, spare[n] != edit.line))
+        )
+        # A card lands below the newest line, and above any other.
+        if is_detour != is_below and (is_detour or edit.at < len(own)):
+            await hands.select(place_of(night, block, edit.at + is_below))
+            await hands.tool(TOOLS["up"])
+    elif edit.kind in TOOLS:
+        await hands.select(place_of(night, block, edit.at))
+        await hands.tool(TOOLS[edit.kind])
+        return
+    assert lines()[edit.at].card == edit.line.card, player.shown()
+    while lines()[edit.at] != edit.line:
+        await hands.change(place_of(night, block, edit.at))
+
+
+async def attack(player):
+    """Win the attack with the board's options. In a stage that no attack wins, make any real change."""
+    task, now = player.match.turns.model, player.match.run.now
+    for step in plan(player.screen.board.scene, task.verdicts(now.orders).attack):
+        await _take(player, step)
+        # An option can stand for several tricks, and the game takes none after the one that wins.
+        trace = player.screen.board.scene.run.trace
+        assert trace.moves == step.trace.moves or (trace.failure and step.trace.failure), player.shown()
+    if player.match.drafts:  # A trick that wins waits for enter.
+        await player.hands.run()
+    await player.settled()
+
+
+async def _take(player, step):
+    changes = changes_at(player.screen.board.scene.run, step.at)
+    if step.option is None:
+        await player.hands.select(step.at)
+        await player.hands.key("k")
+    elif len(changes) == 1 and changes[0].key:
+        await player.hands.change(step.at)
+    else:
+        await player.hands.select(step.at)
+        change = changes[step.option]
+        await (player.hands.option(step.option) if change.key else player.hands.tool(change.command))
+    await player.settled()
+    if step.lie:
+        await _fill_in_form(player, step.lie)
+
+
+async def _fill_in_form(player, lie):
+    """Only the optional levels have a part with too many values for the tray."""
+    dialog = player.screen
+    for row in count():
+        if row == len(dialog.parts):
+            break
+        part = dialog.parts[row]
+        right = (part.values.index(dialog.form.lies[lie].get(part.key)) - part.chosen) % len(part.values)
+        await player.strike(*["down"] * ((row - dialog.row) % len(dialog.parts)), *["right"] * right)
+    await player.press("enter")
+
+
+async def _switch_box(player, trick):
+    """Letters that exclude each other share a box. Those that work are sent."""
+    trace = player.match.run.now.trace
+    [switch] = [each for each in switches(trace) if each.trick == trick]
+    same = slice(None if trace.world.enemy.repeats else 2)
+    boxes = [each.switch.envelope[same] for each in player.screen.board.scene.boxes]
+    while (switch.envelope in drafted(player.match.run.now.trace)) == switch.is_on:
+        await player.hands.change((boxes.index(switch.envelope[same]), BOXES))
+    if player.match.run.now.trace.failure:
+        await player.hands.run()

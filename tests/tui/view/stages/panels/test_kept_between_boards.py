@@ -1,0 +1,52 @@
+"""Caching between boards is invisible: each board equals one built from scratch."""
+
+from contextlib import suppress
+from random import Random
+
+import pytest
+
+from levels.game.move_rules import Refused
+from levels.war_room import Sandbox, Setting
+from tui.view.board.model import Board
+from tui.view.game_board import board_of
+from tui.view.stages.panels import board as made
+from tui.view.stages.panels import visibility
+from tui.view.stages.panels.history import log
+
+ARMY = {"protocol": "oral-messages", "generals": 7, "depth": 2, "order": "attack", "traitors": [0, 1]}
+
+
+def anew(match: Sandbox) -> Board:
+    """The board of this moment, with nothing kept."""
+    log._cache = visibility._cache = ()
+    match.turns._faced = ()
+    return made(match.snapshot)
+
+
+@pytest.mark.sample(every=8)
+@pytest.mark.parametrize(
+    "setting",
+    [
+        Setting(ARMY, {"traitor:0": "you", "traitor:1": "you"}),
+        Setting(ARMY, {"traitor:1": "you"}, sees="own-view"),
+        Setting({**ARMY, "captures": 3}, {"network": "you"}),
+        Setting({**ARMY, "protocol": "signed-messages"}, {"traitor:1": "you"}),
+    ],
+)
+@pytest.mark.parametrize("large", [False, True])
+def test_cached_board_equals_a_fresh_one(
+    setting: Setting, large: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if large:
+        monkeypatch.setattr("levels.war_room.setting.SLOW_MOVE_THRESHOLD", 0)
+    match, drawn = Sandbox(setting), Random(1)
+    for _ in range(12):
+        with suppress(Refused):
+            if match.batch and drawn.random() < 0.5:
+                match.set(drawn.randrange(len(match.batch)), "")
+            elif drawn.random() < 0.3:
+                match.undo()
+            else:
+                match.dispatch()
+        assert board_of(match) == anew(match)
+        assert board_of(match).describe == anew(match).describe

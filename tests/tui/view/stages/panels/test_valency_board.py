@@ -1,0 +1,207 @@
+"""The valency panel: which decisions remain possible and what a delivery settles, without leaking secrets."""
+
+from typing import Any
+
+import pytest
+
+from engine.model.transitions import Model
+from engine.oracle.possible_decisions import Valences, valences
+from engine.oracle.question import SearchLimits
+from levels.format.load import loads
+from levels.game.level_session import LevelSession
+from levels.war_room import Sandbox, Setting
+from tests.tui.view.stages.panels.reading import ids, panel
+from tui.view.board.model import Board, Panel
+from tui.view.draw.drawing import Line
+from tui.view.draw.prose import Prose
+from tui.view.draw.rows import Rows
+from tui.view.game_board import board_of
+from tui.view.stages.panels.knowledge import valency
+
+BEN_OR: dict[str, Any] = {"protocol": "ben-or", "generals": 3, "faults": 1, "rounds": 2, "crashes": 1}
+ONES = ["retreat", "retreat", "retreat"], ["retreat", "retreat", "attack"], ["retreat", "attack", "attack"]
+ALL = [*ONES, ["attack", "attack", "attack"]]
+
+LEVEL = """\
+format = 1
+id = "undecided"
+title = "Undecided"
+source = "Fischer, Lynch, Paterson 1985"
+idea = "Whoever delivers last decides."
+theorem = "FLP"
+[scenario]
+protocol = "ben-or"
+generals = 3
+faults = 1
+rounds = 2
+crashes = 1
+coin = "parity"
+inputs = ["retreat", "retreat", "attack"]
+[player]
+role = "scheduler"
+[goal]
+break = "termination"
+measure = "steps"
+[text]
+before = "You are the road."
+won = "Nobody decides."
+"""
+
+
+@pytest.fixture(autouse=True)
+def nothing_kept() -> None:
+    valency._valences.cache_clear()
+
+
+def ben_or(inputs: list[str], coin: str = "parity", **plays: Any) -> Sandbox:
+    return Sandbox(Setting({**BEN_OR, "coin": coin, "inputs": inputs}, plays or {"scheduler": "you"}))
+
+
+def lines(board: Board) -> list[Line]:
+    body = panel(board, "valency").body
+    assert isinstance(body, Rows | Prose)
+    return list(body.above if isinstance(body, Rows) else body.lines)
+
+
+def rows(board: Board) -> list[tuple[str, ...]]:
+    body = panel(board, "valency").body
+    assert isinstance(body, Rows)
+    return [row.cells for row in body.rows]
+
+
+def found(match: Sandbox | LevelSession) -> Valences:
+    model = match.turns.model
+    assert isinstance(model, Model)
+    return valences(model, match.run.now)
+
+
+# The closed forms of the three rules.
+
+
+@pytest.mark.parametrize(
+    ("coin", "marks"),
+    [("zero", ["R", "R", "A R", "A"]), ("parity", ["R", "A R", "A", "A"])],
+)
+def test_possible_outcomes_of_a_coin_rule_by_number_of_ones(coin: str, marks: list[str]) -> None:
+    for inputs, mark in zip(ALL, marks, strict=True):
+        line, end = lines(board_of(ben_or(inputs, coin)))
+        assert end.text == "Everybody gives up after 2 rounds. Later decisions are not counted."
+        assert line.text.endswith(f"[{mark}]")
+        assert (line.tone == "gold") == (len(mark) > 1)
+        if len(mark) == 1:
+            assert line.text.startswith(f"Only {'ATTACK' if mark == 'A' else 'RETREAT'} is still possible.")
+        else:
+            assert line.text.startswith("ATTACK and RETREAT are both still possible.")
+
+
+def test_giving_up_is_not_mentioned_if_nobody_gives_up() -> None:
+    endless = {name: value for name, value in BEN_OR.items() if name != "rounds"}
+    match = Sandbox(Setting({**endless, "coin": "parity", "inputs": ONES[1]}, {"scheduler": "you"}))
+    assert len(lines(board_of(match))) == 1
+
+
+def test_each_option_has_a_row_that_matches_the_oracle() -> None:
+    match = ben_or(ONES[1])
+    for _ in range(12):
+        if match.over or match.run.pending is None:
+            break
+        assert match.run.pending.subject.kind == "delivery"
+        true, told = found(match), rows(board_of(match))
+        labels = [option.label for option in match.run.pending.options]
+        assert [row[0] for row in told] == labels
+        for row, after in zip(told, true.each, strict=True):
+            assert after is not None
+            assert row[1] == f"[{' '.join(sorted(order[0].upper() for order in after)) or '–'}]"
+            assert row[2] == ("settles it" if true.bivalent and len(after) == 1 else "")
+        # Whoever keeps both open plays on for longest.
+        keeps = next((n for n, after in enumerate(true.each) if after and len(after) == 2), 0)
+        match.set(0, labels[keeps])
+        match.dispatch()
+    assert match.run.now.steps > 5
+
+
+def test_some_delivery_eventually_settles_the_outcome() -> None:
+    """With bounded rounds in Ben-Or, some delivery along the way determines the outcome."""
+    match, settled = ben_or(ONES[1]), 0
+    while match.run.pending is not None and found(match).bivalent:
+        settled += sum(row[2] == "settles it" for row in rows(board_of(match)))
+        keeps = next((n for n, after in enumerate(found(match).each) if after and len(after) == 2), 0)
+        match.set(0, match.run.pending.options[keeps].label)
+        match.dispatch()
+    assert settled
+
+
+# Where it is not shown.
+
+
+def test_no_valency_panel_in_round_based_protocols() -> None:
+    om = {"protocol": "oral-messages", "generals": 4, "depth": 1, "order": "attack", "traitors": [3]}
+    assert "valency" not in ids(board_of(Sandbox(Setting(om, {"traitor:3": "you"}))))
+
+
+def test_no_valency_panel_with_a_restricted_view() -> None:
+    setting = Setting({**BEN_OR, "coin": "parity", "inputs": ONES[1]}, {"general:1": "you"}, sees="own-view")
+    blind = Sandbox(setting)
+    if not blind.over:
+        assert blind.part.own_view
+        assert "valency" not in ids(board_of(blind))
+
+
+def test_no_valency_panel_without_an_agreement_problem() -> None:
+    queue = {"protocol": "lamport-mutex", "generals": 2}
+    assert "valency" not in ids(board_of(Sandbox(Setting(queue, {"scheduler": "you"}))))
+
+
+def test_levels_do_not_mark_individual_deliveries() -> None:
+    match = LevelSession(loads(LEVEL, "undecided.toml"))
+    shown = panel(board_of(match), "valency")
+    assert isinstance(shown.body, Prose)
+    assert shown.help == valency.HELP
+    assert lines(board_of(match))[0].text == "ATTACK and RETREAT are both still possible.  [A R]"
+    assert panel(board_of(ben_or(ONES[1])), "valency").help == valency.MARKS_HELP
+
+
+# What it costs.
+
+
+def test_valency_is_computed_once_across_redraws(monkeypatch: pytest.MonkeyPatch) -> None:
+    asked: list[Any] = []
+
+    def counted(model: Model, now: Any, patience: SearchLimits) -> Valences:
+        asked.append(now)
+        return valences(model, now, patience)
+
+    monkeypatch.setattr(valency, "valences", counted)
+    match = ben_or(ONES[1])
+    for _ in range(3):
+        assert board_of(match).panels
+    assert len(asked) == 1
+    match.dispatch()
+    assert board_of(match).panels
+    assert len(asked) == 2
+
+
+def test_timed_out_search_is_reported_as_unknown(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(valency, "valences", lambda *_: Valences(None, ()))
+    board = board_of(ben_or(ONES[1]))
+    if "valency" in ids(board):
+        assert [line.text for line in lines(board)] == [
+            "The search did not find the possible decisions in time."
+        ]
+
+
+def test_one_order_remains_at_the_end() -> None:
+    match = ben_or(ONES[0])
+    match.finish()
+    assert match.over
+    shown: Panel = panel(board_of(match), "valency")
+    assert isinstance(shown.body, Prose)
+    assert lines(board_of(match))[0].text == "Only RETREAT is still possible.  [R]"
+
+
+def test_wording_for_several_values_and_for_none() -> None:
+    assert valency._current_valency(Valences(frozenset(), ())).text == "Nobody can decide any more."
+    three = valency._current_valency(Valences(frozenset({"a", "b", "c"}), ()))
+    assert "are all still possible" in three.text
+    assert valency._mark(None) == "[?]"
+    assert valency._mark(frozenset()) == "[–]"

@@ -1,0 +1,432 @@
+"""The application: switches between screens and holds what they share. It has no game rules.
+
+Only the campaign screen is imported at startup. The others need the engine, which would double the start time.
+"""
+
+import gc
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from textual import events
+from textual.binding import Binding
+from textual.geometry import Size
+from textual.screen import Screen
+from textual.worker import Worker
+
+from levels.format.exam_file import EXAM
+from levels.format.io.errors import LevelErrors
+from levels.format.nicknames import with_nicknames
+from tui.app.input.guard import InputGuard
+from tui.app.input.keymap import BY_ID
+from tui.app.input.order import OrderedInput
+from tui.app.preferences import Preferences
+from tui.app.screens import too_small
+from tui.app.screens.campaign.screen import CampaignScreen
+from tui.app.startup import import_level_modules, offer_resume, open_first
+from tui.app.stylesheets import STYLES
+from tui.platform import jobs_block_input, run_job
+from tui.view.pages.campaign.cards import chapter_name
+from tui.view.pages.campaign.navigation import retirement
+from tui.view.pages.campaign.tracks import choose_track
+
+if TYPE_CHECKING:
+    from textual.command import Provider
+    from textual.driver import Driver
+
+    from engine.oracle.question import SearchLimits
+    from levels.format.campaign import Pack
+    from levels.format.level import Level
+    from levels.game.level_session import LevelSession
+    from levels.game.session import Session
+    from levels.store.home import Home
+    from levels.store.progress import Unfinished
+    from levels.war_room import Sandbox, Setting
+    from levels.war_room.free_play import Dials
+    from tui.app.screens.war_room.form import FormState
+    from tui.matches import Matches
+    from tui.view.pages.hall.presentation import Presentation
+
+
+ErrorCallback = Callable[[Exception], None]
+"""Called with the error when a game cannot be loaded."""
+
+
+def _palette() -> "type[Provider]":
+    from tui.app.screens.campaign.command_palette import Commands
+
+    return Commands
+
+
+class StrategikonApp(Preferences, OrderedInput):
+    """The full-screen game.
+
+    Args:
+        home: the folder for progress and settings.
+        pack: the levels to play.
+        matches: opens and resumes games; defaults to `levels.game.opening`.
+        start: the id of a level to open, or "lesson" for the first lesson. None shows the campaign.
+        level: a level from outside the pack to open instead of `start`.
+        setting: a war room setting to play instead of `start`.
+        lesson: the level ids of the first lesson, in order.
+        theme, ascii: override the saved settings, unless None.
+        keys: command id -> keys. These override the saved bindings.
+        student: the student ID to record in transcripts.
+        seed: the seed for random choices.
+    """
+
+    TITLE = "Strategikon"
+    COMMANDS = {_palette}
+    BINDINGS = [
+        Binding(",".join(BY_ID["palette"].keys), "command_palette", show=False, id="palette"),
+        Binding("ctrl+z", "suspend_process", show=False, system=True),
+    ]
+    CSS_PATH = [STYLES / "app.tcss", STYLES / "campaign.tcss"]
+    HORIZONTAL_BREAKPOINTS = [(0, "-narrow"), (120, "-wide")]
+    VERTICAL_BREAKPOINTS = [(0, "-short"), (34, "-tall")]
+    OPENS_OWN_SCREEN = False
+    """Whether a subclass opens its first screen itself, instead of the campaign."""
+
+    def __init__(
+        self,
+        *,
+        home: "Home",
+        pack: "Pack",
+        matches: "Matches | None" = None,
+        start: str | None = None,
+        level: "Level | None" = None,
+        setting: "Setting | None" = None,
+        lesson: tuple[str, ...] = (),
+        theme: str | None = None,
+        ascii: bool | None = None,
+        keys: Mapping[str, str] | None = None,
+        student: str = "",
+        seed: int = 0,
+    ) -> None:
+        super().__init__(home, theme, ascii, keys)
+        self._matches = matches
+        self.pack, self.lesson = pack, lesson
+        self._start, self._level, self._setting = start, level, setting
+        self._skips_campaign = any(first is not None for first in (start, level, setting))
+        self.student, self.seed = student, seed
+        if student:
+            home.student = student
+        self._shown_warnings: list[str] = []
+        self.finished: set[str] = set()
+        """The levels that were won or lost since the game started."""
+        self.desk: FormState | None = None
+        """The most recent war room setup."""
+        self._free_play: Dials | None = None
+        """The dials of the game on the board, if it is free play."""
+        self.situation = ""
+        """The entry of the war room's list that the current game was started from; "" for the form."""
+
+    def _filter_input(self, event: events.Event) -> events.Event | None:
+        return self.keyboard.filter(event, self.waiting_keys())
+
+    def _note_arrival(self) -> None:
+        self.keyboard.note_arrival()
+
+    def _input_delay(self, event: events.Key, later: Iterator[events.Key]) -> float:
+        return self.keyboard.delay(event, later)
+
+    def get_driver_class(self) -> "type[Driver]":
+        driver = super().get_driver_class()
+        if driver.__name__ != "LinuxDriver":
+            return driver
+        from tui.app.input.driver import TerminalDriver
+
+        return TerminalDriver
+
+    @property
+    def matches(self) -> "Matches":
+        """Opens and resumes games. Imported on first use, since it would double the start time."""
+        if self._matches is None:
+            from levels.game import opening as matches
+
+            self._matches = matches
+        return self._matches
+
+    def get_default_screen(self) -> Screen[None]:
+        """The campaign screen, or a blank one if another is about to open."""
+        blank = self._skips_campaign or self.OPENS_OWN_SCREEN
+        return super().get_default_screen() if blank else CampaignScreen()
+
+    def on_mount(self) -> None:
+        self.call_after_refresh(gc.enable)
+        if not self.is_headless:
+            self.keyboard.guard = InputGuard()
+        self.set_class(self.ascii, "-ascii")
+        if self._skips_campaign:
+            open_first(self, self._setting, self._level, self._start or "")
+        elif self._matches is None:
+            self.call_after_refresh(self.preload)
+        self.screen_change_signal.subscribe(self, lambda _: too_small.cover_while_small(self, self.size))
+        too_small.cover_while_small(self, self.size)
+
+    def select_level(self, id: str) -> None:
+        """Start a level, or offer to resume it if there is an unfinished game."""
+        if not offer_resume(self, id):
+            self.start_level(id)
+
+    def preload(self) -> Worker[Any]:
+        """Preload the modules that a level needs, in the background."""
+        return run_job(self, import_level_modules, exit_on_error=False, group="warm")
+
+    # Switching screens.
+
+    def show_screen(self, screen: Screen[None]) -> None:
+        """Replace the current screen, closing any dialogs."""
+        while len(self.screen_stack) > 2:
+            self.pop_screen()
+        if len(self.screen_stack) == 2:
+            self.switch_screen(screen)
+        else:
+            self.push_screen(screen)
+
+    def show_campaign(self, level: str = "") -> None:
+        self.show_screen(CampaignScreen(level))
+
+    def start_level(self, id: str) -> None:
+        """Start a new game of a level in the pack, or show the first error in its file."""
+        try:
+            level = self.pack.level(id)
+        except LevelErrors as error:
+            self.notices.show(self.screen, str(error.errors[0]), "lie", timed=False)
+            return
+        self.open_level(level)
+
+    def open_level(self, level: "Level") -> None:
+        """Start a new game of a level, showing its briefing first if it has one."""
+        from levels.game.encore import before_encore
+
+        self._open(before_encore(self.pack, level))
+
+    def start_encore(self, id: str) -> None:
+        """Play a level with its encore. The nights that the player has won are not played again."""
+        self._open(self.pack.level(id), is_encore=True)
+
+    def _open(self, level: "Level", is_encore: bool = False) -> None:
+        from levels.game.encore import skip_to_encore
+        from levels.stage.job_limits import job_limits
+        from tui.app.screens.generals.briefing import BriefingScreen
+        from tui.app.screens.loading import load_game
+
+        level, chapter = with_nicknames(level), chapter_name(self.pack, level.id)
+
+        def make(patience: "SearchLimits") -> "LevelSession":
+            match = self.matches.open_match(
+                level, seed=self.seed, student=self.student, home=self.home, chapter=chapter, patience=patience
+            )
+            if is_encore:
+                with job_limits(patience):
+                    skip_to_encore(match, self.pack, self.home)
+            return match
+
+        # Setting up a task, such as an exam or a plan, may need the oracle.
+        slow = level.uses_oracle or any(stage.task for stage in level.stages)
+
+        def show(match: "Session") -> None:
+            if level.intro:
+                self.show_board(match)
+            else:
+                self.show_screen(BriefingScreen(match))
+            if notice := retirement(self.pack, level):
+                self.call_after_refresh(lambda: self.notices.show(self.screen, notice, "gold"))
+
+        load_game(self, make, show, slow=slow)
+
+    def open_exam(self, id: str = "", anew: bool = False) -> None:
+        """Resume the exam or daily question `id` if it is unfinished, unless `anew` is set; else start it.
+
+        An empty `id` means the latest unfinished exam, or else a new one.
+        """
+        from levels.game.exams import new_exam, unfinished_exam
+
+        left = None if anew else unfinished_exam(self.home, id)
+        if left is None:
+            self.start_level(id or new_exam(self.home))
+            return
+
+        def failed(error: Exception) -> None:
+            self.show_campaign(EXAM)
+            self.notices.toast(str(error).splitlines()[0], lambda: self.screen)
+
+        self.resume(left, failed)
+
+    def resume(self, unfinished: "Unfinished", failed: ErrorCallback) -> None:
+        """Resume an unfinished game.
+
+        `failed` is called if its transcript is unreadable, from another version, or open in another window.
+        """
+
+        def make(level: "Level", chapter: str, patience: "SearchLimits") -> "LevelSession":
+            return self.matches.resume(unfinished.path, level, self.home, chapter, patience)
+
+        self._load_saved(unfinished.level_id, make, self._show_resumed, failed)
+
+    def replay_last_play(self, id: str, failed: ErrorCallback) -> None:
+        """Replay the last finished attempt at a level. `failed` is called if there is none."""
+
+        def make(level: "Level", chapter: str, patience: "SearchLimits") -> "Session":
+            from levels.game.replays import open_last_replay
+
+            return open_last_replay(self.home, level, chapter, patience)
+
+        self._load_saved(id, make, self.replay, failed)
+
+    def _load_saved(
+        self, id: str, make: "Callable[..., Session]", then: "Callable[[Session], None]", failed: ErrorCallback
+    ) -> None:
+        from tui.app.screens.loading import load_game
+
+        try:
+            level = self.pack.level(id)
+        except LevelErrors as error:
+            failed(error)
+            return
+        load_game(self, partial(make, with_nicknames(level), chapter_name(self.pack, level.id)), then, failed)
+
+    def replay(self, play: "Session", **kwargs: Any) -> None:
+        from levels.game.recorded_play import RecordedPlay
+        from tui.app.screens.generals.replay import ReplayScreen
+
+        assert isinstance(play, RecordedPlay)
+        self.show_screen(ReplayScreen(play, **kwargs))
+
+    def _show_resumed(self, match: "Session") -> None:
+        if jobs_block_input() and match.oracle is not None and not match.refusal("consult"):
+            # Turn the oracle off, or the search that the player has just stopped would start again.
+            match.consult()
+        self.show_board(match)
+
+    def show_board(self, match: "Session") -> None:
+        """Show the board of a game, or its briefing if no bet has been placed yet."""
+        if match.level and not match.level.is_page and match.level.id in self.pack.ids:
+            choose_track(self.pack, self.home, pages=False)
+        if match.status == "betting":
+            from tui.app.screens.generals.briefing import BriefingScreen
+
+            self.show_screen(BriefingScreen(match))
+        elif "clock" in match.step.position.game.kinds:
+            from tui.app.screens.cluster.screen import ClusterScreen
+
+            self.show_screen(ClusterScreen(match))
+        elif match.level and match.level.is_page and "attack" in match.level.data:
+            from tui.app.screens.pages.attack.editor import first_screen
+
+            self.show_screen(first_screen(match))
+        elif match.level and match.level.is_page:
+            from tui.app.screens.pages.blank_page import PageScreen
+
+            self.show_screen(PageScreen(match))
+        else:
+            from tui.app.screens.generals.play import PlayScreen
+
+            self.show_screen(PlayScreen(match))
+
+    def present(self, show: "Presentation") -> None:
+        """Present a level to a class, resuming at the last page shown."""
+        from tui.app.screens.hall.present import PresentScreen
+
+        self.show_screen(PresentScreen(show))
+
+    def show_situations(self) -> None:
+        """Open the war room on its list of ready-made situations."""
+        from tui.app.screens.war_room.situations import SituationsScreen
+
+        self._free_play = None
+        self.show_screen(SituationsScreen(self.situation))
+
+    def show_war_room(self, setting: "Setting | None" = None) -> None:
+        """Open the war room's form."""
+        from tui.app.screens.war_room.screen import WarRoomScreen
+
+        self.situation, self._free_play = "", None
+        self.show_screen(WarRoomScreen(setting, self.desk))
+
+    def _show_free_play(self) -> None:
+        from tui.app.screens.war_room.free_play import FreePlayScreen
+
+        self.show_screen(FreePlayScreen(self._free_play))
+
+    def return_to_war_room(self, setting: "Setting | None") -> None:
+        """Leave a game for the screen that it was started from: the dials, the list or the form."""
+        if self._free_play:
+            self._show_free_play()
+        elif self.situation:
+            self.show_situations()
+        else:
+            self.show_war_room(setting)
+
+    def show_codex(self, entry: str = "") -> None:
+        """Open the codex on top of the current screen, optionally at an entry."""
+        from tui.app.screens.campaign.codex import CodexScreen
+
+        self.push_screen(CodexScreen(entry))
+
+    def play_setting(self, setting: "Setting") -> None:
+        from levels.war_room import open_war_room
+        from tui.app.screens.loading import load_game
+
+        def make(patience: "SearchLimits") -> "Sandbox":
+            return open_war_room(setting, student=self.student, home=self.home, patience=patience)
+
+        slow = setting.uses_oracle or setting.many
+        load_game(self, make, self.show_board, back=lambda: self.return_to_war_room(setting), slow=slow)
+
+    def resume_setting(self, unfinished: "Unfinished", failed: ErrorCallback) -> None:
+        """Resume an unfinished game in the war room; see `resume`."""
+        from levels.war_room import resume_war_room
+        from tui.app.screens.loading import load_game
+
+        load_game(self, partial(resume_war_room, unfinished.path, self.home), self._show_resumed, failed)
+
+    @property
+    def warnings(self) -> list[str]:
+        """The current warnings about the data folder and invalid key bindings."""
+        return [*self.home.warnings, *filter(None, [self._refused_keys])]
+
+    @property
+    def warning(self) -> str:
+        return next(iter(self.warnings), "")
+
+    def new_warning(self) -> str:
+        """The first warning that has not been shown yet, or "". Several do not fit a line, and get a dialog."""
+        shown, self._shown_warnings = self._shown_warnings, self.warnings
+        new = [each for each in self._shown_warnings if each not in shown]
+        if len(new) > 1:
+            from tui.app.screens.dialogs import Notice
+
+            self.call_later(self.push_screen, Notice("Problems with your files", new))
+        return next(iter(new), "")
+
+    def action_help_quit(self) -> None:
+        """Explain how to quit. Called for Ctrl+C when there is no selected text to copy."""
+        key = self.keyring.key
+        text = f"{key('leave')} returns to the campaign; {key('quit')} quits the game there."
+        if isinstance(self.screen, CampaignScreen):
+            text = f"{key('quit')} quits the game."
+        elif getattr(self.screen, "edits_text", False):
+            text = f"Select some text to copy it. {key('page-menu')} opens the menu; ctrl+q quits the game."
+        self.notices.toast(text, lambda: self.screen)
+
+    def copy_to_clipboard(self, text: str) -> None:
+        """A draft can have bytes that are not UTF-8. Only the game's own clipboard can hold them."""
+        super().copy_to_clipboard(text.encode(errors="replace").decode())
+        self._clipboard = text
+
+    def action_command_palette(self) -> None:
+        """Open the palette, unless it is open or the terminal is too small."""
+        from tui.app.screens.campaign.command_palette import Palette
+
+        if not any(isinstance(screen, Palette | too_small.SmallScreen) for screen in self.screen_stack):
+            self.push_screen(Palette())
+
+    def on_resize(self, event: events.Resize) -> None:
+        too_small.cover_while_small(self, event.size)
+
+    @property
+    def room(self) -> Size:
+        """The size to draw at: the terminal's, but no smaller than the minimum."""
+        return Size(max(too_small.WIDTH, self.size.width), max(too_small.HEIGHT, self.size.height))

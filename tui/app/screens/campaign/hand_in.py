@@ -1,0 +1,68 @@
+"""Writes the submission file and shows what it contains."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from textual.content import Content
+from textual.message import Message
+from textual.widgets import Static
+from textual.worker import get_current_worker
+
+from engine.oracle.question import SearchLimits
+from levels.course.export import NothingPlayed, NotWritten, write_submission
+from levels.course.pack import Pack
+from levels.stage.job_limits import job_limits
+from levels.stage.turns import Stopped
+from levels.store.home import Home
+from tui.app.look.rich_text import prose
+from tui.app.screens.dialogs import Notice
+from tui.app.screens.worker import throttled
+from tui.platform import IN_BROWSER, run_job, yield_to_ui
+
+_REPLAYING = "Replaying your attempts …"
+
+
+class HandInScreen(Notice):
+    """Shows the result for each level of the homework `pack`, and where the file was saved."""
+
+    @dataclass
+    class Written(Message):
+        """`lines` holds the progress, the results or the error."""
+
+        lines: Sequence[str]
+
+    def __init__(self, pack: Pack, home: Home) -> None:
+        super().__init__("Submit", [_REPLAYING])
+        self._pack, self._home = pack, home
+
+    def on_mount(self) -> None:
+        # If the result arrived during the first layout, the dialog would stay one line high.
+        self.call_after_refresh(run_job, self, self._write, exit_on_error=False, group="match")
+
+    def _write(self) -> None:
+        lines: Sequence[str]
+        thread = get_current_worker()
+
+        def stop() -> bool:
+            yield_to_ui()
+            return thread.is_cancelled
+
+        def report(states: int) -> None:
+            self.post_message(self.Written([f"{_REPLAYING} {states:,} positions"]))
+
+        try:
+            with job_limits(SearchLimits(stop=stop, on_progress=throttled(report))):
+                written = write_submission(self._pack, self._home)
+            told, folder = written.told, "your downloads." if IN_BROWSER else written.file.absolute().parent
+            if IN_BROWSER and not self._home.student:
+                told = f"{written.file} has no student ID. Click Student ID, then save your submission again."
+            lines = (*written.results, written.total, "", told, f"It is in {folder}")
+        except Stopped:
+            return
+        except (NothingPlayed, NotWritten) as problem:
+            lines = (f"{problem}.",)
+        self.post_message(self.Written(lines))
+
+    def on_hand_in_screen_written(self, event: Written) -> None:
+        text = Content("\n").join([prose(line) for line in event.lines])
+        self.query_one("VerticalScroll > Static", Static).update(text)

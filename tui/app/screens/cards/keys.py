@@ -1,0 +1,317 @@
+"""The keys of standing orders. Editing and attacking each have a module of their own."""
+
+from dataclasses import replace
+from functools import partial
+from itertools import pairwise
+from typing import TYPE_CHECKING, Final
+
+from textual.content import Content
+
+from engine.checker.world.trace import Trace, play
+from engine.util.cached import cache_by_identity
+from engine.util.grammar import upper
+from levels.cards.explain.diagnosis import explain
+from levels.cards.text.writing import save, saved_text
+from levels.cards.worlds import giveaway
+from levels.format.io.errors import LevelErrors
+from levels.game import moves
+from levels.game.dares import dare, may_dare
+from levels.game.fooled import FriendMessage
+from levels.game.move_rules import NOTHING_TO_UNDO, Refused
+from levels.key_text import KeyText
+from levels.stage.advice.claim_texts import NOT_SHOWN, TOO_EARLY
+from levels.tasks.orders import CLAIM
+from tui.app.input.keymap import BY_ID
+from tui.app.screens.cards.attack import COMMANDS, TRICKS, Attacking
+from tui.app.screens.cards.code import CodeNotice
+from tui.app.screens.cards.editing import EDITS, Editing
+from tui.app.screens.cards.mode import OrdersMode
+from tui.app.screens.cards.watching import Watching
+from tui.app.screens.confirm import Confirm
+from tui.app.screens.dialogs import Notice
+from tui.app.screens.friend import ToFriend
+from tui.app.screens.worker import Wait
+from tui.view.board.model import Board
+from tui.view.draw.glyphs import spell
+from tui.view.draw.prose import Prose
+from tui.view.stages.scenes.orders.scene import OrdersScene
+
+if TYPE_CHECKING:
+    from tui.app.screens.generals.play import PlayScreen
+
+_STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
+_OWN: Final = frozenset((*EDITS, *TRICKS, "cycle", "last-run", "hand-over", "no-orders"))
+
+
+class OrdersKeys(OrdersMode):
+    def __init__(self, screen: "PlayScreen") -> None:
+        super().__init__(screen)
+        self._editing, self._attack = Editing(screen), Attacking(screen)
+
+    @property
+    def _mode(self) -> Editing | Attacking:
+        return self._attack if self._attacking else self._editing
+
+    # What the screen shows.
+
+    @property
+    def is_repelled(self) -> bool:
+        """Whether the board shows an attack that has just been run in vain."""
+        return self._attack.tried is self._screen.match.step.position.node
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether a run of the player's has failed in this stage."""
+        position, tried = self._screen.match.step.position, self._attack.tried
+        if tried is not None and tried.run.model is position.run.model and self._attacking:
+            return True
+        return any(each.run.now.news in ("refuted", "held", "untouched") for each in position.node.back())
+
+    def shown(self, board: Board) -> Board:
+        if isinstance(scene := board.scene, OrdersScene) and (newest := self._editing.newest(scene)):
+            return replace(board, build_scene=lambda: replace(scene, _newest=newest))
+        return _as_tried(board) if self.is_repelled else board
+
+    def begin_attack(self) -> None:
+        """A night that opens with an attack has nothing to do before it."""
+        if self._scene.now.phase == "invited" and not self._screen.match.refusal("dispatch"):
+            self._make(None)
+
+    @property
+    def turn(self) -> object:
+        """A value whose change resets the cursor. No edit, trick or failed run changes it."""
+        return self._screen.match.stage, self._scene.now.phase
+
+    @property
+    def wait(self) -> Wait:
+        text = f"{upper(self._scene.night.words.enemy)} is trying every run"
+        if not self.is_editing or self._scene.night.typed:
+            return Wait(text, "input", has_count=False)
+        watching = Watching(self._screen, self._scene, text)
+        return Wait(text, "input", has_bar=False, has_count=False, _meanwhile=watching, _finally=watching.end)
+
+    def _commands(self) -> set[str]:
+        """The ids of this level's own commands that do something here."""
+        if not self._screen.takes_moves or self._screen.covered:
+            return set()
+        scene = self._scene
+        applies = {
+            "no-orders": scene.now.phase in ("writing", "attacking"),
+            "hand-over": scene.now.phase in ("invited", "attacking") and not scene.night.attack_wins,
+            "last-run": scene.run is not None and self._board.is_run,
+        }
+        return self._mode.commands() | {id for id, does in applies.items() if does}
+
+    @property
+    def is_editing(self) -> bool:
+        return self._scene.now.phase == "writing"
+
+    def footer_labels(self) -> dict[str, str]:
+        labels = {"no-orders": "impossible", "hand-over": "show me how"}
+        return labels | ({} if self._attacking else {"cycle": self._editing.cycle_label})
+
+    def button_labels(self) -> dict[str, str]:
+        """The touch buttons that keep their place; "" for those that do nothing here."""
+        useful = self._commands()
+        if self._attacking:
+            return {id: BY_ID[id].words if id in useful else "" for id in TRICKS}
+        # With the word that the board uses, all the keys that remove a line share one button.
+        labels = {"delete-line": "remove" if "delete-line" in useful else ""}
+        return labels | ({"remove": "remove"} if "remove" in useful else {})
+
+    def inactive(self, usual: set[str]) -> set[str]:
+        """The unavailable commands, given those of an ordinary board."""
+        useful = self._commands() | ({"act"} if self._screen.takes_moves else set())
+        useful |= {"dare"} if may_dare(self._screen.match.step.position) else set()
+        passing = {"dare", "claim", "who-held-what", *(["go-live"] if self._task.why_not_live() else [])}
+        return (usual | _OWN | passing | ({"undo"} if self._is_at_start else set())) - useful
+
+    # Commands.
+
+    def run(self, id: str) -> bool:
+        """Run a command. Returns False if the screen should handle it instead."""
+        screen = self._screen
+        if id == "code":
+            self._show_code()
+        elif id == "who-held-what":
+            screen.say("The board is the chart: Messages has every letter, in order.", "gold")
+        elif id == "save-orders" and (why := self._task.why_no_file()):
+            screen.say(why, "gold")
+        elif id == "save-orders":
+            self._save()
+        elif id == "go-live" and (why := self._task.why_not_live()):
+            screen.say(why, "gold")
+        elif id == "go-live":
+            self._go_live()
+        elif id == "dare":
+            position = screen.match.step.position
+            self._controls.worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
+        elif id == "act" and screen.takes_moves and not screen.covered:
+            self._mode.act()
+        elif id not in _OWN:
+            return False
+        elif refusal := self._refusal(id):
+            screen.say(refusal, "gold")
+        elif id == "hand-over":
+            self._hand_over()
+        elif id == "no-orders":
+            self._claim()
+        elif id == "last-run":
+            self._controls.replay()
+        else:
+            self._mode.run(id)
+        return True
+
+    def press_digit(self, key: str) -> None:
+        if refusal := self._refusal("cycle"):
+            self._screen.say(refusal, "gold")
+        else:
+            self._mode.press_digit(key)
+
+    def choose(self, index: int) -> None:
+        """Take the option with this index in the tray."""
+        if not self._refusal("cycle"):
+            self._mode.choose(index)
+
+    def asks_before_leaving(self) -> bool:
+        """Ask the player to confirm, if esc would leave the level. Returns whether it has asked.
+
+        Esc also closes dialogs and pages, so no number of presses may leave a level that is not over.
+        """
+        screen = self._screen
+        if self._view.opened or self._controls.worker.wait.text or screen.match.over:
+            return False
+        text = "Your game is saved after every move."
+        question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
+        screen.app.push_screen(question, lambda yes: screen.do_leave() if yes else None)
+        return True
+
+    def _claim(self) -> None:
+        """Claim that the task is impossible. A false claim is no move, so it costs nothing."""
+        if self._task.may_claim(self._scene.now):
+            self._make(CLAIM)
+        elif self._scene.night.impossible and not self._scene.night.claim and self.has_failed:
+            self._screen.say(self._task.why_no_claim(self._scene.now), "gold")
+        else:
+            self._screen.say(NOT_SHOWN if self.has_failed else TOO_EARLY, "gold")
+
+    def _hand_over(self) -> None:
+        """Give up the attack. A trick that is only drafted goes with it."""
+        self._make(None)
+
+    @property
+    def _is_at_start(self) -> bool:
+        """Whether the only move so far is the one that begins the attack."""
+        parent = self._screen.match.step.position.node.parent
+        return parent is not None and parent.run.now.phase == "invited"
+
+    def undo_past_runs(self) -> bool:
+        """Undo the last edit and select it, if runs have followed. Returns whether there was one."""
+        if self._is_at_start:
+            self._screen.say(NOTHING_TO_UNDO, "gold")
+            return True
+        if move := self._before_last_edit():
+            self._controls.send(move, partial(self._editing.select_change, self._scene.now.orders))
+        return move is not None
+
+    def _before_last_edit(self) -> moves.Move | None:
+        """The move that undoes the last edit and the runs after it; None if there is no run to skip.
+
+        A run changes no line, so undoing it alone would show nothing.
+        """
+        node, now = self._screen.match.step.position.node, self._scene.now
+        if now.phase != "writing":
+            return None
+        for entry, before in pairwise(each for each in node.back() if each.step is each):
+            attacked = before.run.now.phase != "writing"
+            if attacked or before.run.now.orders != now.orders:
+                # After an attack, only a repeat of the run on the board is skipped.
+                skips = entry is not node and (not attacked or entry.run.now == now)
+                return moves.Goto(self._controls.drafting.before_edit(entry).number) if skips else None
+        return None
+
+    def _refusal(self, id: str) -> str:
+        scene = self._scene
+        if not self._screen.takes_moves:
+            return self._screen.match.refusal("set") or "Answer the question first."
+        if self._screen.covered:
+            return "Close this page first, with {leave}."
+        if id == "no-orders":
+            return ""
+        if id == "hand-over" and scene.night.attack_wins:
+            return "This attack is up to you. Press {hint} for a hint."
+        if id == "hand-over":
+            return "There is no attack to skip." if scene.now.phase == "writing" else ""
+        if scene.now.phase == "invited":
+            return "Press {act} to begin."
+        if id == "last-run":
+            return "" if scene.run and self._board.is_run else "There is no run to play again yet."
+        if self._attacking:
+            return "" if id in COMMANDS else self._attack_first
+        return "" if id in (*EDITS, "cycle") else f"Only {scene.night.words.enemy} can do that."
+
+    @property
+    def _attack_first(self) -> str:
+        skip = "" if self._scene.night.attack_wins else " Press {hand-over} to skip it."
+        return f"You can change the orders after this attack.{skip}"
+
+    def _show_code(self) -> None:
+        [code] = [panel.body for panel in self._screen.board.panels if panel.id == "code"]
+        assert isinstance(code, Prose)
+        glyphs = self._screen.game.glyphs
+        lines = [Content.styled(spell(each.text, glyphs), _STYLES.get(each.tone, "")) for each in code.lines]
+        if self._scene.night.typed:
+            self._screen.app.push_screen(Notice("The protocol", lines).add_class("-code"))
+        else:
+            self._screen.app.push_screen(CodeNotice(lines, self._screen.action_command))
+
+    def _save(self) -> None:
+        level, scene = self._screen.match.level, self._scene
+        assert level is not None
+        try:
+            title, lines = "Saved", saved_text(level, save(level, scene.night, scene.now.orders))
+        except LevelErrors as error:
+            title, lines = "Not saved", [f"{error}.", "Start the game in a folder that you can write to."]
+        self._screen.app.push_screen(Notice(title, [Content(each) for each in lines]).add_class("-code"))
+
+    def _share(self, message: FriendMessage) -> None:
+        self._screen.app.push_screen(ToFriend(message))
+
+    def _explain(self, error: Exception) -> None:
+        if not isinstance(error, Refused):
+            raise error
+        self._screen.say(str(error), "gold")
+
+    def _go_live(self) -> None:
+        from levels.war_room.orders_cluster import known_attack, open_cluster
+        from tui.app.screens.cluster.cards import OrdersClusterScreen
+
+        attack = known_attack(self._screen.match.step.position)
+        cluster = open_cluster(self._scene.night, self._scene.now.orders, attack)
+        replay = partial(self._replay, attack) if attack else None
+        self._screen.app.push_screen(OrdersClusterScreen(cluster, replay))
+
+    def _replay(self, attack: Trace) -> None:
+        scene = self._scene
+        if scene.run is None or scene.now.trace is not attack:
+            self._make(None)  # Other orders have run since, so the enemy has to break these again.
+            return
+        self._view.close()
+        self._controls.replay()
+
+
+@cache_by_identity(1)
+def _as_tried(board: Board) -> Board:
+    """The board of an attack, with the end of its run, and why that is not enough."""
+    scene = board.scene
+    assert isinstance(scene, OrdersScene)
+    assert scene.now.trace is not None
+    verdict = giveaway(scene.night, scene.now.trace) or explain(scene.night, scene.now.trace).cause
+    verdict = verdict or "The orders hold against that."
+    if not (scene.boxes or scene.night.world) and scene.now.trace.moves == play(scene.now.trace.world).moves:
+        what = (
+            "[+], and write a letter" if scene.now.trace.world.traitors else "a move in brackets, and make it"
+        )
+        verdict = KeyText(f"Nothing goes wrong by itself. Select {what} with {{cycle}}.")
+    tried = replace(scene, _was_tried=True, story=verdict)
+    return replace(board, build_scene=lambda: tried)

@@ -1,0 +1,87 @@
+"""Changes the player's letters of any round on a board in columns, and runs them all."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING
+
+from engine.oracle.question import SearchLimits
+from levels.game import moves
+from levels.game.answers import answers_of, moves_to_answer, moves_to_run
+from levels.stage.snapshot import MoveKind
+from tui.app.input.keymap import LETTERS
+from tui.view.board.scene import ColumnScene
+from tui.view.stages.panels.letter_keys import letter_for
+
+if TYPE_CHECKING:
+    from tui.app.screens.generals.play import PlayScreen
+
+
+class AnswerEditor:
+    """For a protocol's run. The dials of a task are drafts of its one turn, which `DraftEditor` changes."""
+
+    def __init__(self, screen: "PlayScreen") -> None:
+        self._screen = screen
+
+    @property
+    def scene(self) -> ColumnScene | None:
+        """The scene, if the keys go to one whose letters can be changed now."""
+        screen, scene = self._screen, self._screen.view.stage.scene
+        is_over = screen.result is not None and not screen.result.is_retry
+        is_open = isinstance(scene, ColumnScene) and scene.keys and not (is_over or screen._predicting)
+        return scene if is_open and isinstance(scene, ColumnScene) and not screen.view.in_drawer else None
+
+    def run(self, id: str) -> bool:
+        """Run a command. Returns False if the screen should handle it instead."""
+        scene, row = self.scene, self._screen.view.stage.row
+        if scene is None or row is None:
+            return False
+        if id == "act":
+            self._play(partial(moves_to_run, self._screen.match.step.position), "dispatch")
+        elif id == "cycle":
+            self.set(row.turns)
+        elif id in LETTERS and (letter := letter_for(LETTERS[id], scene.letters)) and row.options:
+            self.set(letter.label or row.turns)
+        else:
+            return False
+        return True
+
+    def set(self, label: str) -> None:
+        """Give the selected letters this label. A forgery is only explained, since nobody would take it."""
+        screen, scene, cursor = self._screen, self.scene, self._screen.view.stage.cursor
+        assert scene is not None
+        assert cursor is not None
+        position = screen.match.step.position
+        answers = answers_of(position).open
+        keys = scene.keys[cursor]
+        changes = {key: label for key in keys if label in answers[key].choice.labels}
+        if keys[0].kind == "seat":
+            seats = *(answers[key].label for key in keys if answers[key].label != label), label
+            changes = dict(zip(keys, seats[-len(keys) :], strict=True))
+        if changes:
+            self._play(partial(moves_to_answer, position, changes), "set")
+        elif label in scene.options_at(cursor) and (place := scene.rows[cursor].place) is not None:
+            screen._send(moves.Draft(place, label), partial(self._explain_forgery, label))
+        else:
+            screen.say("You cannot do that to this letter.", "gold")
+
+    def _explain_forgery(self, label: str) -> None:
+        if why := self._screen.match.step.position.snapshot.refused.get(label):
+            self._screen.say(f"Nobody would take that: {why}. Your letter stays as it was.", "gold")
+
+    def reopen(self, then: Callable[[], None]) -> None:
+        """After a failed run, go back to the letters as they were before it."""
+        self._play(partial(moves_to_answer, self._screen.match.step.position, {}), "set", then)
+
+    def _play(
+        self,
+        find: Callable[[SearchLimits], list[moves.Move]],
+        kind: MoveKind,
+        then: Callable[[], None] = lambda: None,
+    ) -> None:
+        screen = self._screen
+
+        def send(made: list[moves.Move]) -> None:
+            if made:
+                screen._send(made[0], screen._drafting.as_one_edit(then), kind=kind, more=made[1:])
+
+        screen._worker.start(find, send, screen._wait_for(kind), screen.failed)

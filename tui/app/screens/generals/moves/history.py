@@ -1,0 +1,114 @@
+"""Moves back and forth through the steps of a game."""
+
+from collections.abc import Callable
+from functools import partial
+from itertools import islice
+from typing import TYPE_CHECKING
+
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.position import Position, Step
+from levels.game.undo import redo_move, undo_move
+from levels.stage.entry import Entry
+from levels.stage.snapshot import MoveKind
+from levels.stage.timeline import diverging
+from tui.app.widgets.board import Bookmark
+from tui.view.board_queries import step_from
+
+if TYPE_CHECKING:
+    from tui.app.screens.generals.board_screen import BoardScreen
+
+
+class History:
+    def __init__(self, screen: "BoardScreen") -> None:
+        self._screen = screen
+        self._cursors: dict[Entry, Bookmark] = {}
+        """Where the cursor was when the player last changed a draft at each entry."""
+
+    def note(self, move: moves.Move) -> None:
+        """Remember the cursor before a move, for coming back to it."""
+        node = self._screen.match.step.position.node
+        if isinstance(move, moves.Draft | moves.Forge):
+            self._cursors[node] = self._screen.view.bookmark()
+        elif isinstance(move, moves.Dispatch):
+            self._cursors.pop(node, None)
+
+    def restore_cursor(self, before: Position) -> None:
+        """After a step through the history, select the choice that was undone, redone or changed last."""
+        screen = self._screen
+        now = screen.match.step.position
+        redone = now.node is not before.node and not diverging(before.node, now.node)[0]
+        for entry in islice(now.node.back(), redone, None):
+            if entry.run is not now.run:
+                break
+            if entry in self._cursors:
+                screen.view.return_to(self._cursors[entry])
+                break
+        screen._story_line.note_cursor()
+        screen.show_keys()
+
+    def undo_or_redo(self, move: moves.Move, kind: MoveKind) -> None:
+        """Undo or redo one action of the player, which may be several steps of the history."""
+        screen, position = self._screen, self._screen.match.step.position
+        try:
+            move = undo_move(position) if kind == "undo" else redo_move(position)
+        except Refused as refused:
+            screen.failed(refused)
+        else:
+            screen._send(move, partial(self._show_selection, position), kind=kind)
+
+    def _show_selection(self, before: Position) -> None:
+        """Name a change to a draft that the picture shows only by its cursor, such as a seat."""
+        screen, now = self._screen, self._screen.match.step.position
+        row = screen.view.selection.row
+        if now.run is before.run and row and row.at_once and row.place is not None:
+            screen.view.selection.point_at(row.place)
+            undone = now.node.number < before.node.number
+            screen.say(f"Undone: {before.node.title}." if undone else f"Redone: {now.node.title}.", "muted")
+
+    def note_repeat(self, before: Position) -> None:
+        """Say why the board has not changed, after a step between two runs of the same wrong answer."""
+        now = self._screen.match.step.position
+        if before.rejected and now.rejected and now.run.now == before.run.now:
+            tries = sum(each.dispatched for each in now.node.back() if each.parent)
+            self._screen.say(f"This is try {tries}, which had the same answer.", "muted")
+
+    def redo(self) -> None:
+        screen = self._screen
+        if screen.match.refusal("redo") and not screen.match.refusal("undo"):
+            undo = screen.game.keyring.key("undo")
+            screen.say(f"There is nothing to redo; {undo} undoes. Is Caps Lock on?", "gold")
+        else:
+            screen._travel(moves.Redo(), "redo")
+
+    def step_to(self, node: int | None, direction: int, stay: bool = False) -> None:
+        """Go to an adjacent step, or report that there is none."""
+        if node is None:
+            self._screen.say("This is the beginning." if direction < 0 else self._screen.END, "gold")
+        else:
+            self.goto(node, stay)
+
+    def goto(self, node: int, stay: bool = False, then: Callable[[], None] = lambda: None) -> None:
+        """Go to a step of the history, and call `then`. `stay` keeps the cursor in its panel."""
+        screen = self._screen
+        before, start = screen._batch(), screen.match.step
+        forward = not stay and node == step_from(screen.match.steps, 1)
+
+        def show(step: Step) -> None:
+            screen._films.play(start, "redo" if forward else None, arrive)
+
+        def arrive() -> None:
+            screen.redraw()
+            if stay:
+                screen.cursor_moved()
+            else:
+                screen._begin_if_new(before)
+                self.restore_cursor(start.position)
+                screen._follow()
+            then()
+
+        screen._worker.after_current_job(
+            lambda: screen._worker.play(
+                screen.match, moves.Goto(node), show, screen._wait_for(None), screen.failed
+            )
+        )

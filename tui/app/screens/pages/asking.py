@@ -1,0 +1,108 @@
+"""The keys and clicks with which the player asks "why?" about a run."""
+
+from collections.abc import Callable
+
+from levels.explain.narrator import Narrator
+from levels.explain.story import Scene
+from levels.explain.why.answers import Answer
+from tui.app.screens.base import GameScreen
+from tui.view.debugger.board.targets import Cell, ChartRow, CodeLine, Link, Promise, Sentence, Subject
+from tui.view.debugger.why.reading import Reading
+from tui.view.debugger.why.subjects import answer_about, promise_answer
+
+
+class Asking:
+    """Holds a screen's open answer. `show` redraws the board at a step, with a line marked (or 0)."""
+
+    def __init__(self, screen: GameScreen, narrator: Narrator, show: Callable[[int, int], None]) -> None:
+        self._screen, self._narrator, self._inquiry, self._show = screen, narrator, narrator.inquiry, show
+        self._fails = narrator.story.trace.failure is not None
+        self.reading: Reading | None = None
+        self._origin = 0
+        """The step at which the first question was asked."""
+        self._overview: Answer | None = None
+        """The last answer that listed the questions of a step."""
+
+    def command(self, id: str, step: Scene) -> bool:
+        """Run a command at the selected step. Returns False if it has nothing to do with asking."""
+        reading = self.reading
+        if id == "ask-why" or (id in ("next-link", "previous-link") and not reading):
+            self._ask_why(step)
+        elif reading is None:
+            return False
+        elif id in ("up", "down"):
+            self.move(-1 if id == "up" else 1)
+        elif id in ("left", "previous-link", "right", "next-link"):
+            self._read(reading.at_next_link(-1 if id in ("left", "previous-link") else 1))
+        elif id == "edit-here":
+            self._follow(step)
+        elif id == "jump-back" and reading.previous:
+            self._read(reading.previous)
+        elif id == "jump-back":
+            self._close(self._origin, 0)
+        elif id == "close-run":
+            self._close(step.number, reading.line if reading.step == step.number else 0)
+        else:
+            return False
+        return True
+
+    def click(self, subject: Subject, step: Scene) -> None:
+        match subject:
+            case Link(place):
+                self.reading = (self.reading or self._open(promise_answer(self._narrator), step)).at_link(place)
+                self._follow(step)
+            case Sentence(place) if self.reading:
+                self._read(self.reading.at_finding(place))
+            case Promise() if self._fails:
+                self._open(promise_answer(self._narrator), step)
+            case Cell() | ChartRow() | CodeLine():
+                self._open(answer_about(self._narrator, step, subject), step)
+
+    def move(self, by: int) -> None:
+        """Move the cursor by this many findings."""
+        if self.reading:
+            self._read(self.reading.at_finding(self.reading.finding + by))
+
+    def footer_keys(
+        self, step: Scene, follow: str = "edit-here", close: str = "close-run"
+    ) -> list[tuple[str, str]]:
+        """The keys of an open answer. `follow` and `close` are the screen's commands for those."""
+        other = "the promise" if self._is_promise_next(step) else "this step"
+        labels = {follow: "why?", "jump-back": "back", "ask-why": other, close: "close"}
+        key = self._screen.game.keyring.key
+        return [("arrows", "choose"), *((key(id), text) for id, text in labels.items()), (key("help"), "help")]
+
+    def _is_promise_next(self, step: Scene) -> bool:
+        """Whether the "why?" key leads to the broken promise, rather than to the selected step."""
+        if self.reading:
+            return self._fails and self.reading.answer is self._overview
+        return self._fails and step is self._narrator.decisive
+
+    def _ask_why(self, step: Scene) -> None:
+        if self._is_promise_next(step):
+            self._open(promise_answer(self._narrator), step)
+        else:
+            self._overview = self._inquiry.about(step.number)
+            self._open(self._overview, step)
+
+    def _follow(self, step: Scene) -> None:
+        if self.reading and self.reading.question:
+            self._open(self._inquiry.answer(self.reading.question), step)
+        else:
+            self._screen.announce("This sentence has nothing to ask about. Links are underlined.")
+
+    def _open(self, answer: Answer, step: Scene) -> Reading:
+        if self.reading is None:
+            self._origin = step.number
+        is_open = self.reading and self.reading.answer == answer
+        previous = self.reading.previous if self.reading and is_open else self.reading
+        self._read(reading := Reading.of(answer, step.number, previous))
+        return reading
+
+    def _read(self, reading: Reading) -> None:
+        self.reading = reading
+        self._show(reading.step, reading.line)
+
+    def _close(self, step: int, line: int) -> None:
+        self.reading = None
+        self._show(step, line)

@@ -1,0 +1,142 @@
+"""Runs the checker on the player's protocol, while they go on editing."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import TypeVar
+
+from textual.widget import Widget
+
+from engine.oracle.question import SearchLimits
+from levels.explain.edits import Edit
+from levels.format.page.page import Page
+from levels.game import moves
+from levels.game.play import play
+from levels.game.position import Position, Step
+from levels.stage.known_results import KnownResult, assuming
+from levels.tasks.page import BlankPage
+from levels.typed.notes.inputs import proved_label
+from levels.typed.reruns.last_edit import last_edit
+from levels.typed.rulings import LONGER, Ruling, rule, tidied
+from tui.app.screens.pages.editor.contender import Contender
+from tui.app.screens.pages.editor.host import Host, report_error
+from tui.app.screens.pages.editor.proof import ProofSearch
+from tui.app.screens.pages.editor.results import Results
+from tui.app.screens.pages.editor.search_progress import SearchProgress
+from tui.app.screens.worker import Wait, Worker
+from tui.view.debugger.progress import Progress
+from tui.view.debugger.results import mark
+
+_T = TypeVar("_T")
+
+
+class EnemySearch:
+    """Searches for a failing run on the screen's `worker`. Starting a search cancels the `proof`.
+
+    `views` returns the widgets that show the progress.
+    """
+
+    def __init__(
+        self,
+        screen: Host,
+        page: Page,
+        results: Results,
+        worker: Worker,
+        proof: ProofSearch,
+        views: Callable[[], Sequence[Widget]],
+    ) -> None:
+        self._screen, self._page, self._results = screen, page, results
+        self._worker, self._proof, self._views = worker, proof, views
+        self._progress: SearchProgress | None = None
+        self._contender: Contender | None = None
+
+    @property
+    def running(self) -> SearchProgress | None:
+        """The progress of the search that is running, if one is."""
+        return self._progress if self._progress and self._progress.wait is self._worker.wait else None
+
+    def judge(self, typed: str, then: Callable[[], None]) -> None:
+        """Check a text, record the try in the saved game, and call `then`.
+
+        The moves are made after the search, so that others can be made during it.
+        """
+        task = self._screen.match.step.position.turns.model
+        text, previous = tidied(typed), self._results.last_result
+        assert isinstance(task, BlankPage)
+
+        def search(limits: SearchLimits) -> tuple[Position, Step, Step, Edit | None]:
+            ruling = task.ruling(text, limits)
+            with assuming(KnownResult(text, ruling)):
+                written = play(before := self._screen.match.step.position, moves.Write(typed), limits)
+                run = play(written.position, moves.Dispatch(), limits)
+            return before, written, run, last_edit(previous, ruling)
+
+        def done(found: tuple[Position, Step, Step, Edit | None]) -> None:
+            before, written, run, edit = found
+            if edit:
+                self._results.edits[text] = edit
+            if before is self._screen.match.step.position:
+                self._screen.match.commit_moves([(moves.Write(typed), written), (moves.Dispatch(), run)])
+                then()
+            else:  # Another move came first. The ruling is cached.
+                self.judge(typed, then)
+
+        self._start(text, "Attacking", search, done)
+
+    def search_longer(self, ruling: Ruling, then: Callable[[], None]) -> None:
+        """Check the text of a ruling again with `LONGER` times the effort, and call `then`."""
+        effort = ruling.effort * LONGER
+
+        def done(longer: Ruling) -> None:
+            self._results.longer[ruling.text] = longer
+            then()
+
+        search = partial(rule, self._page, ruling.text, effort=effort)
+        self._start(ruling.text, f"Attacking {effort:,} times as long", search, done)
+
+    def _start(
+        self, text: str, doing: str, search: Callable[[SearchLimits], _T], done: Callable[[_T], None]
+    ) -> None:
+        """Run a search with a progress bar."""
+        tested, proved = (mark(each, self._screen.game.glyphs)[0] for each in ("tested", "proved"))
+        legend = f"{tested} no failure yet, {proved} {proved_label(self._page)}"
+        label = f"{doing} ({legend})"
+        wait = Wait(label, has_bar=False, has_count=False)
+        self._progress = progress = SearchProgress(text, wait, *self._views())
+        progress.on_report = partial(self._show_contender, progress)
+
+        def work(limits: SearchLimits) -> _T:
+            with progress.ticking(self._page):
+                return search(limits)
+
+        def ended(result: _T) -> None:
+            self._close_contender()
+            done(result)
+
+        def failed(error: Exception) -> None:
+            self._close_contender()
+            report_error(self._screen, error)
+
+        self._proof.cancel()
+        self._contender = None
+        self._worker.start(work, ended, wait, failed)
+        self._screen.redraw()
+
+    def _show_contender(self, search: SearchProgress, progress: Progress) -> None:
+        """Show the protocol at work during the long attack, unless the player has turned to something else."""
+        screen, game = self._screen, self._screen.game
+        if search is not self.running:
+            return
+        if self._contender:
+            self._contender.bar.refresh()
+        elif progress.contender and screen.is_active and search.text == tidied(screen.editor.text):
+            bar = partial(search.bar, glyphs=game.glyphs, has_score=False)
+            self._contender = Contender(progress.contender, bar, self._stop, search.show)
+            game.push_screen(self._contender)
+
+    def _close_contender(self) -> None:
+        if self._contender:
+            self._contender.end()
+
+    def _stop(self) -> None:
+        self._worker.interrupt()
+        self._screen.redraw()

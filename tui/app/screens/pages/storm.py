@@ -1,0 +1,73 @@
+"""The animation of a protocol in its hardest weather, above the text of a dialog."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import cycle
+from typing import Any, Final
+
+from levels.typed.live import Film
+from levels.typed.rulings import Ruling
+from tui.app.screens.animator import Animator
+from tui.app.screens.pages.pins import pins_of
+from tui.app.screens.window import Dialog
+from tui.app.screens.worker import BACKGROUND, Worker
+from tui.view.debugger.board.animation import pacing, show_frame
+from tui.view.debugger.board.board import ProtocolBoard
+from tui.view.debugger.board.live import clock_board
+from tui.view.debugger.film import win_film
+from tui.view.draw.lines import InkLine
+
+FRAME_ROWS: Final = 3
+"""The rows that a full-screen dialog needs for its two borders and its keys."""
+MIN_ROWS, MAX_ROWS = 5, 20
+
+
+Show = tuple[Film, ProtocolBoard]
+
+
+def recorded(ruling: Ruling) -> Show:
+    film = win_film(ruling)
+    return film, clock_board(film.clock)
+
+
+class Storm:
+    """Records a sample run on `worker`, and plays it in a loop in the dialog's widget `#storm`."""
+
+    def __init__(self, dialog: Dialog[Any], animator: Animator, worker: Worker) -> None:
+        self._dialog, self._animator, self._worker = dialog, animator, worker
+        self._show: Show | None = None
+        self._frames: Iterator[tuple[int, float]] = iter(())
+        self._time = 0
+
+    @property
+    def is_ready(self) -> bool:
+        return self._show is not None
+
+    def start(self, ruling: Ruling, is_shown: bool = True, show: Show | None = None) -> None:
+        """`show` is the run, if it is recorded already."""
+
+        def play(prepared: Show) -> None:
+            film, board = prepared
+            self._show = film, replace(board, pins=pins_of(self._dialog.app, film.level))
+            timed = pacing(film)
+            self._frames = cycle(timed if self._animator.enabled else timed[-1:])
+            if is_shown:
+                self._next_frame()
+
+        if show:
+            play(show)
+        else:
+            self._worker.start(lambda _: recorded(ruling), play, BACKGROUND)
+
+    def _next_frame(self) -> None:
+        """If animations are off, the film stays on its last frame."""
+        self._time, seconds = next(self._frames)
+        if self._dialog.is_active:
+            self._dialog.query_one("#storm").refresh()
+        if self._animator.enabled and not self._animator.manual:
+            self._dialog.set_timer(seconds, self._next_frame)
+
+    def frame(self, ruling: Ruling, width: int, height: int) -> list[InkLine]:
+        if self._show is None:
+            return []
+        return show_frame(ruling.page, *self._show, self._time, width, height, self._dialog.game.glyphs)

@@ -1,0 +1,44 @@
+"""Mouse selection and copying for widgets that render their own lines."""
+
+from rich.segment import Segment
+from textual.geometry import Region
+from textual.selection import Selection
+from textual.strip import Strip
+from textual.widget import Widget
+
+from tui.app.look.theme import ink_for
+from tui.view.draw.lines import InkLine
+
+
+class Selectable(Widget):
+    """A base for widgets that override `render_line`. By default, Textual would copy the class name."""
+
+    _painting = False
+
+    def render_lines(self, crop: Region) -> list[Strip]:
+        """Render for painting. This skips text offsets, which only mouse selection needs."""
+        self._painting = True
+        try:
+            return super().render_lines(crop)
+        finally:
+            self._painting = False
+
+    def strip_of(self, line: InkLine, width: int, y: int) -> Strip:
+        """A line in the theme's colours, padded or cut to the width."""
+        ink = ink_for(self.app)
+        strip = Strip([Segment(text, ink(style)) for text, style in line])
+        return self.with_selection(strip.adjust_cell_length(width, ink.blank), y)
+
+    def with_selection(self, strip: Strip, y: int) -> Strip:
+        """Highlight the selected part of a line, and add the offsets needed for mouse selection."""
+        span = self.text_selection.get_span(y) if self.text_selection is not None else None
+        if span is not None:
+            start, end = span[0], strip.cell_length if span[1] < 0 else span[1]
+            before, chosen, after = (strip.crop(0, start), strip.crop(start, end), strip.crop(end))
+            style = self.screen.get_component_rich_style("screen--selection")
+            strip = Strip.join([before, chosen.apply_style(style), after])
+        return strip if self._painting else strip.apply_offsets(0, y)
+
+    def get_selection(self, selection: Selection) -> tuple[str, str] | None:
+        lines = [self.render_line(y).text.rstrip() for y in range(self.content_size.height)]
+        return selection.extract("\n".join(lines)), "\n"

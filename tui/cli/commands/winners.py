@@ -1,0 +1,119 @@
+"""The report of `strategikon check --winners`."""
+
+from collections.abc import Iterator
+from typing import Any, Final, TextIO
+
+from engine.language.setup import Orders
+from engine.util.grammar import quantity
+from levels.cards.explain.diagnosis import explain
+from levels.cards.winners.audit import CANDIDATES, STATES, Audit, Siege, audit, is_built
+from levels.format.campaign import file_of
+from levels.format.io.sanitize import clean
+from levels.format.load import is_scenario, level_in
+from levels.format.orders.night import Night
+from levels.format.orders.stages import nights_of
+from tui.cli.commands.output import print_json
+from tui.cli.commands.packed_files import is_pack_file, read_level_source
+
+_SHOWN: Final = 10
+"""The most minimal winners that the text lists for a night."""
+
+
+def print_winners(file: str, style: str, states: int | None, out: TextIO) -> None:
+    """Report on each night of a valid level that is won by writing orders."""
+    if is_pack_file(file) or is_scenario(source := read_level_source(file_of(file))):
+        return
+    nights = nights_of(level := level_in(source))
+    built = list(filter(is_built, nights))
+    if not built and style == "text":
+        print(f"{clean(file)}: --winners needs a night of cards with a solution, and there is none", file=out)
+    for night in built:
+        found = audit(night, nights, CANDIDATES, STATES if states is None else states)
+        if style == "json":
+            print_json({"file": file, "id": level.id, **_record(found)}, out)
+        elif style == "github":
+            for each in (siege for siege in found.sieges if siege.fallen):
+                print(f"::warning file={file}::night {night.number}: winners fall to {each.enemy}", file=out)
+        else:
+            print("", *map(clean, _report(found)), sep="\n", file=out)
+
+
+def lines_of(night: Night, orders: Orders) -> dict[str, list[str]]:
+    """The open blocks, as a level file writes them."""
+    return {
+        str(block): [
+            f"{card}: {label}" if (label := night.cards[card].settings[setting]) else card
+            for card, setting in orders[block]
+        ]
+        for block in night.open
+    }
+
+
+def _record(found: Audit) -> dict[str, Any]:
+    night = found.night
+    return {
+        "night": night.number,
+        "max_lines": found.longest,
+        "arrangements": found.arrangements,
+        "tried": found.tried,
+        "exhaustive": found.is_exhaustive,
+        "wins": found.wins,
+        "undecided": found.undecided,
+        "falling": found.falling,
+        "distinct": [lines_of(night, each) for each in found.distinct],
+        "minimal": [lines_of(night, each) for each in found.minimal],
+        "enemies": [
+            {
+                "enemy": siege.enemy,
+                "solution": siege.solution,
+                "goals": siege.goals,
+                "undecided": siege.undecided,
+                "fallen": [
+                    {
+                        "orders": lines_of(night, each.orders),
+                        "variants": each.variants,
+                        "cause": explain(night, each.attack).text,
+                    }
+                    for each in siege.fallen
+                ],
+            }
+            for siege in found.sieges
+        ],
+    }
+
+
+def _report(found: Audit) -> Iterator[str]:
+    night = found.night
+    yield f"Night {night.number}: {night.title}"
+    size = f"{found.arrangements:,} arrangements of up to {found.longest} lines"
+    if found.is_exhaustive:
+        yield f"  Tried all {size}."
+    else:
+        yield f"  Tried a sample of {found.tried:,} of the {size}, including all of up to {found.all_up_to}."
+    counts = f"{found.wins:,} ({len(found.distinct):,} distinct)"
+    yield f"  Winners: {counts}. Of those, {found.falling:,} fall. Undecided arrangements: {found.undecided:,}."
+    yield "  Winners that need all of their lines:"
+    yield from (f"    {_in_one_line(night, each)}" for each in found.minimal[:_SHOWN])
+    if more := found.minimal[_SHOWN:]:
+        yield f"    and {len(more)} more, which --json lists"
+    for siege in found.sieges:
+        yield f"  Against {siege.enemy}: {_outcome(siege)}."
+        for each in siege.fallen:
+            variants = f" (and {quantity(each.variants - 1, 'variant')})" if each.variants > 1 else ""
+            yield f"    {_in_one_line(night, each.orders)}{variants}"
+            yield f"      {explain(night, each.attack).text}"
+
+
+def _outcome(siege: Siege) -> str:
+    if siege.solution == "falls":
+        return "the solution falls too"
+    if siege.solution == "undecided":
+        return "undecided, even for the solution"
+    fall, goals = sum(each.variants for each in siege.fallen), ", ".join(siege.goals)
+    if not (fall or siege.undecided):
+        return f"every winner holds (goals: {goals})"
+    return f"{fall:,} falling, {siege.undecided:,} undecided (goals: {goals})"
+
+
+def _in_one_line(night: Night, orders: Orders) -> str:
+    return "; ".join(f"{block} = [{', '.join(lines)}]" for block, lines in lines_of(night, orders).items())

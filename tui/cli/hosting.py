@@ -1,0 +1,76 @@
+"""Starts `strategikon host` and `present --phones`."""
+
+import asyncio
+import sys
+from pathlib import Path
+
+from levels.format.campaign import shipped
+from levels.lecture.room.lecture import Lecture
+from levels.lecture.room.room import Room
+from levels.lecture.room.saving import SaveError, restore
+from levels.store.home import Home
+from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
+from tui.cli.consent import accepted_address
+from tui.view.pages.hall.presentation import Presentation
+from tui.web.phones import demo
+from tui.web.phones.address import LOOPBACK, Address, AddressError
+from tui.web.phones.polling import Polling
+
+
+def host(address: str | None, port: int | None, new: bool) -> int:
+    """Host the saved room, or a new one."""
+    if no_terminal():
+        raise CommandError("host needs a terminal in full-screen mode; host --demo also works without one")
+    home = open_home()
+    room, file = _open_room(home, new)
+    accepted = accepted_address(address, port)
+    ascii = prepare_terminal()
+    from tui.app.modes.room import RoomApp
+    from tui.app.modes.room_activities import Games
+
+    app = RoomApp(Games(Lecture(room)), accepted, file, home=home, pack=shipped(), ascii=ascii)
+    return _checked(run_app(app), app.error)
+
+
+def host_demo(port: int | None) -> int:
+    """Play the demo in a room that is never saved; without a terminal, print it."""
+    lecture, address = Lecture(Room(demo.SEED)), Address(LOOPBACK, port or 0)
+    if no_terminal():
+        try:
+            asyncio.run(demo.print_demo(lecture, address, sys.stdout))
+        except AddressError as error:
+            raise CommandError(str(error)) from None
+        return 0
+    ascii = prepare_terminal()
+    from tui.app.modes.room import RoomApp
+    from tui.app.modes.room_activities import Demo
+
+    app = RoomApp(Demo(lecture), address, None, home=open_home(), pack=shipped(), ascii=ascii)
+    return _checked(run_app(app), app.error)
+
+
+def present_to_phones(show: Presentation, home: Home, address: str | None, port: int | None) -> int:
+    """Present a level in the room that `host` uses, so that phones stay joined."""
+    room, file = _open_room(home)
+    accepted = accepted_address(address, port)
+    ascii = prepare_terminal()
+    from tui.app.modes.room import RoomApp
+    from tui.app.modes.room_activities import Votes
+
+    app = RoomApp(Votes(Polling(show, room)), accepted, file, home=home, pack=shipped(), ascii=ascii)
+    return _checked(run_app(app), app.error)
+
+
+def _open_room(home: Home, new: bool = False) -> tuple[Room, Path]:
+    file = home.path / "room.json"
+    try:
+        room = (None if new else restore(file)) or Room()
+    except SaveError as error:
+        raise CommandError(str(error)) from None
+    return room, file
+
+
+def _checked(code: int, error: str) -> int:
+    if error:
+        raise CommandError(error)
+    return code

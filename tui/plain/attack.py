@@ -1,0 +1,188 @@
+"""The attack that a page opens with, in plain mode. The player picks a move by its number, or types it."""
+
+from collections.abc import Callable, Sequence
+
+from engine.checker.by_hand.decisions import USAGE, Decision, DecisionError, parse_decision
+from engine.checker.by_hand.literals import message_text
+from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.rules import HarmlessCalmError, verbs
+from engine.language.parse.syntax import CodeError
+from engine.simulator.host import EnemyUnavailableError
+from levels.explain.attack_story import AttackStory
+from levels.explain.narrator import Narrator
+from levels.format.page.page import page_of
+from levels.game import moves
+from levels.game.move_rules import Refused
+from levels.game.position import Step
+from levels.game.session import Session
+from levels.typed.attack import words
+from levels.typed.attack.forging import blank_forms
+from levels.typed.attack.hints import Adviser
+from levels.typed.attack.options import items, options
+from levels.typed.attack.progress import advanced, attack_text, position_after
+from levels.typed.attack.random_play import samples
+from levels.typed.certify import level_mistake
+from tui.plain.console import Console, Ended
+from tui.plain.dead_ends import QUIT, WatchfulPrompt
+from tui.plain.screenful import Rank
+from tui.plain.why import WHY_HELP, PlainWhy
+from tui.view.debugger.board.attack import board_for, frame_of
+
+
+class PlainAttack:
+    def __init__(self, console: Console, match: Session, play_move: Callable[[moves.Move], Step]) -> None:
+        assert match.level is not None
+        self._console, self._match, self._play = console, match, play_move
+        self._level, self._page = match.level, page_of(match.level)
+        assert self._page.target is not None
+        self._target = target = self._page.target
+        saved = position_after(target, match.run.now.attack.decisions)
+        self._now = saved.path[0] if saved.is_broken else saved
+        self._board = board_for(target.starter, samples(self._page, saved.path[0]), {})
+        self._adviser, self._hints = Adviser(target), 0
+        self._why: PlainWhy | None = None
+        self._prompt = WatchfulPrompt(console, target)
+        self._may_edit = bool(match.run.now.attack.best) and target.table.fix
+
+    def play(self) -> None:
+        """Returns once the starter is broken, or the player turns to the fix. Raises `Ended` if they quit."""
+        say, table = self._console.say, self._target.table
+        for heading, text in words.briefing(self._page):
+            say(f"{heading}: {text}" if heading else text)
+        with self._console._ranked(Rank.BOARD):
+            self._print_code()
+        if not self._now.previous:
+            for text in filter(None, (table.so_far, words.prompt(self._level))):
+                say(text)
+        self._print_position()
+        commands: dict[str, Callable[[], None]] = {
+            "list": self._print_options,
+            "show": self._print_code,
+            "undo": lambda: self._go(self._now.previous or self._now),
+            "restart": lambda: self._go(self._now.path[0]),
+            "why": self._ask_why,
+            "hint": self._hint,
+            "help": self._print_usage,
+        }
+        while not self._now.is_broken:
+            back = ["fix"] if self._may_edit else []
+            count = f"{len(self._now.decisions)} of {table.limit} moves made"
+            with self._console._ranked(Rank.PROMPT):
+                say(f"{count}. Type a move, or: {', '.join((*commands, *back, 'quit'))}.")
+            typed = self._ask().expandtabs(1)
+            if typed.lower() in QUIT:
+                raise Ended
+            if typed.lower() in back:
+                return
+            try:
+                if command := commands.get(typed.lower() or "list"):
+                    command()
+                elif typed.lower().startswith("why "):
+                    self._ask_why(typed.partition(" ")[2])
+                else:
+                    self._decide(typed)
+            except DecisionError as error:
+                if isinstance(error, HarmlessCalmError):
+                    say(f"This would follow: {' '.join(words.calm_preview(error.after))}")
+                say(f"{words.refusal(error)} Type list to see your choices.")
+            except Refused as error:
+                say(str(error))
+            except EnemyUnavailableError as error:
+                say(error.in_one_line)
+            except CodeError as error:
+                say(f"That move {level_mistake(error)}")
+        with self._console._ranked(Rank.VERDICT):
+            say(words.consequence(self._page, self._target.starter, self._now))
+            say(words.score(self._page, self._now))
+        say(table.broken or "")
+
+    def _ask(self) -> str:
+        if not self._level.move_hints:
+            return self._console.ask()
+        return self._prompt.ask(self._now, (self._match.run.now.attack.best, *self._adviser.found))
+
+    def _options(self) -> dict[str, Decision]:
+        decisions = dict.fromkeys(each for item in items(self._now) for each in options(self._now, item))
+        return {str(number): each for number, each in enumerate(decisions, 1)}
+
+    def _decide(self, typed: str) -> None:
+        if typed.isdecimal() and typed not in self._options():
+            raise DecisionError("no move has that number")
+        decision = self._options()[typed] if typed.isdecimal() else parse_decision(typed)
+        after = advanced(self._target, self._now, decision)
+        self._go(after, words.news(after))
+
+    def _go(self, position: Position, news: Sequence[str] = ()) -> None:
+        self._play(moves.Write(attack_text(position.decisions)))
+        self._now, self._why = position, None
+        self._console.say(" ".join(news))
+        self._print_position()
+
+    def _ask_why(self, typed: str = "") -> None:
+        if self._why is None:
+            story = AttackStory(self._target.starter, self._now)
+            self._why = PlainWhy(self._console, Narrator(self._page, story), story.latest().number)
+        self._why.ask(typed)
+        if not typed:
+            self._console.say(WHY_HELP)
+
+    def _print_usage(self) -> None:
+        for verb in filter(verbs(self._now).__contains__, USAGE):
+            self._console.line(f"  {verb} {USAGE[verb]}".rstrip())
+        self._console.say(
+            "NUMBER 2 means the second letter of that kind between those two. It is 1 if omitted."
+        )
+
+    def _print_code(self) -> None:
+        with self._console._ranked(self._console._rank, "the code"):
+            for number, line in enumerate(self._target.starter.text.rstrip().split("\n"), 1):
+                self._console.line(f"{number:>3}  {line}".rstrip())
+
+    def _print_position(self) -> None:
+        now = self._now
+        with self._console._ranked(Rank.STORY, "the position"):
+            for text in (*self._board.in_words(frame_of(self._target.starter, now)), *words.surroundings(now)):
+                self._console.item("  ", text)
+        if defeat := words.defeat(self._page, now):
+            with self._console._ranked(Rank.VERDICT):
+                self._console.say(defeat)
+
+    def _print_options(self) -> None:
+        now = self._now
+        for number, decision in self._options().items():
+            self._console.item(f"{number:>3}. ", f"{words.label(now, decision)} ({decision})")
+        if "lie" in verbs(now) and not now.is_over:
+            self._console.say(f"To lie, type lie {USAGE['lie']}, with any values. For example:")
+            for form in blank_forms(self._page, now):
+                self._console.line(f"  {next(form.rows()).more.decision}")
+            if now.setup.has_seals:
+                self._console.say("Write each seal as seal(WHO, value). Use your own, or those that you hold.")
+            for item in (each for each in items(now) if each.kind == "received"):
+                assert item.envelope is not None
+                self._console.line(f"  You hold: {message_text(item.envelope.letter, now.names)}")
+
+    def _hint(self) -> None:
+        """The free hints come first, and then the price of the enemy's."""
+        level = self._level
+        # A withheld hint keeps its turn, or a script that only reads the price would accept it.
+        texts = [each if words.is_free(level, each) else words.WITHHELD for each in self._target.table.hints]
+        has_broken = bool(self._match.run.now.attack.best)
+        has_help = level.move_hints or (self._target.table.fix and not has_broken)
+        if has_help and self._match.asking_costs:
+            texts.append(f"{words.advice_warning(level, has_broken)} To accept, type hint again.")
+        self._hints += 1
+        if self._hints <= len(texts):
+            self._console.say(texts[self._hints - 1])
+        elif not has_help:
+            self._console.say(words.NO_ADVICE)
+        elif not level.move_hints:
+            self._play(moves.Write(attack_text(self._now.decisions, is_hinted=True)))
+            self._may_edit = True
+            self._console.say("Type fix to go to the code.")
+        else:
+            advice = self._adviser.advice(self._now.decisions)
+            if advice.rest:
+                self._play(moves.Write(attack_text(self._now.decisions, is_hinted=True)))
+            self._console.say(words.advice_words(self._now, advice))
+            for each in advice.rest[:1]:
+                self._console.line(f"  {each}")

@@ -1,0 +1,80 @@
+"""Plain mode's shorter lists of levels: the lecture, and the results of a search. Each can be searched."""
+
+import re
+from collections.abc import Mapping, Sequence
+
+from levels.format.campaign import Pack
+from levels.format.exam_file import EXAM
+from levels.format.tracks import Track
+from levels.store.progress import Progress
+from tui.plain.game import PlainGame
+from tui.view.pages.campaign.cards import card_of, chapter_name, main_path, title_of
+from tui.view.pages.campaign.navigation import INTRODUCTIONS, bug_label, listing_of, track_ids
+from tui.view.pages.campaign.search import find_levels
+from tui.view.pages.campaign.sections import teaches, unlisted
+from tui.view.pages.campaign.tracks import level_order
+
+
+def choose_from_lecture(game: PlainGame, pack: Pack, progress: Progress) -> str:
+    """Offer the main path, the extras and the exam. Returns an id, or "" to go back."""
+    absent = unlisted(pack, progress)
+    return _choose(game, pack, progress, [*(id for id in level_order(pack) if id not in absent), EXAM])
+
+
+def choose_from_second_path(game: PlainGame, pack: Pack, progress: Progress) -> str:
+    track = Track.REAL_SYSTEMS
+    game.say(f"{track.value}. {INTRODUCTIONS[track]}")
+    return _choose(game, pack, progress, track_ids(pack, track))
+
+
+def query_in(answer: str) -> str | None:
+    """The words after "search" or a slash; None for any other answer."""
+    found = re.fullmatch(r"(?:search\b|/)(.*)", answer.lower())
+    return found[1] if found else None
+
+
+def choose_by_search(game: PlainGame, pack: Pack, progress: Progress, query: str) -> str:
+    """Offer the levels that match a query. Returns an id, or "" to go back."""
+    ids = [card.id for card in find_levels(pack, query)]
+    if EXAM in query.split():
+        ids.insert(0, EXAM)
+    if not ids:
+        game.say("No level matches. Try a title, a topic or a system, as in: search Kafka")
+        return ""
+    return _choose(game, pack, progress, ids)
+
+
+def choose_level(
+    game: PlainGame, pack: Pack, progress: Progress, question: str, texts: Mapping[str, str]
+) -> str:
+    """Offer a text for each id. Returns the id that the player picks or searches for, or "" to go back."""
+    query: str | None = None
+
+    def is_command(answer: str) -> bool:
+        nonlocal query
+        query = query_in(answer)
+        return query is not None or answer.lower() == "back"
+
+    while (picked := game.number(question, list(texts.values()), is_command)) < 0:
+        if query is None:
+            return ""
+        if id := choose_by_search(game, pack, progress, query):
+            return id
+    return list(texts)[picked]
+
+
+def _choose(game: PlainGame, pack: Pack, progress: Progress, ids: Sequence[str]) -> str:
+    texts = {id: _line(pack, progress, id) for id in ids}
+    return choose_level(game, pack, progress, "Which level? Or type back.", texts)
+
+
+def _line(pack: Pack, progress: Progress, id: str) -> str:
+    if id == EXAM:
+        return "The exam: ten questions, different each time"
+    chapter = f"Chapter {chapter_name(pack, id)}{'' if id in main_path(pack) else ' (optional)'}"
+    if listing_of(pack, id).track is Track.REAL_SYSTEMS and (card := card_of(pack, id)):
+        chapter = card.before
+    elif line := teaches(pack, id):
+        chapter += f": {line}"
+    won = f"  won, {progress.stars(id)} of 3 stars" if progress.won(id) else ""
+    return f"{title_of(pack, id)}  {bug_label(pack, id) or chapter}{won}"

@@ -1,0 +1,115 @@
+"""Puts a letter of cards into words that fit under its receiver, and leaves out what goes without saying."""
+
+from collections import Counter
+from contextlib import suppress
+from dataclasses import replace
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+from engine.checker.world.state import Envelope
+from engine.checker.world.trace import Trace, play
+from engine.checker.world.transitions import World
+from engine.language.parse.syntax import CodeError
+from engine.language.setup import SEALS, Enemy
+from engine.language.values import text_of
+from engine.util.grammar import without_article
+from levels.cards.journeys import journeys_of, reactions_of
+from levels.format.orders.night import Night
+from levels.key_text import KeyText, template
+from tui.view.stages.scenes.orders.run import Run
+
+_SENDER: Final = object()
+"""Stands for a field that names the letter's sender, or has only his seal."""
+_OFTEN: Final = 3
+
+
+class Words(NamedTuple):
+    """A letter's first field, and what is unusual about the others."""
+
+    text: str
+    remark: str
+
+
+class Wording:
+    """Knows what the loyal write when nobody interferes."""
+
+    def __init__(self, night: Night, world: World) -> None:
+        self._night, self._world = night, world
+        letters = list[Envelope]()
+        self.rounds = dict[tuple[int, int, str], int]()
+        """(sender, receiver, kind) -> the round in which such a letter is read."""
+        with suppress(CodeError):
+            calm = loyal_run(world)
+            for each in journeys_of(calm, reactions_of(calm)):
+                letters.append(each.envelope)
+                if each.ended is not None:
+                    self.rounds[*each.envelope[:2], each.envelope.letter.kind] = calm.states[each.ended].round
+        self._writers = {(each.letter.kind, each.sender) for each in letters}
+        kinds = Counter(each.letter.kind for each in letters)
+        values = Counter((e.letter.kind, *field) for e in letters for field in self._fields(e)[1:])
+        self._usual = {key for key, n in values.items() if n >= _OFTEN and 2 * n > kinds[key[0]]}
+        self._is_crowded = world.machine.processes > 3
+
+    def _fields(self, envelope: Envelope) -> list[tuple[str, object]]:
+        sender, letter = self._world.machine.names[envelope.sender], envelope.letter
+        fields = zip(self._world.setup.letters[letter.kind], letter.values, strict=True)
+        return [(name, _SENDER if value in (sender, (sender,)) else value) for name, value in fields]
+
+    def words(self, envelope: Envelope) -> Words:
+        kind, names, texts, remarks = envelope.letter.kind, self._world.machine.names, [""], []
+        for at, ((field, key), value) in enumerate(
+            zip(self._fields(envelope), envelope.letter.values, strict=True)
+        ):
+            if self._is_crowded and (kind, field, key) in self._usual:
+                continue
+            if field == SEALS and isinstance(value, tuple):
+                is_own = key is _SENDER and envelope.sender not in self._world.traitors
+                is_missed = (kind, field, _SENDER) in self._usual
+                remarks.append("sealed" if is_own else self.seals(value) if value or is_missed else "")
+            elif at and value in names:
+                lead = "as" if (kind, field, _SENDER) in self._usual else f"{field}:"
+                remarks.append(f"{lead} {self._name(value)}")
+            elif type(value) is int and texts[-1].isdigit():
+                remarks.append(f"{field} {value}")
+            elif value not in (None, "", ()):
+                is_odd = self._is_crowded and any(each[:2] == (kind, field) for each in self._usual)
+                (remarks if is_odd else texts).append(text_of(value))
+        return Words(" ".join(texts).strip(), ", ".join(filter(None, remarks)))
+
+    def _name(self, process: object) -> str:
+        return without_article(self._night.name(text_of(process)))
+
+    def seals(self, chain: tuple[object, ...]) -> str:
+        if len(chain) == 1:
+            return f"{self._name(chain[0])}'s seal"
+        return f"seals: {', '.join(map(self._name, chain))}" if chain else "no seal"
+
+    def is_copied(self, envelope: Envelope) -> bool:
+        """Whether a traitor's letter has a loyal seal, which he cannot have made."""
+        chain = self._world.machine.fields_of(envelope.sender, envelope.letter).get(SEALS)
+        return isinstance(chain, tuple) and bool({*chain} - {*self._world.enemy.traitors})
+
+    def is_forged(self, envelope: Envelope) -> bool:
+        """Whether a traitor's letter has another's name on it, or else is of a kind that only others write."""
+        kind = envelope.letter.kind
+        writers = {sender for own, sender in self._writers if own == kind}
+        fields = (each for each in self._fields(envelope) if each[0] != SEALS)
+        names = [value for field, value in fields if (kind, field, _SENDER) in self._usual]
+        return names != [_SENDER] * len(names) if names else bool(writers) and envelope.sender not in writers
+
+
+def without_initials(text: str, run: Run | None) -> str:
+    """A text that calls a run's letters as the board does: "OPEN 1", and not "OPEN 1 (CS)"."""
+    for words in {run.words(each.envelope) for each in run.journeys} if run else ():
+        letter, _, initials = words.rpartition(" (")
+        if letter and initials.endswith(")") and words in text:
+            text = KeyText(template(text).replace(words, letter))
+    return text
+
+
+def loyal_run(world: World) -> Trace:
+    """The run of these orders without traitors or faults. Raises `CodeError`."""
+    return play(World(replace(world.setup, enemy=Enemy()), world.orders))
+
+
+wording_of = lru_cache(maxsize=8)(Wording)

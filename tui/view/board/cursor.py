@@ -1,0 +1,43 @@
+"""Where the arrows lead on a board. They go in the direction in which they point, and never wrap around."""
+
+from tui.view.board.description import Columns
+from tui.view.draw.lines import Place
+
+_Stops = dict[int, Place]
+"""A row's cursor positions, by column."""
+
+
+def band_stops(board: Columns) -> list[_Stops]:
+    """The rows under the cast that can be selected, from the top, whether or not they are in view."""
+    rows = list[_Stops]()
+    for world in board.worlds:
+        rows.append({at: e.control.at for at, e in enumerate(world.cast) if e.control and e.control.at})
+        rows += (each.stops for each in world.messages)
+        cells = (row.cells for table in world.tables for row in table.rows)
+        rows += ({at: each.at for at, each in own.items() if each.at} for own in cells)
+    return [each for each in rows if each]
+
+
+def order_stops(board: Columns) -> list[Place]:
+    return [line.at for block in board.orders for line in block.lines if line.at]
+
+
+def neighbour(board: Columns, cursor: Place, dx: int, dy: int) -> Place | None:
+    """The next position in a direction. Arrows leave Orders for the last row."""
+    rows, lines = band_stops(board), order_stops(board)
+    into_orders, out_of_orders = ((0, 1), (0, -1)) if board.side == "below" else ((1, 0), (-1, 0))
+    if cursor in lines:
+        if dy and 0 <= (at := lines.index(cursor) + dy) < len(lines):
+            return lines[at]
+        if not rows or (dx, dy) != out_of_orders:
+            return None
+        return rows[-1][max(rows[-1]) if dx else min(rows[-1])]
+    for y, row in enumerate(rows):
+        for column in (each for each, place in row.items() if place == cursor):
+            ahead = {e: at for e, at in row.items() if (e - column) * dx > 0}
+            if dy and 0 <= y + dy < len(rows):
+                ahead = rows[y + dy]
+            if ahead:
+                return ahead[min(ahead, key=lambda each: abs(each - column))]
+            return lines[0] if lines and (dx, dy) == into_orders else None
+    return None

@@ -1,0 +1,264 @@
+"""What a board in columns shows. It is plain data, without game rules or knowledge of the engines.
+
+A column is an index into `World.cast`. A colour has one meaning: ATTACK and RETREAT have their own, "lie" is
+the enemy's doing, "gold" is the player's, and "network" marks orders and those who follow them.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final, Literal, NamedTuple
+
+from tui.view.draw.body import RenderContext
+from tui.view.draw.drawing import Drawing
+from tui.view.draw.lines import Place
+
+SELECT_ONLY: Final = "select only"
+"""As `Spot.sets`: a click moves the cursor there, and changes nothing."""
+DIGITS: Final = "1234567890"
+"""The keys of the options in a tray."""
+FEW_OPTIONS: Final = 3
+"""A thing with more options than this shows them in the tray."""
+SILENCE: Final = "silence"
+"""The text of a letter that a traitor has not written."""
+MISSING: Final = "missing"
+"""The text of a vote that has not come."""
+LOYAL: Final = "network"
+"""The tone of a loyal character's clothes."""
+
+TOOLS: Final = 100
+"""A click on an option has its index as `Spot.node`. A click on a tool has this much more."""
+NEXT_PAGE, FIRST_PAGE, ALL_ORDERS = range(200, 203)
+"""As `Spot.node`: a click that turns the page of Messages, or unfolds Orders."""
+NOWHERE: Final = (-1, -1)
+"""The position of a spot that has a `node`."""
+
+DECISIVE, EVIDENCE, HELPFUL, DETAIL, ASIDE = range(5)
+"""The ranks of rows. The first page of Messages has the best that fit, and never an aside."""
+
+Fate = Literal[
+    "read", "ignored", "late", "copy", "forged", "overheard",
+    "waits", "pending", "unread", "lost", "held", "unsent", "blank",
+]  # fmt: skip
+"""What becomes of a letter. Those on the first line reach their receivers.
+
+It "waits" for the run, is still "pending" when that ends, or stays "unread" for ever. A "blank" is the place
+for one that the player has yet to write.
+"""
+
+
+class Cell(NamedTuple):
+    """A text in a column. With a cursor position `at`, the player can change it. Lines are a list.
+
+    A row of cells that do not all fit shows their `brief` texts, where they have any.
+    """
+
+    text: str
+    style: str = "plain"
+    at: Place | None = None
+    brief: str = ""
+
+
+UNKNOWN: Final = Cell("?", "muted bold")
+
+
+class Figure(NamedTuple):
+    """The head of a column. `notes` say what he holds.
+
+    Scenery gets no letters, and may be left out. A spy gets none either, but reads those that pass him.
+    """
+
+    name: str
+    sprite: str
+    tone: str = LOYAL
+    notes: tuple[str, ...] = ()
+    is_down: bool = False
+    is_scenery: bool = False
+    control: Cell | None = None
+    is_spy: bool = False
+
+
+class Letter(NamedTuple):
+    """The part of a row that is under one receiver.
+
+    Attributes:
+        deed: what he does on reading it, if that matters to the goal.
+        is_open: whether the player can change it. Otherwise the cursor never stops there, and `at` only
+            lets a presentation point at it.
+    """
+
+    column: int
+    text: str
+    fate: Fate = "read"
+    deed: str = ""
+    at: Place | None = None
+    is_open: bool = False
+
+
+class Message(NamedTuple):
+    """A row of Messages: letters of one `kind` from the column `sender`.
+
+    Without a sender, its only letter is an event, such as a timeout. Without letters, `kind` is a caption.
+
+    Attributes:
+        remark: what is unusual about these letters, such as a seal.
+        at: the cursor position that changes the whole row.
+        sent, arrives: the moments between which it is in the queue. With rounds, it `arrives` in that round.
+    """
+
+    sender: int | None
+    kind: str
+    letters: tuple[Letter, ...] = ()
+    remark: str = ""
+    tone: str = "muted"
+    rank: int = EVIDENCE
+    at: Place | None = None
+    sent: int = 0
+    arrives: int = 1
+
+    @property
+    def stops(self) -> dict[int, Place]:
+        """Column -> the cursor position there."""
+        whole = {self.sender: self.at} if self.at and self.sender is not None else {}
+        return whole | {each.column: each.at for each in self.letters if each.at and each.is_open}
+
+    def split(self) -> "list[Message]":
+        """A row for each text and fate. The player's own controls stay side by side, whatever they say."""
+        empty = [each for each in self.letters if each.is_open and each.fate in ("blank", "unsent")]
+        usual = next((each.fate for each in self.letters if each not in empty), "blank")
+        groups = dict[object, list[Letter]]()
+        for each in self.letters:
+            fate = usual if each in empty else each.fate
+            groups.setdefault((each.is_open or each.text, fate, each.deed), []).append(each)
+        if len(groups) < 2:
+            return [self]
+        own = enumerate(groups.values())
+        return [self._replace(letters=tuple(letters), at=None if n else self.at) for n, letters in own]
+
+
+class TableRow(NamedTuple):
+    """Cells by column. The `label` stands at their left, or else above them.
+
+    `items` are a list that belongs to no column, and is written across them.
+    """
+
+    cells: Mapping[int, Cell]
+    label: str = ""
+    items: tuple[Cell, ...] = ()
+
+
+class Table(NamedTuple):
+    """A band below Messages. A `result` stays hidden while the run is animated, with its `verdict`.
+
+    `details` has a sentence for each column. That of the cursor's column follows the rows.
+    """
+
+    title: str
+    rows: tuple[TableRow, ...]
+    is_result: bool = True
+    verdict: str = ""
+    details: Mapping[int, str] = {}
+
+
+class Roof(NamedTuple):
+    """A tent above some columns."""
+
+    columns: range
+    title: str
+
+
+@dataclass(frozen=True)
+class World:
+    """One run. Several stand side by side, each under its `caption`.
+
+    Attributes:
+        note: follows the title of Messages.
+        rounds: how many there are. Messages shows them if it has room, and always if a letter `can_be_late`.
+        is_scrolling: whether to show the rows around the cursor, instead of those of the best rank.
+        cast_before: gives the cast as it is before a row's letters arrive, for the animation.
+    """
+
+    cast: tuple[Figure, ...]
+    messages: tuple[Message, ...]
+    tables: tuple[Table, ...]
+    caption: str = ""
+    note: str = ""
+    rounds: int = 0
+    can_be_late: bool = False
+    is_scrolling: bool = False
+    roofs: tuple[Roof, ...] = ()
+    cast_before: Callable[[Message], Sequence[Figure]] | None = field(default=None, compare=False)
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "messages", tuple(row for each in self.messages for row in each.split()))
+
+
+class OrderLine(NamedTuple):
+    """A line of Orders. `mark` is one character at its left, such as "!" for the line that is to blame.
+
+    It `is_card` unless it only marks something, such as a crash or the place for a new card.
+    """
+
+    text: str
+    style: str = "plain"
+    at: Place | None = None
+    mark: str = " "
+    is_card: bool = True
+
+
+class OrderBlock(NamedTuple):
+    """A heading with its lines, and the number of its `spare` cards.
+
+    Where room is short, blocks are folded, those of the worst `rank` first. An aside always is.
+    """
+
+    heading: str
+    lines: tuple[OrderLine, ...]
+    style: str = LOYAL
+    rank: int = HELPFUL
+    spare: int = 0
+
+
+class Option(NamedTuple):
+    """An option that lies face up. `key` chooses it; a number has none, since it is typed."""
+
+    key: str
+    text: str
+    is_chosen: bool = False
+    is_possible: bool = True
+
+
+class Tray(NamedTuple):
+    """The options of the selected thing. `tools` are (command, label), and stand in the title."""
+
+    title: str
+    options: tuple[Option, ...]
+    tools: tuple[tuple[str, str], ...] = ()
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class Columns:
+    """Everything that one board shows.
+
+    Attributes:
+        side: where Orders and the tray go. "spare" is the right if there is room, or if the player asks.
+        code: draws a typed protocol in place of `orders`.
+        is_won: whether the sprites matter more than the rows of Messages.
+        playhead: during the animation, how far it has got, from 0 to 1.
+    """
+
+    worlds: tuple[World, ...]
+    orders: tuple[OrderBlock, ...] = ()
+    tray: Tray | None = None
+    side: Literal["right", "below", "spare"] = "right"
+    code: Callable[[RenderContext], Drawing] | None = None
+    is_won: bool = False
+    playhead: float | None = None
+
+
+def outcome_table(cells: Mapping[int, Cell]) -> Table:
+    return Table("Outcome", (TableRow(cells),))
+
+
+def digit_for(index: int) -> str:
+    return DIGITS[index : index + 1]

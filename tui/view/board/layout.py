@@ -1,0 +1,178 @@
+"""Lays out a board: the worlds side by side, and Orders at their right or below them."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import permutations
+from typing import Final
+
+from tui.view.board import pixels
+from tui.view.board.bands import Tables
+from tui.view.board.cast import (
+    COLUMN_WIDTH,
+    HEADS,
+    ROOF_HEIGHT,
+    Lanes,
+    can_double,
+    draw_cast,
+    draw_roof,
+    label_height,
+    lanes_of,
+)
+from tui.view.board.description import DETAIL, EVIDENCE, HELPFUL, NEXT_PAGE, Columns, Figure, World
+from tui.view.board.queue import Queue
+from tui.view.board.sidebar import draw_all_orders, draw_below, draw_beside
+from tui.view.draw.body import RenderContext
+from tui.view.draw.drawing import Drawing
+from tui.view.draw.lines import wrap
+from tui.view.stages.scenes.sketch import Sketch, paste
+
+WIDE: Final = 110
+_ORDERS_WIDTH, _WIDE_ORDERS_WIDTH = 36, 42
+_FEWEST_ROWS: Final = 3
+"""The lines of Messages that the sprites leave even to a run without evidence."""
+_MOST_FOR_SCROLLING: Final = 7
+"""Sprites do not shrink to give a list that scrolls more lines than this."""
+_MARCH_TICKS: Final = 18
+"""After the letters have travelled, the armies march on the city, and only then do they or the city fall."""
+_LAST_TICKS: Final = 4
+_BEFORE_BATTLE: Final = {"general-fallen": "general-attacks", "city-burning": "city"}
+_ATTACKERS, _CITIES = ("general-attacks", "general-fallen"), ("city", "city-burning")
+
+
+def _orders_width(width: int) -> int:
+    return _WIDE_ORDERS_WIDTH if width >= WIDE else min(_ORDERS_WIDTH, width // 2 - 1)
+
+
+def has_spare_room(board: Columns, width: int) -> bool:
+    """Whether Orders fit beside the cast without cutting a sprite."""
+    figures = (each for world in board.worlds for each in world.cast)
+    return sum(max(COLUMN_WIDTH + 1, pixels.width_of(each)) for each in figures) < width - _orders_width(width)
+
+
+def draw_board(board: Columns, room: RenderContext) -> Drawing:
+    """Draw a board. It is higher than the room only if its tables alone need that."""
+    if room.swapped and board.orders and board.playhead is None:
+        return draw_all_orders(board.orders, room)
+    is_spare = board.side == "spare" and (room.swapped or has_spare_room(board, room.width))
+    if (board.side == "right" or is_spare) and (board.orders or board.tray or board.code):
+        side = _orders_width(room.width)
+        left = _draw_worlds(board, replace(room, width=room.width - side - 1))
+        sheet = Sketch(room, len(left.lines))
+        for y in range(sheet.height):
+            sheet.put(room.width - side - 1, y, room.glyphs.wall, "line")
+        is_last_page = all(each.node != NEXT_PAGE for each in left.spots)
+        right = draw_beside(board, replace(room, width=side, height=sheet.height), is_last_page)
+        paste(sheet, right, room.width - side, 0)
+    else:
+        below = draw_below(board.orders if board.side == "below" else (), board.tray, room)
+        left = _draw_worlds(board, replace(room, height=room.height - len(below.lines)))
+        sheet = Sketch(room, len(left.lines) + len(below.lines))
+        paste(sheet, below, 0, len(left.lines))
+    paste(sheet, left, 0, 0)
+    return sheet.drawing()
+
+
+def _draw_worlds(board: Columns, room: RenderContext) -> Drawing:
+    """Worlds that stand side by side have their bands on the same lines."""
+    width = (room.width + 1) // len(board.worlds) - 1
+    parts = [_Measured(each, replace(room, width=width)) for each in board.worlds]
+    for one, other in permutations(parts, 2):
+        one.queue.share_heights(other.queue)
+        one.tables.share_heights(other.tables)
+    caption, labels, tables = (max(each) for each in zip(*(part.heights for part in parts), strict=True))
+    free = room.height - caption - labels - 1 - tables
+    fewest = max(1, min(_FEWEST_ROWS, *(part.queue.height(DETAIL) for part in parts)))
+    tall = min(part.sprite_height(free, fewest, board.is_won) for part in parts)
+    lines = free - tall if free > 0 else fewest
+    sheet = Sketch(room, caption + tall + labels + 1 + lines + tables)
+    for index, part in enumerate(parts):
+        left = index * (width + 1)
+        paste(sheet, part.draw(sheet.height, caption, tall, labels, lines, _phases(board)), left, 0)
+        for y in range(sheet.height if index else 0):
+            sheet.put(left - 1, y, room.glyphs.wall, "line")
+    return sheet.drawing()
+
+
+class _Measured:
+    """A world in the width that it gets."""
+
+    def __init__(self, world: World, room: RenderContext) -> None:
+        self._world, self._room, self._lanes = world, room, lanes_of(world.cast, room.width)
+        self.queue, self.tables = (
+            Queue(world, self._lanes, room.cursor),
+            Tables(world, self._lanes, room.cursor),
+        )
+        self._caption = wrap(world.caption, room.width - 1) if world.caption else []
+
+    @property
+    def heights(self) -> tuple[int, int, int]:
+        """The lines above the sprites, below them, and below Messages."""
+        above = len(self._caption) + (ROOF_HEIGHT if self._world.roofs else 0)
+        return above, label_height(self._world.cast, self._lanes), self.tables.height
+
+    def sprite_height(self, free: int, fewest: int, is_won: bool) -> int:
+        """How many of the `free` lines the sprites get. They shrink to heads before evidence is paged.
+
+        They go altogether if that lets the evidence fit, but never in a win.
+        """
+        helpful, evidence, whole = map(self.queue.height, (HELPFUL, EVIDENCE, DETAIL))
+        if free >= 2 * pixels.HEIGHT + max(10, whole) and can_double(self._world.cast, self._lanes):
+            return 2 * pixels.HEIGHT
+        if self._world.is_scrolling:
+            helpful = min(whole, _MOST_FOR_SCROLLING + HEADS)
+            evidence = evidence if evidence <= free else min(helpful, _FEWEST_ROWS + 1)
+        if is_won:
+            helpful, evidence, fewest = min(helpful, _MOST_FOR_SCROLLING), 1, 1
+        helpful, evidence = max(helpful, fewest), max(evidence, fewest)
+        return pixels.HEIGHT if free >= pixels.HEIGHT + helpful else HEADS if free >= HEADS + evidence else 0
+
+    def draw(
+        self, height: int, top: int, tall: int, labels: int, lines: int, phases: tuple[float, float] | None
+    ) -> Drawing:
+        sheet, world, (travelled, marched) = Sketch(self._room, height), self._world, phases or (None, 0)
+        for y, line in enumerate(self._caption):
+            sheet.centre(sheet.width // 2, y, line, "plain bold")
+        for roof in world.roofs:
+            draw_roof(sheet, roof, self._lanes, top)
+        y = top + tall + labels
+        moving = self.queue.draw(sheet, y, lines, travelled)
+        cast: Sequence[Figure] = world.cast
+        if moving and world.cast_before:
+            earlier = zip(cast, world.cast_before(moving), strict=True)
+            cast = [then._replace(name=now.name, control=now.control) for now, then in earlier]
+        elif phases:
+            cast = [each._replace(sprite=_BEFORE_BATTLE.get(each.sprite, each.sprite)) for each in cast]
+        draw_cast(sheet, cast, self._lanes, (top, tall, labels), _marching(world.cast, self._lanes, marched))
+        self.tables.draw(sheet, y + 1 + lines, hides_results=phases is not None)
+        return sheet.drawing()
+
+
+def _marching(cast: Sequence[Figure], lanes: Lanes, marched: float) -> dict[int, int]:
+    """Column -> where its sprite is, for each general who attacks. Without a city, they leave the board."""
+    city = next((x for at, x in lanes.xs.items() if cast[at].sprite in _CITIES), lanes.width + COLUMN_WIDTH)
+    found = {}
+    for at, x in ((at, x) for at, x in lanes.xs.items() if cast[at].sprite in _ATTACKERS):
+        way = 1 if city > x else -1
+        found[at] = x + way * round(marched * max(0, abs(city - x) - COLUMN_WIDTH))
+    return found
+
+
+def _ticks(board: Columns) -> tuple[int, int]:
+    """How long the letters travel, and how long the rest of the animation takes."""
+    rows = max(sum(bool(e.letters) and e.rank <= DETAIL for e in world.messages) for world in board.worlds)
+    is_march = any(each.sprite in _ATTACKERS for world in board.worlds for each in world.cast)
+    return (min(70, 4 + 9 * rows), _MARCH_TICKS if is_march else _LAST_TICKS) if rows else (0, 0)
+
+
+def _phases(board: Columns) -> tuple[float, float] | None:
+    """How far the letters have travelled, and how far the armies have marched. Each runs from 0 to 1."""
+    if board.playhead is None:
+        return None
+    travel, rest = _ticks(board)
+    tick = board.playhead * (travel + rest)
+    return tick / max(1, travel), max(0, tick - travel) / max(1, rest)
+
+
+def film_ticks(board: Columns) -> int:
+    """The length of a run's animation."""
+    return sum(_ticks(board))

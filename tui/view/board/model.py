@@ -1,0 +1,148 @@
+"""The data that a screen draws: a `Board` and its panels.
+
+Boards hold finished text and tables, without game rules, colours or anything hidden from the player. Orders are
+in capitals (ATTACK, RETREAT) so that a screen can colour them.
+"""
+
+from collections.abc import Callable, Hashable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Literal
+
+from engine.util.cached import cache_by_identity
+from levels.stage.snapshot import MoveKind
+from tui.view.draw.body import Body
+from tui.view.draw.scene import Scene
+
+Slot = Literal["main", "side", "low", "more"]
+
+
+@dataclass(frozen=True, slots=True)
+class Panel:
+    """A panel of the board.
+
+    Attributes:
+        id: a stable name, such as field, votes, timeline, goal or worlds.
+        slot: on a board without a scene, the first "main" panel replaces the scene, and the first "side" or
+            "low" panel is shown below it. All others are pages of the drawer.
+        help: how to read the panel, in at most three sentences.
+        first: whether the cursor starts in this panel.
+        follows: the (title, body) to show for each cursor position in another panel.
+        plans: (columns, lines) to reserve beside other pages; only the lines count. None fits the body.
+        news: a key such as "second-world". The drawer opens on this panel when the key first appears.
+    """
+
+    id: str
+    title: str
+    body: Body
+    slot: Slot
+    help: str
+    first: bool = False
+    follows: Mapping[int, tuple[str, Body]] = field(default_factory=dict)
+    plans: tuple[int, int] | None = None
+    news: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class KeyAction:
+    """A letter key that is currently bound.
+
+    Attributes:
+        label: the option to select for the choice under the cursor, or for the only choice. "" selects the next
+            option. A choice without this option shows an error.
+        words: the key's description in the footer.
+        immediate: whether plain mode dispatches at once. On the screen, only keys that are `by_row` do.
+        place: the index of a fixed choice to act on; None follows the cursor.
+        by_row: whether to look up the label in `Row.keys` of the selected row.
+        move: a move to make instead of selecting an option.
+        completes: whether it moves on to the next open choice. Plain mode dispatches after the last one.
+        help: its sentence in the key help, if its meaning depends on the level.
+    """
+
+    key: str
+    label: str
+    words: str
+    immediate: bool = False
+    place: int | None = None
+    by_row: bool = False
+    move: Literal["", "empty", "finish"] = ""
+    completes: bool = False
+    help: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Header:
+    chapter: str
+    level: str
+    title: str
+    seat: str
+    clock: str = ""
+    spent: str = ""
+    par: str = ""
+    subtitle: str = ""
+    short_par: str = ""
+    role: str = ""
+    short_clock: str = ""
+    short_spent: str = ""
+    traitor: bool = False
+    short_stage: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Board:
+    """Everything that a screen shows of one position.
+
+    Attributes:
+        letters, moves: the letter keys and moves that are available now.
+        act: the footer label for enter, such as "dispatch"; "" if something must be chosen first.
+        describe: the board in sentences, for the `d` key.
+        closing: the ID of a panel to repeat on the result pages after a win, or "".
+        option_text: (place, label) -> the option's display text; None if it is the label.
+        fresh: whether the player has yet to make a move in this stage.
+        turn: identifies the pending choices: it changes with a dispatch, but not with a draft.
+        build_scene: builds `scene` lazily, because plain mode does not need it.
+        build_frame: the same for the scene of `framed`.
+        intro: the introduction, on the first stage of a level that has no briefing.
+        story: the introduction to this stage; "" if the level has none, or showed it in a briefing.
+        terms: what a mistake costs, such as "Trying is free"; "" in a level without `[score] free`.
+        costly: whether `terms` warns of a cost.
+        stake: what earns a star at this point.
+    """
+
+    header: Header
+    panels: tuple[Panel, ...]
+    letters: tuple[KeyAction, ...] = ()
+    moves: frozenset[MoveKind] = field(default_factory=frozenset)
+    act: str = "dispatch"
+    status: str = ""
+    describe: tuple[str, ...] = ()
+    closing: str = ""
+    option_text: Callable[[int, str], str] | None = field(default=None, compare=False, repr=False)
+    rules: str = field(default="", compare=False)
+    fresh: bool = field(default=False, compare=False)
+    turn: Hashable = field(default=None, compare=False, repr=False)
+    build_scene: Callable[[], Scene | None] | None = field(default=None, compare=False, repr=False)
+    intro: str = field(default="", compare=False)
+    terms: str = field(default="", compare=False)
+    story: str = field(default="", compare=False)
+    costly: bool = field(default=False, compare=False)
+    stake: str = field(default="", compare=False, kw_only=True)
+    build_frame: Callable[[], Scene | None] | None = field(
+        default=None, compare=False, repr=False, kw_only=True
+    )
+
+    @property
+    def scene(self) -> Scene | None:
+        """The interactive picture; None if the main panel is shown instead."""
+        return self.build_scene() if self.build_scene else None
+
+    @property
+    def framed(self) -> "Board":
+        """The board as the play screen shows it: in columns, if the stage has them."""
+        return _with_frame(self) if self.build_frame else self
+
+
+@cache_by_identity(2)
+def _with_frame(board: Board) -> Board:
+    # Reading the attribute would make a lazy board describe all its panels.
+    sentences = vars(Board)["describe"].__get__(board)
+    return replace(board, describe=sentences, build_scene=board.build_frame, build_frame=None)

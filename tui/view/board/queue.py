@@ -1,0 +1,183 @@
+"""Draws Messages. A run that does not fit is paged: first its decisive rows, and then all of it in order."""
+
+from collections.abc import Iterable, Sequence
+from itertools import groupby
+from typing import Final
+
+from tui.view.board.bands import draw_title
+from tui.view.board.cast import Lanes
+from tui.view.board.description import (
+    ASIDE,
+    DETAIL,
+    FIRST_PAGE,
+    NEXT_PAGE,
+    NOWHERE,
+    SELECT_ONLY,
+    Message,
+    World,
+)
+from tui.view.board.rows import Piece, RowLayout
+from tui.view.draw.cells import cell_len
+from tui.view.draw.drawing import Spot
+from tui.view.draw.glyphs import spell
+from tui.view.draw.lines import Place
+from tui.view.stages.scenes.sketch import Sketch
+
+_MOST_FOR_ARROWS: Final = 2
+"""Among more correspondents, even a single letter is written under its receiver, to line up with the others.
+
+That does not hold beside a spy, whose letters are all single.
+"""
+_BEFORE_THE_RUN: Final = {"waits", "lost", "held", "late", "copy", "forged", "overheard", "unsent", "blank"}
+
+
+class Queue:
+    """The Messages of a world: which rows are on each page, and how they are drawn."""
+
+    def __init__(self, world: World, lanes: Lanes, cursor: Place | None) -> None:
+        self._world, self._messages = world, world.messages
+        self._lifelines = [x for at, x in lanes.xs.items() if not world.cast[at].is_scenery]
+        has_arrows = len(self._lifelines) <= _MOST_FOR_ARROWS or any(each.is_spy for each in world.cast)
+        fates = {each.fate for row in world.messages if row.sender is not None for each in row.letters}
+        self._layout = RowLayout(lanes, cursor, has_arrows, "waits" in fates and fates <= _BEFORE_THE_RUN)
+        self._pieces = [self._layout.pieces(each) for each in world.messages]
+        self._heights = [1 + max((each.line for each in row), default=0) for row in self._pieces]
+        self._has_captions = world.can_be_late
+        self._ranks = [each.rank for each in world.messages]
+        places = ([row.at, *(each.at for each in row.letters)] for row in world.messages)
+        self._selected = next((at for at, own in enumerate(places) if cursor and cursor in own), None)
+
+    def height(self, rank: int) -> int:
+        """The lines of all rows of this rank or better."""
+        return self._lines_for(at for at, each in enumerate(self._ranks) if each <= rank)
+
+    def share_heights(self, other: "Queue") -> None:
+        """Worlds with equally many rows draw them on the same lines, and turn their pages together."""
+        if len(self._heights) == len(other._heights):
+            self._heights = list(map(max, self._heights, other._heights))
+            self._selected = other._selected if self._selected is None else self._selected
+
+    # Rounds.
+
+    def _caption(self, at: int) -> str:
+        number, last = self._messages[at].arrives, self._world.rounds
+        return f"round {number} of {last}" if number <= last else "after the last round"
+
+    def _openers(self, rows: Iterable[int]) -> dict[int, int]:
+        """The first of these rows in each round -> the lines that its caption needs above it."""
+        rounds = groupby(sorted(rows), lambda at: self._messages[at].arrives) if self._has_captions else ()
+        firsts = (next(own) for _, own in rounds)
+        return {at: any(e.x < len(self._caption(at)) + 3 for e in self._pieces[at] if e.text) for at in firsts}
+
+    def _lines_for(self, rows: Iterable[int]) -> int:
+        rows = list(rows)
+        return sum(self._heights[at] for at in rows) + sum(self._openers(rows).values())
+
+    # Pages.
+
+    def _first_page(self, lines: int) -> list[int]:
+        """The rows around the cursor, or else the best, and of equally good ones the latest."""
+        at = self._selected
+        rows = [n for n, rank in enumerate(self._ranks) if rank != ASIDE or n == at]
+        if self._lines_for(rows) <= lines:
+            return rows
+        if self._world.is_scrolling:
+            # The window moves only when the cursor leaves it.
+            window = next(each for each in self._in_order(rows, lines) if at is None or at in each)
+            while window[0] != rows[0] and window[-1] == rows[-1]:  # Earlier rows fill up the last one.
+                longer = rows[-len(window) - 1 :]
+                if self._lines_for(longer) > lines:
+                    break
+                window = longer
+            return window
+        shown = list[int]()
+        for index in sorted(rows, key=lambda n: (n != at, self._ranks[n], -n)):
+            if shown and self._lines_for((*shown, index)) > lines:
+                break
+            shown.append(index)
+        return sorted(shown)
+
+    def _in_order(self, rows: Sequence[int], lines: int, pinned: Sequence[int] = ()) -> list[list[int]]:
+        """Pages with all these rows. A round begins a new one unless it fits on the last."""
+        pages = [list[int]()]
+        for _, group in groupby(rows, lambda at: self._messages[at].arrives if self._world.rounds else at):
+            own = list(group)
+            for part in [own] if self._lines_for({*own, *pinned}) <= lines else ([each] for each in own):
+                if pages[-1] and self._lines_for({*pages[-1], *part, *pinned}) > lines:
+                    pages.append([])
+                pages[-1] += part
+        return pages
+
+    def _page(self, lines: int, number: int) -> tuple[list[int], list[str], int]:
+        """A page's rows, the wordings of its label from the longest, and what a click on that does."""
+        first, total = self._first_page(lines), len(self._messages)
+        if len(first) == total:
+            return first, [], FIRST_PAGE
+        pinned = [] if self._selected is None else [self._selected]  # The cursor is on every page.
+        pages = self._in_order(range(total), lines, pinned)
+        if not 0 < number <= len(pages):
+            more = f"{{next-panel}}: {total - len(first)} more"
+            is_choice = self.height(DETAIL) > lines and not self._world.is_scrolling
+            return first, [*([f"key steps; {more}"] if is_choice else []), more], NEXT_PAGE
+        rows = pages[number - 1]
+        steps = f"steps {rows[0] + 1} to" if rows[1:] else "step"
+        labels = [f"page {number} of {len(pages)}", f"{number}/{len(pages)}"]
+        labels = labels if self._has_captions else [f"{steps} {rows[-1] + 1} of {total}", *labels]
+        does = NEXT_PAGE if number < len(pages) else FIRST_PAGE
+        return sorted({*rows, *pinned}), [f"{{next-panel}}: {each}" for each in labels], does
+
+    # Drawing.
+
+    def draw(self, sheet: Sketch, top: int, lines: int, playhead: float | None) -> Message | None:
+        """Draw the title and `lines` lines below it. Returns the row that travels at the `playhead`."""
+        self._has_captions = bool(self._world.rounds)
+        self._has_captions &= self._world.can_be_late or self.height(DETAIL) <= lines
+        shown, labels, does = self._page(lines, sheet.room.page if playhead is None else 0)
+        openers, spare = self._openers(shown), lines - self._lines_for(shown) - len(shown)
+        moving = [at for at in shown if self._messages[at].letters]
+        beat, travelled = divmod((1 if playhead is None else playhead) * len(moving), 1)
+        current = moving[int(beat)] if beat < len(moving) else None
+        for y in range(top + 1, top + 1 + lines):
+            for x in self._lifelines:
+                sheet.put(x, y, sheet.glyphs.wall, "line")
+        y = top + 1 + (spare >= 0)
+        for at in shown:
+            if at in openers:
+                # Where there is room, an empty line follows each row, and the caption takes that.
+                y += openers[at] and spare < 0
+                sheet.stamp(1, y - (openers[at] or spare >= 0), f"{self._caption(at)} ", "muted")
+            now = self._pieces[at] if current is None or at < current else self._moving(at, current, travelled)
+            for x, line, text, style, place in (each for each in now if y + each.line <= top + lines):
+                (sheet.write if style.partition(" ")[0] == "plain" else sheet.stamp)(x, y + line, text, style)
+                if place:
+                    sets = "" if place in self._messages[at].stops.values() else SELECT_ONLY
+                    sheet.spots.append(Spot(place, y + line, x, cell_len(text), sets))
+            y += self._heights[at] + (spare >= 0)
+        self._draw_title(sheet, top, [spell(each, sheet.glyphs) for each in labels], does, playhead is None)
+        return None if current is None else self._messages[current]
+
+    def _moving(self, at: int, current: int, travelled: float) -> list[Piece]:
+        """A row while the `current` one travels: it waits in the queue if it has been sent."""
+        message, layout = self._messages[at], self._layout._replace(is_queue=True)
+        if at == current:
+            pieces = layout.pieces(message, min(1, travelled * 1.3))
+        elif message.sender is None or message.sent >= self._messages[current].arrives:
+            return []
+        else:
+            waiting = tuple(e._replace(fate="waits", deed="") for e in message.letters if e.fate != "blank")
+            pieces = layout.pieces(message._replace(letters=waiting)) if waiting else []
+        return [each for each in pieces if each.line < self._heights[at]]
+
+    def _draw_title(self, sheet: Sketch, y: int, labels: Sequence[str], does: int, is_still: bool) -> None:
+        """The label says which rows are left out, and covers the title's note if it must."""
+        note = ", ".join(
+            filter(None, (self._world.note, "queued" if self._layout.is_queue and is_still else ""))
+        )
+        notes = (f"Messages: {each}" for each in (note, self._world.note) if each)
+        least = cell_len(labels[-1]) + 2 if labels else 0
+        title = next((each for each in notes if cell_len(each) + 3 + least <= sheet.width), "Messages")
+        room = sheet.width - draw_title(sheet, y, title)
+        if labels:
+            text = f" {next((each for each in labels if cell_len(each) + 2 <= room), labels[-1])} "
+            sheet.stamp(sheet.width - cell_len(text), y, text, "gold")
+            sheet.spots.append(Spot(NOWHERE, y, sheet.width - cell_len(text), cell_len(text), node=does))

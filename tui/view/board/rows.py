@@ -1,0 +1,297 @@
+"""Lays out one row of Messages: an arrow with its label, or a text under each receiver.
+
+Every mark is named in its own row, so Messages needs no legend.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from tui.view.board.cast import Lanes, bracketed, initial, shortened
+from tui.view.board.description import SILENCE, Fate, Letter, Message
+from tui.view.draw.cells import cell_len
+from tui.view.draw.lines import Place, tone_of, wrap
+
+ACTS: Final = "●"
+_TIPS: Final[dict[Fate, str]] = {
+    "lost": "×",
+    "held": "║",
+    "pending": "┄",
+    "unread": "┄",
+    "unsent": "·",
+    "blank": "·",
+}
+"""What a line ends in, if not in an arrowhead."""
+_LINES: Final[dict[Fate, str]] = {"waits": "┄", "pending": "┄", "unread": "┄", "unsent": "·", "blank": "·"}
+_WORDS: Final[dict[Fate, str]] = {
+    "read": "",
+    "blank": "",
+    "waits": "queued",
+    "pending": "on its way",
+    "unread": "never read",
+    "unsent": "never sent",
+}
+"""The word for a fate, where that is not its name."""
+_STOPPED: Final = ("lost", "held", "waits", "pending", "unread")
+"""These letters are drawn short of their receivers."""
+_BY_ENEMY: Final = ("lost", "held", "late", "copy", "forged", "overheard")
+_FAINT: Final = ("ignored", "pending", "unread", "unsent")
+_SHORT_BY: Final = 4
+_LEAST_LINE: Final = 5
+_WIDEST_CONTROL: Final = len("[RETREAT]")
+
+
+class Piece(NamedTuple):
+    """A text on line `line` of a row. Later pieces cover earlier ones."""
+
+    x: int
+    line: int
+    text: str
+    style: str
+    at: Place | None = None
+
+
+class RowLayout(NamedTuple):
+    """How the rows of one world are laid out.
+
+    Attributes:
+        has_arrows: whether a single letter is a labelled arrow, if that fits.
+        is_queue: whether the title says that the letters are queued, so that the rows need not.
+    """
+
+    lanes: Lanes
+    cursor: Place | None
+    has_arrows: bool
+    is_queue: bool
+
+    def pieces(self, message: Message, travelled: float = 1) -> list[Piece]:
+        """`travelled` is for the animation."""
+        if not message.letters:
+            lines = enumerate(wrap(message.kind, self.lanes.width - 2))
+            return [Piece((self.lanes.width - cell_len(e)) // 2, n, e, message.tone) for n, e in lines]
+        if message.sender is None:
+            return list(self._event(message))
+        spread = _Spread(message, self, travelled)
+        if len(message.letters) == 1 and (self.has_arrows or spread.is_cut()):
+            return self._arrow(message, travelled) or spread.pieces()
+        return spread.pieces()
+
+    def word(self, letter: Letter) -> str:
+        is_said = (letter.fate == "waits" and self.is_queue) or letter.text == SILENCE
+        return "" if is_said and letter.fate not in _BY_ENEMY else _WORDS.get(letter.fate, letter.fate)
+
+    def labelled(self, letter: Letter, text: str, style: str) -> tuple[str, str]:
+        """A letter's text and style, in brackets if it is open, and highlighted if it is selected."""
+        is_selected = letter.at is not None and letter.at == self.cursor
+        text = bracketed(text, is_selected) if letter.is_open else text
+        return text, f"{style} bold chosen" if is_selected else style
+
+    def below(self, text: str, x: int, style: str) -> Iterator[Piece]:
+        """A note on the next lines, which hangs from `x`."""
+        for line, part in enumerate(wrap(text, self.lanes.width - 2), 1):
+            if x + 2 + cell_len(part) <= self.lanes.width or cell_len(part) >= x:
+                part = f"{'└' if line == 1 else ' '} {part}"
+                yield Piece(min(x, self.lanes.width - cell_len(part)), line, part, style)
+            else:
+                yield Piece(x - cell_len(part) - 1, line, f"{part} {'┘' if line == 1 else ' '}", style)
+
+    def _event(self, message: Message) -> Iterator[Piece]:
+        """An event begins at its column, or ends there if that leaves more room."""
+        (event,) = message.letters
+        x, said = (
+            self.lanes.xs[event.column],
+            ": ".join(filter(None, (event.text, self.word(event), event.deed))),
+        )
+        text, style = self.labelled(event, said, "plain bold" if event.deed else message.tone)
+        right, left, at = self.lanes.width - x - 2, x - 1, event.at
+        is_right = cell_len(text) <= right or right >= left
+        yield Piece(x, 0, ACTS if event.deed else "×" if message.tone == "lie" else "○", style.split()[0], at)
+        for line, part in enumerate(wrap(text, right if is_right else left)):
+            yield Piece(x + 2 if is_right else left - cell_len(part), line, part, style, at)
+
+    def _arrow(self, message: Message, travelled: float) -> list[Piece]:
+        """An arrow with its label, and below it what does not fit; [] if not even the letter's text does."""
+        (letter,) = message.letters
+        assert message.sender is not None
+        text, word = f"{message.kind} {letter.text}".strip(), self.word(letter)
+        text = f"{letter.text} {message.kind}" if letter.fate == "blank" else text
+        ending, end = f": {word}" if word else "", self.lanes.xs[letter.column]
+        deed = f"{ACTS} {letter.deed}" if letter.deed else ""
+        for label, head, rest in (
+            (_joined(text, message.remark) + ending, deed, ""),
+            (text + ending, deed, message.remark),
+            (_joined(text, message.remark) + ending, deed[:1], letter.deed),
+            (text + ending, deed[:1], _joined(letter.deed, message.remark)),
+            (text, deed[:1], _joined(word, letter.deed, message.remark)),
+        ):
+            if pieces := self._shaft(message, label, head, travelled):
+                x = end if head != deed else (self.lanes.xs[message.sender] + end) // 2
+                tone = "plain bold" if head != deed else "lie" if letter.fate in _BY_ENEMY else "muted"
+                return [*pieces, *(self.below(rest, x, tone) if rest and travelled == 1 else ())]
+        return []
+
+    def _shaft(self, message: Message, label: str, deed: str, travelled: float) -> list[Piece]:
+        """A line from lifeline to lifeline, with the `deed` at its head; [] if the label is too long."""
+        (letter,), lanes = message.letters, self.lanes
+        assert message.sender is not None
+        start, end, fate = lanes.xs[message.sender], lanes.xs[letter.column], letter.fate
+        way, has_arrived, tone = 1 if end > start else -1, travelled == 1, _line_tone(message, letter)
+        shown, style = self.labelled(
+            letter, label, "muted" if fate in _FAINT else "lie" if tone == "lie" else "plain"
+        )
+        label = f" {label} " if shown == label else shown
+        size, left = cell_len(label), lanes.left_of(letter.column, deed)
+        head = end - way if not deed else left - 1 if way > 0 else left + cell_len(deed)
+        if (spare := (head - start) * way - 1 - size) < 0:
+            return []
+        rest = min(_SHORT_BY, spare) if fate in _STOPPED else 0
+        head = start + way * round(size + 1 + (spare - rest) * travelled)
+        low, high = sorted((start, head))
+        tip = _TIPS.get(fate) if has_arrived or fate == "unsent" else None
+        x = (low + high + 2 - size) // 2 if has_arrived else high - size if way > 0 else low + 1
+        return [
+            Piece(low, 0, _LINES.get(fate, "─") * (high - low), tone),
+            Piece(start, 0, "├" if way > 0 else "┤", tone),
+            Piece(head, 0, tip or "←→"[way > 0], f"{tone} bold"),
+            Piece(max(low + 1, min(x, high - size)), 0, label, style, letter.at),
+            Piece(left, 0, deed if has_arrived else "", "plain bold"),
+        ]
+
+
+def _joined(*parts: str) -> str:
+    return ", ".join(filter(None, parts))
+
+
+def _line_tone(message: Message, letter: Letter) -> str:
+    return "line" if letter.fate in ("unsent", "blank") else "lie" if letter.fate in _BY_ENEMY else message.tone
+
+
+class _Spread:
+    """A row with the kind of letter under the sender, and each text under its receiver."""
+
+    def __init__(self, message: Message, layout: RowLayout, travelled: float) -> None:
+        assert message.sender is not None
+        self._message, self._layout, self._lanes, self._travelled = message, layout, layout.lanes, travelled
+        self._sender, self._start = message.sender, layout.lanes.xs[message.sender]
+        self._letters = sorted(message.letters, key=lambda each: each.column)
+        self._room = self._lanes.room({message.sender, *(each.column for each in message.letters)})
+        if not message.letters[1:]:
+            # A single letter may reach over empty columns, as long as its middle stays under its receiver.
+            (letter,), lanes = message.letters, self._lanes
+            x, slack = lanes.xs[letter.column], max(0, lanes.narrowest // 2 - 1)
+            edge = lanes.width - 1 - x if x > self._start else x
+            near, far = abs(x - self._start) - _LEAST_LINE + 1, edge - bool(letter.deed) - lanes.margin
+            self._room[letter.column] = max(1, min(near + far + 1, 2 * (min(near, far) + slack) + 1))
+            if abs(letter.column - self._sender) > 1:  # The arrow's head must not point at a neighbour.
+                side = lanes.narrowest - 2
+                self._room[letter.column] = min(self._room[letter.column], side + min(side, far) + 1)
+        self._cut = list[str]()
+        """The texts that were too long for their columns."""
+
+    def is_cut(self) -> bool:
+        self.pieces()
+        return bool(self._cut)
+
+    def pieces(self) -> list[Piece]:
+        """A text such as "OPEN 1" is split only to save a line. An order stands alone, in its colour."""
+        message, letters = self._message, self._letters
+        whole = [f"{message.kind} {each.text}".strip() for each in letters]
+        if not (message.kind.isupper() and not message.at and all(map(self._is_whole, letters, whole))):
+            return self._laid(None)
+        joined = self._laid(whole)
+        if any(each.line for each in joined) and all(each.text for each in letters):
+            split = self._laid(None)
+            if not (self._cut or any(each.line for each in split)):
+                return split
+        self._cut = []
+        return joined
+
+    def _laid(self, whole: Sequence[str] | None) -> list[Piece]:
+        message, letters, self._cut = self._message, self._letters, []
+        cells = list(map(self._cell, letters, whole or [e.text or message.kind for e in letters]))
+        verb = self._verb("" if whole else message.kind)
+        texts = [verb, *cells]
+        deeds = [self._deed(*each) for each in zip(letters, cells, strict=True) if each[0].deed]
+        taken = sorted((each.x, each.x + cell_len(each.text)) for each in (*texts, *deeds))
+        lines = [piece for each in zip(letters, cells, strict=True) for piece in self._line(*each)]
+        return [*deeds, *lines, *texts, *self._note(taken)] if self._travelled == 1 else [*lines, *texts]
+
+    def _is_whole(self, letter: Letter, text: str) -> bool:
+        fits = cell_len(text) + 2 <= self._room[letter.column]
+        is_order = tone_of(letter.text) != "plain" or letter.text == SILENCE
+        return not letter.text or (fits and not is_order and letter.fate != "blank")
+
+    def _line(self, letter: Letter, cell: Piece) -> Iterator[Piece]:
+        """Each letter has its own tip. Only the nearest on each side has a line, or it would seem passed on."""
+        is_right, tone = letter.column > self._sender, _line_tone(self._message, letter)
+        head = cell.x - 1 if is_right else cell.x + cell_len(cell.text)
+        low, high = sorted((self._sender, letter.column))
+        if not any(low < each.column < high for each in self._letters):
+            low, high = sorted((self._start, head))
+            yield Piece(low, 0, _LINES.get(letter.fate, "─") * (high - low + 1), tone)
+        elif letter.is_open and letter.fate not in _BY_ENEMY and self._room[letter.column] <= _WIDEST_CONTROL:
+            return  # Its brackets need the room.
+        yield Piece(head, 0, _TIPS.get(letter.fate, "←→"[is_right]), tone)
+
+    def _deed(self, letter: Letter, cell: Piece) -> Piece:
+        x = cell.x + cell_len(cell.text) if letter.column > self._sender else cell.x - 1
+        return Piece(x, 0, ACTS, "plain bold")
+
+    def _verb(self, text: str) -> Piece:
+        message, x = self._message, self._start
+        if message.at:
+            is_selected = message.at == self._layout.cursor
+            text = bracketed(text, is_selected)
+            style = "gold bold chosen" if is_selected else message.tone
+            return Piece(self._lanes.left_of(self._sender, text), 0, text, style, message.at)
+        if text and cell_len(text) < self._room[self._sender]:
+            return Piece(self._lanes.left_of(self._sender, text), 0, text, message.tone)
+        self._cut += filter(None, [text])
+        ways = {self._lanes.xs[each.column] > x for each in message.letters}
+        return Piece(x, 0, "┼" if len(ways) > 1 else "├" if True in ways else "┤", message.tone)
+
+    def _cell(self, letter: Letter, text: str) -> Piece:
+        fate, lanes = letter.fate, self._lanes
+        text = shortened(text, lanes, 2 * letter.is_open)
+        if cell_len(text) > self._room[letter.column]:
+            if cell_len(brief := " ".join(map(initial, text.split()))) > self._room[letter.column]:
+                self._cut.append(text)
+                brief = "…"
+            text = brief
+        style = f"{tone_of(text)} bold" if tone_of(text) != "plain" else "plain"
+        if fate in ("lost", "held"):
+            style = "lie bold"
+        elif fate in (*_FAINT, "blank"):
+            style = "gold" if letter.is_open and fate in ("blank", "unsent") else "muted"
+        text, style = self._layout.labelled(letter, text, style)
+        x = lanes.left_of(letter.column, text)
+        if cell_len(text) > self._room[letter.column]:  # Its brackets need the margin.
+            x = max(0, min(lanes.xs[letter.column] - cell_len(text) // 2, lanes.width - cell_len(text)))
+        if not self._message.letters[1:]:
+            is_right, gap = letter.column > self._sender, _LEAST_LINE - 1
+            x = max(x, bool(letter.deed))
+            x = (
+                max(x, self._start + gap)
+                if is_right
+                else max(0, min(x, self._start - gap + 1 - cell_len(text)))
+            )
+        x -= round((lanes.xs[letter.column] - self._start) * (1 - self._travelled))
+        return Piece(x, 0, text, style, letter.at)
+
+    def _note(self, taken: Sequence[tuple[int, int]]) -> Iterator[Piece]:
+        """The words for the row's marks: on its line, beyond its receivers, behind its sender, or below."""
+        message, letter = self._message, max(self._letters, key=lambda e: (e.fate != "blank", e.column))
+        word = next(filter(None, map(self._layout.word, self._letters)), "")
+        text = _joined(*dict.fromkeys(self._cut), word, letter.deed, message.remark)
+        is_hostile = message.tone == "lie" or letter.fate in _BY_ENEMY
+        style = "plain bold" if letter.deed else "lie" if is_hostile else "muted"
+        size, sides = cell_len(text), (taken[-1][1] + 1, taken[0][0] - 1 - cell_len(text))
+        beyond, behind = sides if letter.column > self._sender else sides[::-1]
+        gaps = ((one[1], other[0]) for one, other in pairwise(taken))
+        inside = [(low + high - size) // 2 for low, high in gaps if size + 4 <= high - low]
+        is_under_another = min(self._lanes.xs) < letter.column < self._sender  # It would read as his deed.
+        places = ([] if is_under_another else [beyond]) if letter.deed else [*inside, beyond, behind]
+        if (x := next((each for each in places if 0 <= each <= self._lanes.width - size), None)) is not None:
+            yield Piece(x, 0, text, style)
+        elif text:
+            yield from self._layout.below(text, self._lanes.xs[letter.column], style)

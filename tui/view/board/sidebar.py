@@ -1,0 +1,209 @@
+"""Draws Orders, and the tray of options below them."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import accumulate
+from typing import Final
+
+from engine.util.grammar import quantity
+from tui.view.board.bands import draw_title
+from tui.view.board.description import (
+    ALL_ORDERS,
+    ASIDE,
+    EVIDENCE,
+    NOWHERE,
+    SELECT_ONLY,
+    TOOLS,
+    Columns,
+    OrderBlock,
+    Tray,
+)
+from tui.view.draw.body import RenderContext
+from tui.view.draw.cells import cell_len
+from tui.view.draw.drawing import Drawing, Spot
+from tui.view.draw.glyphs import spell
+from tui.view.draw.lines import InkLine, Place, fill, fit, restyle, tint, wrap
+from tui.view.stages.scenes.sketch import Sketch, paste
+
+_ASCII_MARKS: Final = {"●": "*", "■": "#", "×": "x"}
+_Row = tuple[InkLine, Place | None, str]
+"""A line of Orders, with the position that a click on it selects, and `Spot.sets`."""
+
+
+def draw_orders(blocks: Sequence[OrderBlock], room: RenderContext, names_key: bool = False) -> Drawing:
+    """Orders with their title. It offers to unfold them if they do not fit, with the key if `names_key`."""
+    whole = [_unfolded(each, room) for each in blocks]
+    here = next(
+        (n for n, own in enumerate(whole) if room.cursor and any(e[1] == room.cursor for e in own)), None
+    )
+    rows, lines = _fitted(blocks, whole, here, room), room.height - 1
+    is_whole = rows == whole and sum(map(len, rows)) <= lines
+    if sum(map(len, rows)) + len(rows) - 1 <= lines and room.height > 20:
+        rows = [[*own, ((), None, "")] for own in rows[:-1]] + rows[-1:]
+    flat = [row for own in rows for row in own]
+    selected = max((n for n, each in enumerate(flat) if room.cursor and each[1] == room.cursor), default=0)
+    top = max(0, min(selected + 2, len(flat)) - lines)
+    sheet = Sketch(room, 1 + min(lines, len(flat)))
+    draw_title(sheet, 0, "Orders")
+    for y, (line, place, sets) in enumerate(flat[top : top + lines], 1):
+        sheet.spans(0, y, line)
+        if place or sets:
+            sheet.spots.append(Spot(place or NOWHERE, y, 0, room.width, sets, None if place else ALL_ORDERS))
+    if not is_whole:
+        text = spell(" {next-panel}: show all " if names_key else " show all ", room.glyphs)
+        sheet.stamp(room.width - cell_len(text), 0, text, "gold")
+        sheet.spots.append(Spot(NOWHERE, 0, room.width - cell_len(text), cell_len(text), node=ALL_ORDERS))
+    return sheet.drawing()
+
+
+def _fitted(
+    blocks: Sequence[OrderBlock], whole: list[list[_Row]], here: int | None, room: RenderContext
+) -> list[list[_Row]]:
+    """The selected block and the evidence stay whole. The rest is folded, and then left out, until it fits.
+
+    If even those are too long together, each keeps only the lines around the one that matters.
+    """
+    kept = {at for at, each in enumerate(blocks) if at == here or each.rank == EVIDENCE}
+    rows = [whole[at] if at in kept else _folded(each, room) for at, each in enumerate(blocks)]
+    centre = min(kept, default=0) if here is None else here
+    others = sorted(set(range(len(blocks))) - kept, key=lambda at: (blocks[at].rank, abs(at - centre)))
+    for at in others:
+        if blocks[at].rank != ASIDE and sum(map(len, rows)) + len(whole[at]) <= room.height:
+            rows[at] = whole[at]
+    for at in reversed(others):
+        if sum(map(len, rows)) >= room.height:
+            rows[at] = []
+    for reach in reversed(range(room.height if len(kept) > 1 else 0)):
+        for at in sorted(kept, key=lambda at: at == here):
+            if sum(map(len, rows)) >= room.height:
+                rows[at] = min(whole[at], _excerpt(blocks[at], room, reach), key=len)
+    return rows
+
+
+def _excerpt(block: OrderBlock, room: RenderContext, reach: int) -> list[_Row]:
+    """The selected or blamed line and those within `reach`, under a heading that counts the others."""
+    lines = block.lines
+    focus = [n for n, e in enumerate(lines) if e.mark in "!×" or (e.at and e.at == room.cursor)] or [0]
+    start, end = max(0, focus[0] - reach), focus[-1] + reach + 1
+    start -= start > 0 and not lines[start - 1].is_card  # The place for a new card.
+    rest = block._replace(lines=lines[:start] + lines[end:], spare=0)
+    if not any(each.is_card for each in rest.lines):
+        return _unfolded(block, room)
+    return _folded(rest, room) + _unfolded(block._replace(heading="", lines=lines[start:end]), room)
+
+
+def draw_all_orders(blocks: Sequence[OrderBlock], room: RenderContext) -> Drawing:
+    """Every block in full, in two columns that take the whole board."""
+    half = replace(room, width=room.width // 2)
+    whole = [_unfolded(each, half) for each in blocks]
+    sizes = list(accumulate(map(len, whole), initial=0))
+    middle = min(range(len(sizes)), key=lambda at: (max(sizes[at], sizes[-1] - sizes[at]), -at))
+    sheet = Sketch(room, max(room.height, 1 + max(sizes[middle], sizes[-1] - sizes[middle])))
+    draw_title(sheet, 0, "Orders")
+    for x, column in ((0, whole[:middle]), (half.width, whole[middle:])):
+        for y, (line, place, sets) in enumerate((row for own in column for row in own), 1):
+            sheet.spans(x, y, line)
+            sheet.spots += [Spot(place, y, x, half.width, sets)] if place else []
+    text = spell(" {next-panel}: back ", room.glyphs)
+    sheet.stamp(room.width - cell_len(text), 0, text, "gold")
+    sheet.spots.append(Spot(NOWHERE, 0, room.width - cell_len(text), cell_len(text), node=ALL_ORDERS))
+    return sheet.drawing()
+
+
+def _unfolded(block: OrderBlock, room: RenderContext) -> list[_Row]:
+    headings = wrap(spell(block.heading, room.glyphs), room.width - 1) if block.heading else []
+    first = next((each.at for each in block.lines if each.at), None)
+    rows: list[_Row] = [
+        (((f" {each}", f"{block.style} bold"),), first, SELECT_ONLY if first else "") for each in headings
+    ]
+    for text, style, at, mark, _ in block.lines:
+        is_selected = at is not None and at == room.cursor
+        for n, part in enumerate(wrap(spell(text, room.glyphs), room.width - 2)):
+            lead = room.glyphs.cursor if is_selected and not n else " "
+            line = (
+                (lead, "gold bold"),
+                (" " if n else _ASCII_MARKS.get(mark, mark) if room.glyphs.name == "ascii" else mark, style),
+                *tint(part, style, letters=False),
+            )
+            rows.append((restyle(fill(line, room.width), "chosen") if is_selected else line, at, ""))
+    return rows
+
+
+def _folded(block: OrderBlock, room: RenderContext) -> list[_Row]:
+    """Only the heading, with the number of its lines and of its spare cards."""
+    size = sum(each.is_card for each in block.lines)
+    counts = (f" +{quantity(size, 'line')}", f" +{size}") if size else (" (nothing)", " +0")
+    if block.spare:
+        counts = f"{counts[0]}, {block.spare} spare", f" {block.spare} spare"
+    heading = spell(block.heading, room.glyphs)
+    if cell_len(heading + counts[1]) >= room.width:
+        heading = heading.rpartition(", ")[0] or heading  # The event is enough to find the block by.
+    count = counts[cell_len(heading + counts[0]) >= room.width]
+    heading = fit(heading, room.width - 1 - len(count), room.glyphs)
+    first = next((each.at for each in block.lines if each.at), None)
+    return [(((f" {heading}", block.style), (count, "muted")), first, SELECT_ONLY)]
+
+
+def draw_tray(tray: Tray, room: RenderContext) -> Drawing:
+    """The options, each on its own line, or as many on a line as fit if the height is short."""
+    texts = [spell(each.text, room.glyphs) for each in tray.options]
+    keys = [room.glyphs.keys.get(f"panel-{each.key}", each.key) for each in tray.options]
+    is_list = all(each.key for each in tray.options) and len(texts) < room.height
+    placed, x, y = list[tuple[int, int, int, str]](), room.width, 0
+    for index, (option, text) in enumerate(zip(tray.options, texts, strict=True)):
+        indent = cell_len(keys[index]) + 1 if option.key else 0
+        for n, part in enumerate(wrap(text, room.width - 1 - indent) or [""]):
+            if n or is_list or x + indent + cell_len(part) > room.width:
+                x, y = 1, y + 1
+            placed.append((index, x + indent, y, part))
+            x += indent + cell_len(part) + 2
+    note = wrap(spell(tray.note, room.glyphs), room.width - 1) if tray.note else []
+    sheet, keyed = Sketch(room, y + 1 + len(note)), set[int]()
+    for down, line in enumerate(note, y + 1):
+        sheet.put(1, down, line, "muted")
+    right, left = room.width, draw_title(sheet, 0, tray.title)
+    for at, (command, label) in reversed(list(enumerate(tray.tools))):
+        key = spell(f"{{{command}}}", room.glyphs)
+        if right - (size := cell_len(f" {key} {label}")) >= left:
+            right -= size
+            sheet.put(right, 0, f" {key} {label}", "muted")
+            sheet.put(right + 1, 0, key, "gold bold")
+            sheet.spots.append(Spot(NOWHERE, 0, right, size, node=TOOLS + at))
+    for index, x, y, part in placed:
+        option = tray.options[index]
+        lead = cell_len(keys[index]) + 1
+        if option.key and index not in keyed:
+            sheet.put(x - lead, y, keys[index], "gold bold" if option.is_possible else "line")
+        keyed.add(index)
+        style = "plain" if option.is_possible else "line"
+        sheet.write(x, y, part, "plain bold chosen under" if option.is_chosen else style)
+        sheet.spots.append(Spot(NOWHERE, y, x - lead, cell_len(part) + lead + 1, node=index))
+    return sheet.drawing()
+
+
+def draw_beside(board: Columns, room: RenderContext, names_key: bool) -> Drawing:
+    """The column at the right: Orders from the top, and the tray at the bottom."""
+    options = draw_tray(board.tray, replace(room, height=room.height * 2 // 3)) if board.tray else Drawing([])
+    sheet, above = Sketch(room, room.height), max(3, room.height - len(options.lines))
+    if board.code:
+        draw_title(sheet, 0, "Orders")
+        code = board.code(replace(room, width=room.width - 1, height=above - 1))
+        paste(sheet, Drawing(code.lines[: above - 1]), 1, 1)
+    elif board.orders:
+        paste(sheet, draw_orders(board.orders, replace(room, height=above), names_key), 0, 0)
+    paste(sheet, options, 0, room.height - len(options.lines))
+    return sheet.drawing()
+
+
+def draw_below(blocks: Sequence[OrderBlock], tray: Tray | None, room: RenderContext) -> Drawing:
+    """The same as one more band, for a cast that needs the whole width."""
+    if not blocks:
+        return draw_tray(tray, replace(room, height=0)) if tray else Drawing([])
+    half = room.width // 2 if tray else room.width
+    orders = draw_orders(blocks, replace(room, width=half, height=room.height // 2))
+    options = draw_tray(tray, replace(room, width=room.width - half, height=0)) if tray else Drawing([])
+    sheet = Sketch(room, max(len(orders.lines), len(options.lines)))
+    sheet.put(0, 0, room.glyphs.rule * room.width, "line")
+    paste(sheet, orders, 0, 0)
+    paste(sheet, options, half, 0)
+    return sheet.drawing()

@@ -1,0 +1,220 @@
+"""Fits variables into a table with a row for each process. What is too wide goes on in another band below."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from engine.util.cached import cached_property
+from tui.view.debugger.board.columns import REMOVED, Column, Drawn
+from tui.view.debugger.board.frame import Frame, Process, is_deed
+from tui.view.debugger.board.shapes import Shape, is_collection
+from tui.view.debugger.board.targets import Cell, target
+from tui.view.draw.cells import cell_len
+from tui.view.draw.drawing import Drawing, Spot
+from tui.view.draw.glyphs import Glyphs
+from tui.view.draw.lines import InkLine, Span, crop, fill, width_of
+
+_FACE: Final = len("›(o_o) ")
+_MIN_FOR_FACES: Final = 56
+_MAX_ALIGNED_TITLE: Final = 8
+
+
+class _Placed(NamedTuple):
+    """A column in a band. Its cells are indented to line up under its key."""
+
+    heading: InkLine
+    column: Column
+    indent: int
+    width: int
+    variable: str = ""
+
+
+class _Band(NamedTuple):
+    processes: list[Process]
+    columns: list[_Placed]
+    is_first: bool
+
+
+def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _Placed:
+    """Give a column its heading, indent and width.
+
+    The heading of a band's first column also covers the `margin`, into which a long title can reach.
+    """
+    key, indent = (f" {column.key[0]}".rstrip(), column.key[1]), 0
+    heading: InkLine = (" ", "plain"), key
+    title = drawn.variable.title + (f" (+{drawn.more})" if drawn.more and has_title else "")
+    if column.key == REMOVED:
+        heading = (" " * (margin + 1), "plain"), (f"{key[0]} {title}", key[1])
+    elif has_title:
+        if drawn.variable.counts and column.key[0][:1].isalpha():
+            title += ":"
+        is_narrow = key[0] and column.width < cell_len(title + key[0]) + 2 and drawn.shape is not Shape.VOTES
+        overhangs = margin and cell_len(title) > _MAX_ALIGNED_TITLE
+        indent = max(0, cell_len(title) + (-1 - margin if overhangs else 1)) if is_narrow else 1
+        gap = margin + (indent + 1 - cell_len(title) if is_narrow else 2)
+        style = "gold" if is_deed(drawn.variable.name) else "muted"
+        heading = (" " * gap, style), (title, "plain under" if drawn.variable.is_on_disk else style), key
+    return _Placed(
+        heading, column, indent, max(width_of(heading) - margin, indent + column.width), drawn.variable.name
+    )
+
+
+@lru_cache(maxsize=64)
+def _side_by_side(drawn: Drawn) -> list[_Placed]:
+    """A variable's columns in one band. Neighbours with the same key, such as `REMOVED`, share a heading."""
+    placed = [_placed(drawn, drawn.columns[0], has_title=True)]
+    for left, column in pairwise(drawn.columns):
+        own = _placed(drawn, column, has_title=False)
+        placed.append(own._replace(heading=(), width=column.width) if column.key == left.key else own)
+    return placed
+
+
+def _width(columns: list[_Placed]) -> int:
+    return sum(each.width for each in columns)
+
+
+def narrowed(drawn: Drawn, count: int) -> Drawn:
+    """Reduce a variable to its `count` most important columns.
+
+    If the processes differ in any column, at least one such column is kept.
+    """
+    ranked = sorted(range(len(drawn.columns)), key=lambda at: (drawn.columns[at].weight, at), reverse=True)
+    differing = next((at for at in ranked if drawn.columns[at].variety > 1), None)
+    if differing is not None and differing not in ranked[:count]:
+        ranked.insert(0, differing)
+    kept = [drawn.columns[at] for at in sorted(ranked[:count])]
+    return replace(drawn, columns=kept, more=drawn.more + len(drawn.columns) - len(kept))
+
+
+def _face(process: Process) -> Span:
+    if process.status == "traitor":
+        return "(-_o)", "lie bold"
+    if process.is_down or process.is_victim:
+        return "(x_x)" if process.is_down else "(O_O)", "lie bold"
+    return "(o_o)", "muted"
+
+
+@dataclass(frozen=True)
+class Table:
+    """Draws variables as a table, with a row for each process.
+
+    The main table (State) lists every process, with its status. The other (Votes) has only those with cells.
+    `reserved` has the width to keep free for each variable, by role and title, so that it can grow in place.
+    """
+
+    frame: Frame
+    width: int
+    glyphs: Glyphs
+    is_main: bool = True
+    is_spaced: bool = False
+    reserved: Mapping[tuple[str, str], int] = field(default_factory=dict)
+    has_faces: bool = True
+    has_empty_rows: bool = True
+    """Whether a band after the first also lists the processes that have nothing in it."""
+
+    @property
+    def _lead(self) -> int:
+        """The width of what comes before a name: the cursor, and a face if the table is not narrow."""
+        return self.is_main * (_FACE if self.has_faces and self.width >= _MIN_FOR_FACES else 1)
+
+    @cached_property
+    def margin(self) -> int:
+        """The width of a row's label."""
+        processes = self.frame.processes
+        statuses = (len(self._status(each)) for each in processes)
+        name = max(cell_len(each.name) for each in processes)
+        return self._lead + name + max(statuses, default=0) * self.is_main
+
+    def height(self, variables: Sequence[Drawn]) -> int:
+        gap = 1 + self.is_spaced
+        return sum(bool(each.columns) + 1 + gap * (len(each.processes) - 1) for each in self._bands(variables))
+
+    def _bands(self, variables: Sequence[Drawn]) -> Iterator[_Band]:
+        for role in dict.fromkeys(each.role for each in self.frame.processes):
+            processes = [each for each in self.frame.processes if each.role == role]
+            for at, columns in enumerate(
+                self._packed([each for each in variables if each.variable.role == role])
+            ):
+                is_first = self.is_main and not at
+                own = [p for p in processes if is_first or any(self._needs_row(p, e) for e in columns)]
+                yield from [_Band(own, columns, is_first)] if own else ()
+
+    def _needs_row(self, process: Process, placed: _Placed) -> bool:
+        if process.number not in placed.column.cells:
+            return False
+        values = process.values[placed.variable], process.before[placed.variable]
+        return self.has_empty_rows or any(each or not is_collection(each) for each in values)
+
+    def _packed(self, variables: list[Drawn]) -> list[list[_Placed]]:
+        """Pack the variables' columns into bands, which are drawn one below the other.
+
+        Each variable goes into the first band with room. Only one that is wider than a band is split.
+        """
+        bands, room = [list[_Placed]()], self.width - self.margin
+        for drawn in variables:
+            own = _side_by_side(drawn)
+            spare = min(room, self.reserved.get((drawn.variable.role, drawn.variable.title), 0)) - _width(own)
+            own = own + ([_Placed((), Column(("", "plain"), {}), 0, spare)] if spare > 0 else [])
+            band = next((each for each in bands if not each or _width(each) + _width(own) <= room), None)
+            if band is None:
+                bands += [[]] if _width(own) <= room else []
+                band = bands[-1]
+            for placed in own:
+                if band and _width(band) + placed.width > room:
+                    bands.append(band := [])
+                band.append(placed if band else _placed(drawn, placed.column, True, self.margin))
+        return bands
+
+    def reserving(self, variables: Sequence[Drawn]) -> "Table":
+        widths = {(e.variable.role, e.variable.title): _width(_side_by_side(e)) for e in variables}
+        return replace(self, reserved=widths)
+
+    def draw(self, variables: Sequence[Drawn]) -> Drawing:
+        lines, spots, margin = list[InkLine](), list[Spot](), self.margin
+        for processes, columns, is_first in self._bands(variables):
+            if columns:
+                headings = (fill(e.heading, e.width + margin * (e is columns[0])) for e in columns)
+                lines.append(tuple(span for each in headings for span in each))
+            for at, process in enumerate(processes):
+                if self.is_spaced and at > 0:
+                    lines.append(())
+                if is_first:
+                    spots.append(Spot((process.number, 0), len(lines), 0, margin))
+                line = list(fill(self._label(process, is_first), margin))
+                for _, column, indent, width, variable in columns if process.status != "traitor" else []:
+                    if variable:
+                        spots.append(target(Cell(process.number, variable), len(lines), width_of(line), width))
+                    line += fill(((" " * indent, "plain"), *column.cells.get(process.number, ())), width)
+                lines.append((*line, ("  traitor" if process.status == "traitor" else "", "lie")))
+        return Drawing([crop(_trimmed(each), self.width, self.glyphs) for each in lines], spots)
+
+    def _status(self, process: Process) -> str:
+        """The status that follows a process's name: a word, or just a symbol in a table without faces.
+
+        A traitor has none here, since its status takes the place of its cells.
+        """
+        if process.status in ("", "traitor"):
+            return ""
+        symbol = {"dead": self.glyphs.dagger, "crashed": self.glyphs.cross}.get(
+            process.status, self.glyphs.wire_draft
+        )
+        return f" {process.status}" if self._lead == _FACE else symbol
+
+    def _label(self, process: Process, is_first: bool) -> InkLine:
+        is_selected = process.number == self.frame.selected
+        name = process.name, "gold bold" if is_selected else "plain bold" if is_first else "muted"
+        if not is_first:
+            return (" " * self._lead, "plain"), name
+        cursor = self.glyphs.cursor if is_selected else " "
+        face = (_face(process), (" ", "plain")) if self._lead == _FACE else ()
+        return (cursor, "gold bold"), *face, name, (self._status(process), "lie")
+
+
+def _trimmed(line: InkLine) -> InkLine:
+    """Remove a line's trailing blank spans, and its empty ones, which take time to paint."""
+    spans = [each for each in line if each[0]]
+    while spans and spans[-1][0].isspace():
+        spans.pop()
+    return tuple(spans)

@@ -1,0 +1,45 @@
+"""The result of a blank page as slides, for programs that use `OrdersWatcher`."""
+
+from dataclasses import dataclass, field
+
+from levels.explain.narrator import Narrator
+from levels.typed.rulings import Ruling
+from tui.view.board.model import Board, Header, Panel
+from tui.view.challenge_slides import poster
+from tui.view.debugger import run
+from tui.view.debugger.report import paragraphs
+from tui.view.debugger.results import headline, narrator_of
+from tui.view.draw.body import RenderContext
+from tui.view.draw.drawing import Drawing, Line
+from tui.view.draw.prose import Prose
+from tui.view.draw.scene import Scene
+from tui.view.playback import Slide
+from tui.view.stages.scenes.hills.valley import Camp
+
+
+@dataclass(frozen=True)
+class _StepScene(Scene):
+    narrator: Narrator = field(compare=False)
+    shown: int
+
+    def draw(self, room: RenderContext) -> Drawing:
+        _, draw, caption = run.views(self.narrator)[0]
+        return Drawing(draw(self.narrator, self.shown, caption, room.width, room.height, room.glyphs).lines)
+
+
+def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
+    """The slides for a verdict: one for each step of a failing run, or else a single poster.
+
+    A failure begins with its decisive step, which is all that one needs to see after a save.
+    """
+    lines = tuple(map(Line, paragraphs(ruling)))
+    if not ruling.verdict.attack or (narrator := narrator_of(ruling)) is None:
+        text, tone = headline(ruling)
+        return [poster(name, Camp("", marches=bool(ruling.verdict.holds)), Line(text[:60], tone), *lines)]
+    panel = Panel("run", "The run", Prose(lines), "more", "The failing run, in words.")
+    header = Header("", "", f"{name}: your protocol fails in {ruling.weather.title}", "")
+
+    def slide(shown: int) -> Slide:
+        return Slide(Board(header, (panel,), status=status, build_scene=lambda: _StepScene(narrator, shown)))
+
+    return list(map(slide, (narrator.decisive.number - 1, *range(len(narrator.story.steps)))))

@@ -1,0 +1,250 @@
+"""A panel with a list of rows, such as an outbox or a list of alternatives."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from tui.view.draw.body import Body, RenderContext, Row, Table
+from tui.view.draw.cells import cell_len
+from tui.view.draw.drawing import Drawing, Line, Spot
+from tui.view.draw.glyphs import Glyphs, spell
+from tui.view.draw.lines import (
+    InkLine,
+    Place,
+    Span,
+    all_prose,
+    crop,
+    fill,
+    fit,
+    restyle,
+    stack,
+    tone_of,
+    width_of_sentences,
+    wrap_tinted,
+)
+from tui.view.draw.long_drawing import DrawnRow, LongDrawing, LongTable
+from tui.view.draw.row_widths import (
+    answers_width,
+    cell,
+    first_lines,
+    has_inline_options,
+    is_heading,
+    list_metrics,
+    measure,
+    selectable,
+)
+
+MAX_EAGER_ROWS = 300
+"""The maximum number of rows to draw at once. Longer lists are drawn on demand."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rows(Body):
+    columns: tuple[str, ...]
+    rows: tuple[Row, ...]
+    above: tuple[Line, ...] = ()
+    below: tuple[Line, ...] = ()
+    meter: tuple[int, int] | None = None
+    """The values of a progress bar under the list, as (done, total)."""
+
+    def draw(self, room: RenderContext) -> Drawing:
+        return layout(self, room.width, room.height, room.cursor, room.glyphs, lit=room.lit)
+
+    def text(self) -> Sequence[str | Table]:
+        rows = []
+        for row in self.rows:
+            cells = list(row.cells)
+            if row.lie:
+                cells.append("a lie")
+            if row.chosen:
+                cells.append("(chosen)")
+            rows.append(cells)
+        lines: list[str | Table] = [line.text for line in self.above]
+        lines += [Table(rows, self.columns), *(line.text for line in self.below)]
+        return [*lines, f"{self.meter[0]} of {self.meter[1]}"] if self.meter else lines
+
+    def choices(self) -> Mapping[Place, Row]:
+        return {(index, 0): row for index, row in enumerate(self.rows) if selectable(row)}
+
+    def natural_width(self, glyphs: Glyphs) -> int:
+        """The width of the list, since it cannot be wrapped like the lines around it."""
+        return max(width_of_sentences(self.above, self.below), unwrapped_width(self, glyphs))
+
+
+def unwrapped_width(body: Rows, glyphs: Glyphs) -> int:
+    """The width at which no cell has to wrap."""
+    facts = list_metrics(body, glyphs)
+    widths = facts.widths
+    # Always reserve space for the lie marker, so that a lie doesn't shift the neighbouring panel.
+    lie = 2 if facts.spins or facts.lies else 0
+    return facts.gutter + max(
+        facts.heads, sum(widths) + max(0, len(widths) - 1) + lie + (facts.answers + 2 if facts.answers else 0)
+    )
+
+
+def layout(
+    body: Rows, width: int, height: int, cursor: Place | None, glyphs: Glyphs, *, lit: bool = True
+) -> Drawing:
+    """Draw the list. The cursor's row is highlighted only if the panel has the focus (`lit`)."""
+    facts = list_metrics(body, glyphs)
+    spins, gutter = facts.spins, facts.gutter
+    lie, widths, gap = measure(facts, width - gutter, glyphs)
+    used = sum(widths) + gap * max(0, len(widths) - 1)
+    beside = facts.answers <= width - gutter - used - 2
+
+    def draw(index: int) -> DrawnRow:
+        row = body.rows[index]
+        here = cursor is not None and cursor[0] == index and selectable(row)
+        drawn, parts = _row(row, width, gutter, widths, gap, spins, here and lit, beside, glyphs)
+        if row.lie:
+            drawn[0] = (*drawn[0], (lie, "lie"))
+        if here:
+            marker: Span = (glyphs.cursor + " " * (gutter - 1), "gold bold" if lit else "muted")
+            drawn[0] = (marker, *drawn[0][1:])
+            if lit:
+                drawn = [restyle(fill(line, width), "chosen") for line in drawn]
+        spots: list[Spot] = []
+        if selectable(row):
+            spots = [Spot((index, 0), offset, 0, width) for offset in range(len(drawn))]
+            spots += [replace(part, at=(index, 0)) for part in parts]
+        return [crop(line, width, glyphs) for line in drawn], spots
+
+    head: list[InkLine] = []
+    if any(body.columns):
+        cells: list[Span] = [(" " * gutter, "plain")]
+        for index, name in enumerate(body.columns[: len(widths)]):
+            inset = " " if index in spins else ""
+            text = fit(inset + spell(name, glyphs), widths[index], glyphs)
+            cells.append((text + " " * (widths[index] - cell_len(text) + gap), "muted"))
+        head.append(crop(_trim(tuple(cells)), width, glyphs))
+    above = [crop(line, width, glyphs) for line in all_prose(body.above, width, glyphs)]
+    below = [crop(line, width, glyphs) for line in all_prose(body.below, width, glyphs)]
+    meter = [crop(_meter(body.meter, width, glyphs), width, glyphs)] if body.meter else []
+    if len(body.rows) > MAX_EAGER_ROWS and not facts.answers:
+        starts = first_lines(body, facts, width - gutter, widths, glyphs)
+        # There is never room for an empty line between the parts of a long list.
+        table = LongTable(len(above) + len(head), starts, draw)
+        return LongDrawing([*above, *head], table, [*below, *meter], width)
+    lines: list[InkLine] = head
+    marks: list[tuple[int, Spot]] = []
+    for index in range(len(body.rows)):
+        drawn, spots = draw(index)
+        marks += [(len(lines), spot) for spot in spots]
+        lines += drawn
+    stacked, parts_at = stack([above, lines, below, meter], height)
+    spots_at = tuple(
+        Spot(spot.at, parts_at[1] + start + spot.y, spot.x, spot.width, spot.sets) for start, spot in marks
+    )
+    return Drawing(stacked, spots_at, width)
+
+
+def _row(
+    row: Row,
+    width: int,
+    gutter: int,
+    widths: list[int],
+    gap: int,
+    spins: frozenset[int],
+    here: bool,
+    beside: bool,
+    glyphs: Glyphs,
+) -> tuple[list[InkLine], list[Spot]]:
+    """The lines of a row, wrapped by column, and its clickable options, whose `at` the caller fills in."""
+    tone = "muted" if row.state == "waiting" else "plain"
+    if is_heading(row):
+        parts_ = wrap_tinted(cell(row, 0, glyphs), width - gutter, tone)
+        return [((" " * gutter, "plain"), *part) for part in parts_] or [()], []
+    columns: list[list[InkLine]] = []
+    for index, size in enumerate(widths):
+        text = cell(row, index, glyphs)
+        if index in spins:
+            columns.append([_value(row, index, text, size, here, glyphs)])
+        elif index == row.shows or (row.sets and index == 0):
+            bold = " bold" if row.chosen or index == row.shows else ""
+            columns.append(wrap_tinted(text, size, tone_of(text, tone) + bold) or [()])
+        else:
+            columns.append(wrap_tinted(text, size, tone_of(text, tone)) or [()])
+    lines: list[InkLine] = []
+    for at in range(max((len(column) for column in columns), default=1)):
+        spans: list[Span] = [(" " * gutter, "plain")]
+        for index, column in enumerate(columns):
+            spans += fill(column[at] if at < len(column) else (), widths[index] + gap)
+        lines.append(_trim(tuple(spans)))
+    parts: list[Spot] = []
+    if has_inline_options(row):
+        used = sum(widths) + gap * max(0, len(widths) - 1)
+        lines, parts = _answers(row, lines, width, gutter, used, beside, glyphs)
+    return lines, parts
+
+
+def _value(row: Row, index: int, text: str, size: int, here: bool, glyphs: Glyphs) -> InkLine:
+    """Draw an editable value, with arrows if the cursor is on it."""
+    open_here = index == row.shows and row.state == "open" and len(row.options) > 1
+    left, right = (glyphs.spin_left, glyphs.spin_right) if open_here and here else (" ", " ")
+    text = fit(text, size - 2, glyphs)
+    tone = tone_of(text, "muted" if row.state == "waiting" or text == "silence" else "plain")
+    return (
+        (left, "gold bold"),
+        (text, f"{tone} bold" if index == row.shows else tone),
+        (right, "gold bold"),
+    )
+
+
+def _answers(
+    row: Row, lines: list[InkLine], width: int, gutter: int, used: int, beside: bool, glyphs: Glyphs
+) -> tuple[list[InkLine], list[Spot]]:
+    """Add all options of a row, beside its cells or under them. The current one is in brackets."""
+    words = [spell(option, glyphs) for option in row.options]
+    needed = answers_width(row, glyphs)
+    if not beside and needed > width - gutter - 2:
+        at = row.options.index(row.value) if row.value in row.options else -1
+        text = f"{glyphs.spin_left}{spell(row.value, glyphs) or glyphs.dash}{glyphs.spin_right}"
+        count = f"  {at + 1} of {len(words)}" if at >= 0 else f"  of {len(words)}"
+        one: InkLine = ((" " * (gutter + 2), "plain"), (text, tone_of(row.value) + " bold"), (count, "muted"))
+        return [*lines, one], []
+    if beside:
+        start = gutter + used + 2
+        spans = list(fill(lines[0], start))
+        y = 0
+    else:
+        start = gutter + 2
+        spans = [(" " * start, "plain")]
+        y = len(lines)
+    parts: list[Spot] = []
+    x = start
+    for option, word in zip(row.options, words, strict=True):
+        selected = option == row.value
+        left, right = ("[", "]") if selected else (" ", " ")
+        spans += [
+            (left, "gold"),
+            (word, tone_of(word, "plain" if selected else "muted") + (" bold" if selected else "")),
+            (right, "gold"),
+            (" ", "plain"),
+        ]
+        parts.append(Spot((0, 0), y, x, cell_len(word) + 2, option))
+        x += cell_len(word) + 3
+    drawn = _trim(tuple(spans))
+    return ([drawn, *lines[1:]] if beside else [*lines, drawn]), parts
+
+
+def _trim(line: InkLine) -> InkLine:
+    spans = list(line)
+    while spans and not spans[-1][0].strip() and len(spans) > 1:
+        spans.pop()
+    if spans:
+        text, style = spans[-1]
+        spans[-1] = (text.rstrip() if text.strip() else text, style)
+    return tuple(spans)
+
+
+def _meter(meter: tuple[int, int], width: int, glyphs: Glyphs) -> InkLine:
+    done, total = meter
+    words = f" {done} of {total}"
+    room = max(4, width - cell_len(words) - 2)
+    filled = max(0, min(room, round(room * done / total) if total else 0))
+    return (
+        ("[", "line"),
+        (glyphs.full * filled, "gold"),
+        (glyphs.empty * (room - filled), "line"),
+        ("]", "line"),
+        (words, "plain"),
+    )

@@ -1,0 +1,108 @@
+"""Level titles and cards, read from a pack without loading the levels."""
+
+from typing import TYPE_CHECKING
+
+from levels.format.exam_file import BEFORE, EXAM, exam_seed
+from levels.format.today_file import short_level, today_day
+from levels.format.tracks import Track, earlier_paths, listings, unnumbered
+from levels.store.attacks import on_path
+
+if TYPE_CHECKING:
+    from levels.format.campaign import Card, Chapter, Pack
+    from levels.store.progress import Progress
+
+SECTIONS = ("", "optional", "exercises")
+"""The headings within a chapter's list of levels. The main path has none."""
+
+UNNUMBERED = unnumbered()
+"""Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
+
+
+def cards(pack: "Pack") -> "list[Card]":
+    return [card for chapter in pack.chapters for card in chapter.cards]
+
+
+def numbered_cards(pack: "Pack", scripted: bool = False) -> "tuple[list[Card], list[Card]]":
+    """The cards that have always had their number in plain mode, and the others.
+
+    A retired level gives its number to its successor, except for a script, which was written for it.
+    """
+    successors = pack.successors
+    current = dict.fromkeys(successors.get(id, id) for id in UNNUMBERED)
+    ids = UNNUMBERED if scripted else [id for id in current if pack.versions(id)[-1] in UNNUMBERED]
+    newer = [card for id in ids if pack.exams and (card := card_of(pack, id))]
+    numbered = {new: card_of(pack, old) for old, new in successors.items() if old not in UNNUMBERED}
+    listed = ((scripted and numbered.get(card.id)) or card for card in cards(pack))
+    return [card for card in listed if card not in newer], newer
+
+
+def exam_card(pack: "Pack") -> "Card | None":
+    """Return the card of the exam that follows the chapters, or None if the pack has no exam."""
+    if not pack.exams:
+        return None
+    from levels.format.campaign import Card
+
+    return Card(
+        EXAM, "The exam", "The lecture “Challenges of Distributed Systems”", "", "student", BEFORE, False
+    )
+
+
+def card_of(pack: "Pack", id: str) -> "Card | None":
+    """Return a level's card, or None for an unknown level. Reads only the files of its chapter."""
+    return pack.chapter_of(id).card(id) if id in pack.ids or id in pack.successors else None
+
+
+def title_of(pack: "Pack", id: str) -> str:
+    card = card_of(pack, id)
+    if card is None and pack.exams and exam_seed(id) is not None:
+        return f"Exam {exam_seed(id)}"
+    return card.title if card is not None else ""
+
+
+def chapter_name(pack: "Pack", id: str) -> str:
+    """A level's chapter as the header names it ("3 · Notes and Votes"); "" for a level file."""
+    for chapter in pack.chapters:
+        if id in chapter.names or id in chapter.successors:
+            return f"{chapter.number} · {chapter.title}" if chapter.number else ""
+    day = today_day(id) if pack.exams else None
+    # An exam question's own title already says that it is a question.
+    return "Question of the day" if day is not None and short_level(day) else ""
+
+
+def optional_ids(chapter: "Chapter") -> frozenset[str]:
+    found: frozenset[str] = getattr(chapter, "curious", frozenset())
+    return found
+
+
+def main_ids(chapter: "Chapter") -> list[str]:
+    """The chapter's levels on the main path, in order."""
+    return [id for id in chapter.names if id not in optional_ids(chapter)]
+
+
+def main_path(pack: "Pack") -> list[str]:
+    return [id for chapter in pack.chapters for id in main_ids(chapter)]
+
+
+def section_of(chapter: "Chapter", id: str) -> int:
+    """The index of a level's heading in `SECTIONS`."""
+    return 2 if id in getattr(chapter, "exercises", ()) else int(id in optional_ids(chapter))
+
+
+def next_level(pack: "Pack", id: str) -> str:
+    """Announce the next level, and say whether it is optional."""
+    is_second_path = pack.exams and id in listings() and listings()[id].track is Track.REAL_SYSTEMS
+    optional = not is_second_path and any(id in optional_ids(chapter) for chapter in pack.chapters)
+    return f"{'Next (optional)' if optional else 'Next up'}: {title_of(pack, id)}"
+
+
+def complete(chapter: "Chapter", progress: "Progress", besides: str = "") -> bool:
+    """Whether a chapter's main path is won, counting the level `besides` as won."""
+    from levels.format.campaign import shipped
+
+    def is_won(id: str) -> bool:
+        successors = (chapter if id in chapter.names else shipped()).successors
+        versions = (id, *(old for old, new in successors.items() if new == id))
+        return besides in versions or on_path(progress, successors).won(id)
+
+    paths = (main_ids(chapter), *earlier_paths(chapter.title))
+    return not any(paths) or any(all(map(is_won, path)) for path in paths if path)

@@ -1,0 +1,30 @@
+"""The slides of the tasks that need their own, under the same names as in `levels.tasks`."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from levels.game.position import Position
+from levels.stage.solution import Solution
+from tui.view.draw.rows import Rows
+from tui.view.pages.hall.pages import Page
+from tui.view.stages.tasks import view_functions, views_of
+
+
+@dataclass(frozen=True)
+class HallView:
+    """The functions that a module here can define. Their second argument is the task.
+
+    Attributes:
+        situation_facts: the facts that go with the goal, given whether the stage is voted on.
+        panel_facts: the main panel's rows as lines.
+        winning_pages: the pages that demonstrate a solution.
+    """
+
+    situation_facts: Callable[[Position, Any, bool], list[str]] | None = None
+    panel_facts: Callable[[Position, Any, Rows], list[str]] | None = None
+    winning_pages: Callable[[Position, Any, Solution], Iterator[Page]] | None = None
+
+
+def hall_view(task: object) -> HallView:
+    return HallView(**view_functions(views_of(task, __name__), HallView))

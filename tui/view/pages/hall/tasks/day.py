@@ -1,0 +1,36 @@
+"""The slides of a day."""
+
+from collections.abc import Iterator
+
+from levels.game.position import Position
+from levels.stage.solution import Solution, batch_along
+from levels.tasks.day import FaultInjectionTask
+from tui.view.draw.rows import Rows
+from tui.view.pages.hall.evidence import board_facts, evidence_pages, playable
+from tui.view.pages.hall.pages import Page
+from tui.view.pages.hall.solution import dispatched, move_pages
+
+
+def situation_facts(position: Position, task: FaultInjectionTask, voted: bool) -> list[str]:
+    """None: the solution shows the day as it went."""
+    return []
+
+
+def panel_facts(position: Position, task: FaultInjectionTask, body: Rows) -> list[str]:
+    return [_event(*row.cells) for row in body.rows]
+
+
+def _event(number: str, sender: str, receiver: str, text: str, fate: str) -> str:
+    """A letter or an action of a day. As columns, these would be too wide."""
+    who = f"{sender} to {receiver}" if receiver else sender
+    return f"{number:>2} {who}: {text}" + ("" if fate in ("", "arrives", "guarded") else f" - {fate.upper()}")
+
+
+def winning_pages(position: Position, task: FaultInjectionTask, solution: Solution) -> Iterator[Page]:
+    """The day comes first, because the moves name letters by their numbers, which depend on the faults."""
+    assert solution.run is not None
+    playing, end = playable(position), position
+    while end.batch:
+        end = dispatched(end, dict(enumerate(batch_along(playing, end.run, solution.run))))
+    yield from evidence_pages(board_facts(end), "The day as it goes")
+    yield from move_pages(position, solution)

@@ -1,0 +1,18 @@
+"""The slides of a plan."""
+
+from levels.game.position import Position
+from levels.tasks.plan import Plan
+from tui.view.game_board import board_of
+from tui.view.pages.hall.evidence import main_panel, without_controls
+from tui.view.stages.panels.as_text import body_lines
+from tui.view.stages.tasks.judges import known_facts
+
+
+def situation_facts(position: Position, task: Plan, voted: bool) -> list[str]:
+    panels = {panel.id: panel for panel in board_of(position).panels}
+    roads = [f"Roads: {line}" for line in body_lines(panels["roads"].body)] if "roads" in panels else []
+    if voted:
+        return [*roads, *known_facts(task.judge_)]
+    table = without_controls(main_panel(position), "The choices, before any change:")
+    listed = " ".join(" ".join(table).split())
+    return [*roads, *(fact for fact in known_facts(task.judge_) if fact not in listed), *table]

@@ -1,0 +1,175 @@
+"""The panel that lists the two generals' letters and their fates. Copies of a letter share a row."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from engine.model.configuration import Choice
+from engine.model.orders import ATTACK
+from engine.util.grammar import upper
+from levels.key_text import KeyText
+from levels.option_text import option_text
+from levels.phrases import join_names, number_word, plural, quoted
+from tui.view.board.model import Panel
+from tui.view.draw.body import Row
+from tui.view.draw.drawing import Line
+from tui.view.draw.rows import Rows
+from tui.view.presenters import presenter_of
+from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.visibility import Visibility
+
+HELP = KeyText(
+    "You decide what happens to each letter at the gate; {letter-x} takes it, {letter-c} lets it "
+    "through. A letter that you take is never answered. {Act} confirms, and lets the rest through."
+)
+
+_MAX_LISTED = 10
+"""The most letters that the status line has room to name."""
+
+
+@dataclass(frozen=True, slots=True)
+class LetterBundle:
+    """A message and its copies.
+
+    Attributes:
+        numbers: the 1-based numbers of the copies on screen.
+        after: the index of the message that must arrive before this one is sent.
+        serials: the engine's serial numbers of the copies that were sent.
+    """
+
+    numbers: range
+    sender: int
+    receiver: int
+    words: str
+    after: int | None
+    serials: tuple[int, ...]
+
+    @property
+    def name(self) -> str:
+        first, last = self.numbers[0], self.numbers[-1]
+        return str(first) if first == last else f"{first}-{last}"
+
+    @property
+    def subject(self) -> str:
+        """The name in a sentence: "Letter 4" or "Letters 1 to 5"."""
+        first, last = self.numbers[0], self.numbers[-1]
+        return f"Letter {first}" if first == last else f"Letters {first} to {last}"
+
+
+def letter_bundles(sight: Visibility) -> tuple[LetterBundle, ...]:
+    """All letters in the protocol's plan or, without a plan, all letters sent."""
+    machine = sight.model.machine
+    if sight.is_two_generals:
+        return presenter_of(machine).bundles(sight)
+    found = []
+    for entry in (entry for entry in sight.run.journal if entry.kind == "sent"):
+        words = quoted(machine.message_text(entry.payload))
+        numbers = range(entry.serial, entry.serial + 1)
+        found.append(LetterBundle(numbers, entry.process, entry.peer, words, None, (entry.serial,)))
+    return tuple(found)
+
+
+def panel(sight: Visibility) -> Panel:
+    bundles = letter_bundles(sight)
+    rows = tuple(_row(sight, bundle, bundles) for bundle in bundles)
+    terms = presenter_of(sight.model.machine).terms(sight, bundles)
+    body = Rows(
+        ("no", "from", "to", "what it says", "fate"), rows, below=(Line(terms, "muted"),) if terms else ()
+    )
+    return Panel("dispatches", _title(bundles), body, "main", HELP, first=True)
+
+
+def _title(bundles: Sequence[LetterBundle]) -> str:
+    count = bundles[-1].numbers[-1] if bundles else 0
+    if is_chain(bundles) and count > 1:
+        return f"Gate: {number_word(count)} letters, each sent only if the one before it arrived"
+    return f"Gate: {plural(count, 'letter')}"
+
+
+def is_chain(all_sheaves: Sequence[LetterBundle]) -> bool:
+    """Whether each letter answers the one before it."""
+    return all(
+        len(bundle.numbers) == 1 and bundle.after == (place - 1 if place else None)
+        for place, bundle in enumerate(all_sheaves)
+    )
+
+
+def _row(sight: Visibility, bundle: LetterBundle, bundles: Sequence[LetterBundle]) -> Row:
+    ends = (sight.name(bundle.sender), sight.name(bundle.receiver))
+    head = (bundle.name, *ends, bundle.words)
+    for place, choice in enumerate(sight.scene.batch):
+        if choice.subject.kind == "fate" and set(choice.subject.path) & set(bundle.serials):
+            return _pending(sight, place, choice, head, bundle)
+    taken = _count(sight, "captured", bundle)
+    if bundle.serials and not taken and not _count(sight, "delivered", bundle):
+        return Row(
+            (*head, "at the gate"), state="settled", why="The run is over: this letter stays at the gate."
+        )
+    if bundle.serials and _count(sight, "late", bundle):
+        return Row((*head, "late"), state="sealed", why=f"{bundle.subject} was delayed.")
+    if bundle.serials:
+        back = "{undo} goes back to it" if "undo" in sight.scene.moves else "that cannot be undone"
+        if not taken:
+            were = "arrived" if len(bundle.serials) == 1 else "all arrived"
+            why = KeyText(f"{bundle.subject} already arrived; {back}.")
+            return Row((*head, were), state="sealed", why=why)
+        if taken == len(bundle.serials):
+            were = "was" if len(bundle.serials) == 1 else "were"
+            return Row((*head, "taken"), state="sealed", why=KeyText(f"{bundle.subject} {were} taken; {back}."))
+        fate = f"{taken} of {len(bundle.serials)} taken"
+        why = KeyText(f"Of {bundle.subject.lower()}, {taken} were taken; {back}.")
+        return Row((*head, fate), state="sealed", why=why)
+    never = is_never_sent(sight, bundle, bundles)
+    fate = "never sent" if never else "not yet sent"
+    return Row((*head, fate), state="waiting", why=_why_unsent(sight, bundle, bundles, never))
+
+
+def _pending(sight: Visibility, place: int, choice: Choice, head: tuple[str, ...], bundle: LetterBundle) -> Row:
+    value = sight.drafted(place)
+    gate = "at the gate" if len(bundle.serials) < 2 else f"{len(bundle.serials)} at the gate"
+    fate = option_text(sight.model, choice, value) if place in sight.scene.drafts else gate
+    verb = "is" if len(bundle.serials) < 2 else "are"
+    why = f"{bundle.subject} {verb} at your gate."
+    return choice_row((*head, fate), place, value, choice.labels, why, shows=len(head))
+
+
+def _count(sight: Visibility, kind: str, bundle: LetterBundle) -> int:
+    return sum(entry.kind == kind and entry.serial in bundle.serials for entry in sight.run.journal)
+
+
+def is_never_sent(sight: Visibility, bundle: LetterBundle, bundles: Sequence[LetterBundle]) -> bool:
+    if sight.scene.over or sight.run.over or bundle.after is None:
+        return True
+    before = bundles[bundle.after]
+    if before.serials:
+        return _count(sight, "captured", before) == len(before.serials)
+    return is_never_sent(sight, before, bundles)
+
+
+def _why_unsent(sight: Visibility, bundle: LetterBundle, bundles: Sequence[LetterBundle], never: bool) -> str:
+    if bundle.after is None:
+        return f"{bundle.subject} was never written: nobody wanted to attack."
+    before = bundles[bundle.after].subject.lower()
+    one = len(bundle.numbers) == 1
+    one_of = "one of " if len(bundles[bundle.after].numbers) > 1 else ""
+    if never:
+        were = "was" if one else "were"
+        return f"{bundle.subject} {were} never sent: {before} did not arrive."
+    are = "is" if one else "are"
+    return f"{bundle.subject} {are} sent only if {one_of}{before} arrives."
+
+
+def status(sight: Visibility) -> str:
+    waiting = [bundle for bundle in letter_bundles(sight) if sight.gate & set(bundle.serials)]
+    if not waiting:
+        return ""
+    total = sum(len(bundle.numbers) for bundle in waiting)
+    if len(waiting) > _MAX_LISTED:
+        return f"{total} letters are at your gate."
+    text = join_names([bundle.subject.lower() for bundle in waiting])
+    return f"{upper(text)} {'is' if total == 1 else 'are'} at your gate."
+
+
+def marches(sight: Visibility, process: int) -> str:
+    """A general's provisional decision: "marches", "stays", or "" if unknown."""
+    order = sight.decided[process] or sight.leaning[process]
+    return "" if not order else "marches" if order == ATTACK else "stays"

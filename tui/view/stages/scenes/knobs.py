@@ -1,0 +1,114 @@
+"""Shared code for plan scenes: the controls (knobs), the verdict and the animation."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Final
+
+from levels.phrases import upper
+from tui.view.draft import Dial as Dial
+from tui.view.draft import Draft as Draft
+from tui.view.draw.body import Body, RenderContext, Row
+from tui.view.draw.drawing import Drawing, Line
+from tui.view.draw.lines import Place
+from tui.view.draw.prose import Prose
+from tui.view.draw.scene import Scene
+from tui.view.stages.scenes.sketch import Sketch
+
+TICKS: Final = 12
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlanView(ABC):
+    """The view of one kind of plan. `progress` runs from 0 to 1 during its animation.
+
+    `why` is the judge's reason, if the player may know it. `headline`, `cause` and `story` go to the `Scene`.
+    """
+
+    dials: tuple[Dial, ...]
+    holds: bool | None
+    why: str
+    cost: str
+    headline: str
+    covers: tuple[str, ...]
+    progress: float = 1.0
+    cause: str = ""
+    story: str = ""
+    over_budget: bool = False
+
+    @property
+    def cost_style(self) -> str:
+        return "lie bold" if self.over_budget else "gold"
+
+    @abstractmethod
+    def paint(self, sheet: Sketch) -> None:
+        """Draw the picture with all its knobs."""
+
+    def paint_cost(self, sheet: Sketch) -> None:
+        """Draw the running total in the top right corner. Override it to put the total elsewhere."""
+        sheet.write(sheet.width - len(self.cost) - 1, 0, self.cost, self.cost_style)
+
+    def min_height(self, width: int) -> int:
+        return 12
+
+    def choices(self) -> Mapping[Place, Row]:
+        return {(dial.place, 0): dial.row for dial in self.dials}
+
+    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
+        """The knob that an arrow key moves to. Override it only if some knobs are not drawn."""
+        return Scene.step(KnobScene(self), cursor, dx, dy)
+
+    def start(self) -> Place | None:
+        """The knob that needs attention, if any."""
+        return None
+
+    def caption(self, dial: Dial) -> str:
+        """What the picture cannot say about a knob. Its bare title is not repeated below the picture."""
+        return dial.text or upper(dial.title)
+
+    def detail_pane(self, cursor: Place | None) -> Body:
+        """The caption of the selected knob, and the verdict of a draft if the player may know it."""
+        dial = self.dials[cursor[0] if cursor else 0]
+        lines = [Line(caption)] if (caption := self.caption(dial)) not in ("", upper(dial.title)) else []
+        if self.why and not (self.cause or self.headline):
+            lines.append(Line(self.why, "loyal" if self.holds else "lie"))
+        return Prose(tuple(lines))
+
+
+@dataclass(frozen=True)
+class KnobScene(Scene):
+    """The scene of a plan: its view, and the animation shown after it is submitted."""
+
+    view: PlanView
+
+    @classmethod
+    def of(cls, view: PlanView) -> "KnobScene":
+        return cls(view, headline=view.headline, cause=view.cause, story=view.story, covers=view.covers)
+
+    def draw(self, room: RenderContext) -> Drawing:
+        sheet = Sketch(room, max(room.height, self.view.min_height(room.width)))
+        self.view.paint(sheet)
+        self.view.paint_cost(sheet)
+        return sheet.drawing()
+
+    def choices(self) -> Mapping[Place, Row]:
+        return self.view.choices()
+
+    @property
+    def spatial(self) -> bool:
+        return type(self.view).step is PlanView.step
+
+    def step(self, cursor: Place, dx: int, dy: int) -> Place | None:
+        return self.view.step(cursor, dx, dy)
+
+    def detail_pane(self, cursor: Place | None) -> Body:
+        return self.view.detail_pane(cursor)
+
+    def start(self) -> Place | None:
+        return self.view.start() or super().start()
+
+    def ticks(self, before: Scene) -> int:
+        return TICKS
+
+    def frame(self, before: Scene, tick: int) -> Scene:
+        return replace(self, view=replace(self.view, progress=min(1.0, tick / (TICKS - 1))))

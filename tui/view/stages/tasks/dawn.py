@@ -1,0 +1,222 @@
+"""The view of the task "dawn": the general's letters and decision, and the worlds revealed so far."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from engine.model.run import Run
+from engine.oracle.epistemic.worlds import World
+from engine.util.grammar import with_verb
+from levels.phrases import format_sentence, shown
+from levels.stage.snapshot import Snapshot
+from levels.tasks.dawn import Dawn, DawnState
+from tui.view.board.model import Board, Panel
+from tui.view.draw.chronicle import Event
+from tui.view.draw.drawing import Line
+from tui.view.draw.pair import Pair
+from tui.view.draw.prose import Prose
+from tui.view.draw.rows import Rows
+from tui.view.draw.scene import Scene
+from tui.view.stages.panels import goal, received_letters
+from tui.view.stages.panels.assemble import as_tab, assemble_board
+from tui.view.stages.panels.history import log, map, timeline
+from tui.view.stages.panels.knowledge import notes
+from tui.view.stages.panels.knowledge.side_by_side import side_by_side
+from tui.view.stages.panels.moves import decision, votes
+from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
+from tui.view.stages.scenes.decide.camps import Label
+from tui.view.stages.scenes.decide.dawn import REPLACED_PANELS, Decision, dawn_scene, night_scene, option_rows
+from tui.view.stages.scenes.decide.worlds import TwoWorlds
+
+HELP = (
+    "The worlds that you saw at dawn, letter by letter. = marks what looks the same to you in both, and "
+    "grey lines are hidden from you."
+)
+HELP_ALONE = (
+    "After you decide, the game looks for a world that fits all your letters and makes your decision wrong."
+    " If there is one, you see it at dawn."
+)
+_HELP_COUNT = "Count the votes for your decision. Your own order is a vote, too."
+ALONE = "Pick the order that is right no matter who lied."
+ANY_DECISION = "Attack or retreat? At dawn you will see who lied."
+
+
+def board(scene: Snapshot, task: Dawn) -> Board:
+    now: DawnState = scene.run.now
+    decided = now.decided[-1] if scene.over and now.decided else ""
+    sight = dealt_run_visibility(scene, task.dealt, task.general, frozenset((task.general,)), decided)
+    night = f"{len(now.decided) + (not scene.over)} of {task.nights}"
+    facts = (("night", night), ("default", shown(sight.default(task.general))))
+    if question := task.question(now):
+        asking = [
+            p and (replace(p, title="Your count", help=_HELP_COUNT) if p.id == "decision" else p)
+            for p in _panels_without_votes(scene, task, sight)
+        ]
+        return assemble_board(scene, sight, asking, question)
+    if task.safe:
+        clock = f"try {len(now.decided) + (not scene.over)}" if now.decided else ""
+        return assemble_board(
+            scene, sight, _panels_without_votes(scene, task, sight), _status(task, now), clock=clock
+        )
+    met = f"worlds seen {len(task.met(now))} of {task.enough}"
+    assemble = partial(assemble_board, scene, sight, told=met, clock=f"try {night}", closing="worlds")
+    voted = votes.own(sight, task.general)
+    if voted is None:
+        # Without votes there is no argument for either decision, and the worlds are too long to fit beside it.
+        return assemble(_panels_without_votes(scene, task, sight), _status(task, now))
+    panels = [
+        received_letters.panel(sight, task.general),
+        voted,
+        notes.panel(sight),
+        _decision(task, now, sight),
+        as_tab(goal.panel(scene, sight, facts)),
+        panel(task, now),
+        map.panel(sight),
+        timeline.panel(sight),
+        log.panel(sight, _nights(task, now)),
+    ]
+    status = ANY_DECISION
+    if now.decided and not scene.drafts:
+        status = revealed(task, now.decided[-1], now.met[-1])
+        if now.met.count(now.met[-1]) > 1 and not scene.over:
+            status = f"Same decision, same world. {status}"
+        if not scene.over:
+            status += " Decide again."
+        # Focus the world that was just revealed.
+        panels = [p and replace(p, first=p.id == "worlds") for p in panels]
+    return assemble(panels, status)
+
+
+def _panels_without_votes(scene: Snapshot, task: Dawn, sight: Visibility) -> list[Panel | None]:
+    """The panels without votes and reasons, which would give away the answer for the goal "safe"."""
+    now: DawnState = scene.run.now
+    lines = [Line(text) for text in _revealed_worlds(task, now)]
+    dawn = Prose(tuple(lines) or (Line(ALONE, "muted"),))
+    return [
+        received_letters.panel(sight, task.general),
+        _decision(task, now, sight),
+        as_tab(goal.panel(scene, sight)),
+        Panel("dawn", "Dawn", dawn, "low", HELP_ALONE),
+        panel(task, now),
+        map.panel(sight),
+        log.panel(sight, _nights(task, now)),
+    ]
+
+
+def _revealed_worlds(task: Dawn, now: DawnState) -> list[str]:
+    return [revealed(task, order, index) for order, index in zip(now.decided, now.met, strict=True)]
+
+
+def _status(task: Dawn, now: DawnState) -> str:
+    return _revealed_worlds(task, now)[-1] if now.met else ALONE if task.safe else ANY_DECISION
+
+
+def _decision(task: Dawn, now: DawnState, sight: Visibility) -> Panel:
+    """The decision panel. It gives a reason for each option only if the board also shows the votes."""
+    if not task.safe and not task.question(now) and votes.own(sight, task.general) is not None:
+        return decision.panel(sight, ANY_DECISION)
+    full = decision.panel(sight, task.question(now) or ALONE)
+    assert isinstance(full.body, Rows)
+    rows = tuple(replace(row, cells=row.cells[:1]) for row in full.body.rows)
+    asked = (Line(task.question(now)),) if task.question(now) else ()
+    return replace(full, body=replace(full.body, rows=rows, above=asked))
+
+
+def _nights(task: Dawn, now: DawnState) -> Iterable[Event]:
+    for number, (order, index) in enumerate(zip(now.decided, now.met, strict=True), 1):
+        yield Event(f"{'try' if task.safe else 'night'} {number}", f"You chose {shown(order)}.", True)
+        yield Event(f"dawn {number}", revealed(task, order, index), True)
+
+
+def panel(dawn: Dawn, now: DawnState) -> Panel:
+    met = dawn.met(now)
+    if not met:
+        text = "After dawn, this page shows every letter that was sent."
+        return Panel("worlds", "Worlds", Prose((Line(text, "muted"),)), "more", HELP)
+    title = "Worlds" if dawn.safe else f"Worlds seen: {len(met)} of {dawn.enough}"
+    return Panel("worlds", title, pair(dawn, now), "more", HELP, news="second-world" if met[1:] else "")
+
+
+def pair(dawn: Dawn, now: DawnState) -> Pair:
+    """The first two worlds side by side. The second is empty until it is revealed."""
+    met = dawn.met(now)
+    name = dawn.protocol.name(dawn.general)
+    left = met[0]
+    right = met[1] if len(met) > 1 else None
+    lines = side_by_side(dawn.protocol, dawn.general, left.run, None if right is None else right.run)
+    below = [
+        Line(f"Night {night}, you chose {shown(order)}: {_verdict(dawn, order, index)}")
+        for night, (order, index) in enumerate(zip(now.decided, now.met, strict=True), 1)
+        if index >= 0 and index not in now.met[: night - 1]
+    ]
+    if right is not None:
+        below.append(Line("You chose first. Until then, either world was possible.", "gold"))
+    return Pair(name, _title(dawn, left), _title(dawn, right), lines, tuple(below))
+
+
+def _title(dawn: Dawn, world: World | None) -> str:
+    if world is None:
+        return "another world"
+    traitors = [dawn.protocol.name(p) for p in world.traitors]
+    if not traitors:
+        return f"nobody lies, order {shown(world.order)}"
+    return with_verb(traitors, "is the traitor", "are the traitors")
+
+
+def _verdict(dawn: Dawn, order: str, index: int) -> str:
+    return format_sentence(dawn.worlds[index].verdict(dawn.general, order).why)
+
+
+def revealed(dawn: Dawn, order: str, index: int) -> str:
+    """Describe the world revealed after a decision. `index` is -1 if there was none."""
+    if index < 0:
+        return "That is right no matter who lied."
+    return f"Dawn: {_title(dawn, dawn.worlds[index])}. {_verdict(dawn, order, index)}"
+
+
+def build_scene(snapshot: Snapshot, task: Dawn) -> Scene:
+    now: DawnState = snapshot.run.now
+    sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
+    rows = {} if snapshot.over else option_rows(_decision(task, now, sight).body)
+    if question := task.question(now):
+        night = night_scene(sight, task.general, {at: replace(row, act="answer") for at, row in rows.items()})
+        story = f"Right: {shown(now.decided[-1])} is safe, no matter who lied. Now justify it."
+        cause = "" if snapshot.drafts else task.answer(now)
+        if cause:
+            voters = ", ".join(sight.name(p) for p in sight.processes if p != task.general)
+            card = (Label("One vote each:", style="gold"), Label(voters, marked=True), Label(""))
+            night = replace(night, map=replace(night.map, card=card + night.map.card))
+        return replace(night, counting=True, question=question, story=story, cause=cause)
+    if not now.met or (rows and snapshot.drafts):
+        return night_scene(sight, task.general, rows)
+    dawn = _dawn(sight, task, now, len(now.met) - 1)
+    if rows:
+        dawn = replace(dawn, rows=rows, question="This time you will", headline="")
+        # With the goal "worlds", a wrong decision is progress, not a failed try.
+        again = (
+            "What if you give the other answer?" if now.decided[1:] else "Now the same letters arrive again."
+        )
+        return dawn if task.safe or not dawn.cause else replace(dawn, story=f"{dawn.cause} {again}", cause="")
+    if task.safe or len(task.met(now)) < 2:
+        return dawn
+    first = next(night for night, order in enumerate(now.decided) if order != now.decided[-1])
+    left, right = (replace(each.map, note="", card=()) for each in (_dawn(sight, task, now, first), dawn))
+    caption = "You hold the same letters in both worlds."
+    return TwoWorlds(left, right, caption, headline="Either decision can be wrong.", covers=REPLACED_PANELS)
+
+
+def _dawn(sight: Visibility, task: Dawn, now: DawnState, night: int) -> Decision:
+    """The dawn after a decision: in the world that refutes it, if there is one."""
+    index, order = now.met[night], now.decided[night]
+    if index < 0:
+        return dawn_scene(sight, task.general, task.dealt, order)
+    world = task.worlds[index].end
+    another = _night(world) != _night(task.dealt) if task.safe else index != now.met[0]
+    return dawn_scene(sight, task.general, world, order, another)
+
+
+def _night(run: Run[Any]) -> object:
+    """What tells one night from another: the traitors, and the letters that loyal generals get."""
+    traitors, sent = run.now.traitors, (entry for entry in run.journal if entry.kind == "sent")
+    return {*traitors}, {(e.round, e.process, e.peer, e.payload) for e in sent if e.peer not in traitors}

@@ -1,0 +1,86 @@
+"""The view of the task "inbox": a friend's letters on the map, with the two answers below it."""
+
+from dataclasses import dataclass, replace
+
+from levels.key_text import KeyText
+from levels.phrases import number_word, shown
+from levels.stage.snapshot import Snapshot
+from levels.tasks.inbox import Inbox
+from tui.view.board.model import Board, Panel
+from tui.view.draw.body import RenderContext, Row
+from tui.view.draw.drawing import Drawing, Line
+from tui.view.draw.lines import Place
+from tui.view.draw.prose import Prose
+from tui.view.draw.rows import Rows
+from tui.view.draw.scene import Scene
+from tui.view.stages.panels import received_letters
+from tui.view.stages.panels.assemble import assemble_board
+from tui.view.stages.panels.review import review_lines
+from tui.view.stages.panels.rows import option_row
+from tui.view.stages.panels.visibility import dealt_run_visibility
+from tui.view.stages.scenes.art import Siege
+from tui.view.stages.scenes.decide.camps import Label, Map
+from tui.view.stages.scenes.decide.worlds import view
+from tui.view.stages.scenes.sketch import paste
+
+ANSWER_HELP = KeyText(
+    "What you do, and who lied. {letter-attack} or {letter-retreat} decides; "
+    "{pointing}the arrows choose the liar. {Act} submits both answers. You get one try."
+)
+ANSWERS_HELP = "Your answers, what the letters prove, and why."
+
+
+def board(scene: Snapshot, task: Inbox) -> Board:
+    sight = dealt_run_visibility(scene, task.dealt, task.general, frozenset((task.general,)))
+    if not scene.batch:
+        review = Prose(tuple(review_lines(task.answered(scene.run.now))))
+        last = Panel("answers", "Your answers", review, "low", ANSWERS_HELP, first=True)
+        return assemble_board(scene, sight, [received_letters.panel(sight, task.general), last], "")
+    answer = Panel("answer", "Your answer", _answer(scene, task), "low", ANSWER_HELP, first=True)
+    missing = len(scene.batch) - len(scene.drafts)
+    status = "Decide, and name a liar." if missing else "Submit when you are sure: you get one try."
+    return assemble_board(scene, sight, [received_letters.panel(sight, task.general), answer], status)
+
+
+def _answer(scene: Snapshot, task: Inbox) -> Rows:
+    decision, liar = scene.batch
+    selected = scene.drafts.get(0, "")
+    labels = decision.labels
+    rows = [option_row((shown(each),), 0, selected, labels, each) for each in labels]
+    named = scene.drafts.get(1, "")
+    options = liar.labels
+    rows.append(Row(("The liar", named or "?"), place=1, value=named, shows=1, options=options, state="open"))
+    most, of = number_word(task.given.most), number_word(task.given.generals)
+    limit = Line(f"At most {most} of the {of} lie{'s' if task.given.most == 1 else ''}.", "muted")
+    return Rows((), tuple(rows), (limit,))
+
+
+@dataclass(frozen=True)
+class FriendsLetters(Scene):
+    map: Map
+    answers: tuple[Row, ...]
+    most_liars: int
+
+    def choices(self) -> dict[Place, Row]:
+        return {(index, 0): row for index, row in enumerate(self.answers)}
+
+    def draw(self, room: RenderContext) -> Drawing:
+        picture = self.map.draw(replace(room, height=room.height - 2 * bool(self.answers)))
+        top, x = len(picture.lines), room.width // 2
+        sketch = Siege(room, top + 2 * bool(self.answers))
+        paste(sketch, picture, 0, 0)
+        for at, row in self.choices().items():
+            if row.sets:
+                text = shown(row.sets) + (f" {room.glyphs.check}" if row.chosen else "")
+                Label(text, at=at).write(sketch, x + 13 * at[0], top, room.width)
+            else:
+                Label(row.value or "choose", at=at).write(sketch, x + 6, top + 1, room.width)
+        for y, question in enumerate(("At dawn you will", "Who lied?"), top):
+            sketch.write(x - 8 - len(question), y, question, "gold")
+        return sketch.drawing()
+
+
+def build_scene(snapshot: Snapshot, task: Inbox) -> Scene:
+    sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
+    rows = _answer(snapshot, task).rows if snapshot.batch else ()
+    return FriendsLetters(view(sight, task.general), rows, task.given.most, covers=("answer",))

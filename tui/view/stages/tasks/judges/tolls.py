@@ -1,0 +1,21 @@
+"""The view of the judge "tolls": the bill of each army."""
+
+from levels.tasks.judges import Outcome
+from levels.tasks.judges.tolls import Ledger, Tolls
+from tui.view.draw.body import Body
+from tui.view.draw.drawing import Line
+from tui.view.draw.prose import Prose
+
+
+def space(judge: Tolls) -> tuple[int, int]:
+    return (64, len(judge.task.worlds) + 1)
+
+
+def result(ledger: Ledger, outcome: Outcome) -> Body:
+    lines = []
+    for bill in ledger.bills:
+        text = f"{bill.army} owes {bill.due:,} and has {bill.purse:,}: it"
+        lines.append(
+            Line(f"{text} gets through.", "loyal") if bill.payable else Line(f"{text} is ruined.", "lie")
+        )
+    return Prose(tuple(lines))

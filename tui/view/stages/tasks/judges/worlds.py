@@ -1,0 +1,12 @@
+"""The three worlds in words, for plain mode and presentations."""
+
+from levels.tasks.judges.worlds import WorldsJudge
+
+
+def facts(judge: WorldsJudge) -> list[str]:
+    commander, first, second = judge.stage.scenario.machine.names
+    return [
+        f"World 1: {commander} orders ATTACK. {second} lies.",
+        f"World 2: {commander} tells {first} ATTACK, and {second} RETREAT.",
+        f"World 3: {commander} orders RETREAT. {first} lies.",
+    ]

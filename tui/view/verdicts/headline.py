@@ -1,0 +1,61 @@
+"""The outcome of a run in one line: its headline, and its forecast."""
+
+from typing import Any, Final
+
+from engine.model.orders import ATTACK, RETREAT
+from levels.given_names import given_name
+from levels.phrases import format_sentence, join_names, number_word, shown
+from tui.view.stages.panels.visibility import Visibility
+from tui.view.verdicts.evidence import account_of, is_army
+
+MOST_WITH_FULL_NAMES: Final = 6
+"""In a larger army, the columns are headed by labels such as L2, so its outcome uses those too."""
+
+
+def outcome(sight: Visibility, without: str = "") -> str:
+    """Describe the loyal processes' decisions, except those equal to `without`; "" if unknown."""
+    if sight.viewers is not None or not sight.ahead.over or not any(sight.leaning):
+        return ""
+    groups: dict[Any, list[int]] = {}
+    for process in sight.loyal:
+        if process or not sight.has_commander:
+            groups.setdefault(sight.ahead.now.decisions[process], []).append(process)
+    if out := account_of(sight).voted_out():
+        return f"{_names(sight, list(out))} {'are' if out[1:] else 'is'} healthy, but voted out"
+    groups.pop(without, None)
+    parts = []
+    for decision, group in sorted(groups.items(), key=lambda item: (item[0] is None, str(item[0]))):
+        many = len(group) > 1
+        if decision is None:
+            action = "never decide" if many else "never decides"
+        else:
+            action = sight.model.machine.decision_text(decision, many)
+        parts.append(f"{_names(sight, group)} {action}")
+    return "; ".join(parts)
+
+
+def headline(sight: Visibility) -> str:
+    text = outcome(sight) if sight.run.over else ""
+    orders = {sight.decided[p] for p in sight.loyal}
+    if not text or not is_army(sight):
+        return text and format_sentence(text)
+    attackers = [p for p in sight.loyal if sight.decided[p] == ATTACK]
+    if orders == {ATTACK}:
+        return "All loyal generals attack together, and the city falls."
+    if orders == {RETREAT}:
+        return "All loyal generals stay in camp."
+    if sight.has_commander and (order := sight.decided[0]):
+        return format_sentence(
+            f"{_names(sight, [0])} ordered {shown(order)}, but {outcome(sight, without=order)}"
+        )
+    if len(attackers) == 1 and "" not in orders:
+        return format_sentence(f"{_names(sight, attackers)} marches alone and is beaten")
+    return format_sentence(text)
+
+
+def _names(sight: Visibility, group: list[int]) -> str:
+    if len(group) > 3:
+        return f"{number_word(len(group))} {'generals' if is_army(sight) else 'of them'}"
+    # The forecast has to fit on one line.
+    is_named = sight.run.over and len(sight.processes) <= MOST_WITH_FULL_NAMES
+    return join_names([given_name(sight.name(p)) if is_named else sight.name(p) for p in group])
