@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tui.view.game_board import board_of
 else:
     _EXPORTS = {
-        "engine": "agents events play_out",
+        "engine.model": "agents events play_out",
         "engine.model.machine": "Machine Timing",
         "engine.model.transitions": "Faults",
         "engine.oracle.ask": "ask",

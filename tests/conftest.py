@@ -217,3 +217,10 @@ def short_attacks() -> Iterator[None]:
 
     with quick_wins(_SHORT_VERDICTS):
         yield
+
+
+@pytest.fixture
+def retired_levels_start(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a command start a retired level, as a pack can, instead of its successor."""
+    for module in ("launch", "parser"):
+        monkeypatch.setattr(f"tui.cli.{module}.current_id", str)

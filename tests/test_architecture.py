@@ -37,20 +37,20 @@ BACK_REFERENCES = (
     ("levels.lecture.room.view", "*.room.room"),
     ("levels.format.*", "levels.format.level"),
     ("levels.game.*", "levels.game.position"),
-    ("levels.tasks._day_*", "levels.tasks.day"),
-    ("levels.tasks._plan_*", "levels.tasks.plan"),
+    ("levels.tasks.support.day_*", "levels.tasks.day"),
+    ("levels.tasks.support.plan_*", "levels.tasks.plan"),
     ("tui.app.keyboard", "tui.app.preferences"),
-    ("tui.app.screens.cards._*", "tui.app.screens.generals.play"),
-    ("tui.app.screens.generals._*", "tui.app.screens.generals.board_screen"),
-    ("tui.app.screens.generals._*", "tui.app.screens.generals.play"),
-    ("tui.view.draw.row_widths", "*.panels.rows"),
-    ("tui.view.draw.wires", "*.panels.timeline"),
+    ("tui.app.screens.cards.*", "tui.app.screens.generals.play"),
+    ("tui.app.screens.generals.*.*", "tui.app.screens.generals.board_screen"),
+    ("tui.app.screens.generals.*.*", "tui.app.screens.generals.play"),
+    ("tui.view.draw.row_widths", "*.draw.rows"),
+    ("tui.view.draw.wires", "*.draw.timeline"),
     ("tui.app.widgets.board_space", "tui.app.widgets.board"),
     # The app opens screens, which know their app.
     ("tui.app.startup", "tui.app.main"),
     ("tui.app.screens.*", "tui.app.main"),
     # The methods of an interface take the objects that call them.
-    ("engine.model.machine", "engine.*"),
+    ("engine.model.machine", "engine.model.*"),
     ("levels.game.position", "levels.game.*"),
     ("tui.view.presenters.base", "tui.view.*"),
 )
@@ -75,17 +75,18 @@ def test_there_is_no_import_cycle_even_inside_functions_or_for_types():
     order.prepare()
 
 
+def test_no_module_or_package_is_private(sources):
+    assert [file for file in sources if any(map(is_private, file.parts))] == []
+
+
 def test_private_names_are_imported_only_inside_their_package(sources):
-    """A private module or package is hidden from users only, so any layer above may import it."""
     leaks = []
     for file, nodes in sources.items():
         for node in (node for node in nodes if isinstance(node, ast.ImportFrom)):
             for alias in node.names:
                 parts = [*node.module.split("."), alias.name]
                 for index, part in enumerate(parts):
-                    path = ROOT.joinpath(*parts[: index + 1])
-                    is_module = path.is_dir() or path.with_suffix(".py").is_file()
-                    if parts[0] not in LAYERS or not is_private(part) or is_module:
+                    if parts[0] not in LAYERS or not is_private(part):
                         continue
                     owner = Path(*parts[:index])
                     package = owner if (ROOT / owner).is_dir() else owner.parent
@@ -107,8 +108,10 @@ def test_private_attributes_are_used_only_inside_their_package(sources):
                     packages[name].add(file.parent)
                 case ast.Attribute(attr=name) if is_private(name):
                     uses.add((file, name))
-    # A name that none of our modules defines belongs to a library, as `NamedTuple._replace` does.
-    ours = ((file, name) for file, name in uses if name in packages and name != "_replace")
+    # A name that none of our modules defines belongs to a library, as do these three, although we use them too.
+    ours = (
+        (file, name) for file, name in uses if name in packages and name not in ("_replace", "_app", "_driver")
+    )
     leaks = [f"{file}: {name}" for file, name in ours if not any(map(file.is_relative_to, packages[name]))]
     assert not leaks, "\n".join(sorted(leaks))
 
@@ -136,6 +139,8 @@ READS_OUTSIDE_TEXT = (
     "tui/plain/words.py",
     # Lecturers' files, learning platforms' exports, students' programs, and results of earlier releases.
     "levels/course/",
+    "levels/lab/",
+    "levels/lecture/",
     "levels/store/backup.py",
     "tui/cli/commands/grade.py",
     # The output of other programs.

@@ -15,8 +15,8 @@ jobs:
         with:
           python-version: "3.13"
           cache: pip
-      - run: make soak PYTHON=python
-  attack:
+      - run: make soak PYTHON=python ARGS='-m "(soak or hypothesis) and not exhaustive"'
+  exhaustive:
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
@@ -25,7 +25,7 @@ jobs:
         with:
           python-version: "3.13"
           cache: pip
-      - run: make attack PYTHON=python
+      - run: make soak PYTHON=python ARGS='-m exhaustive'
   # Shows whether the upper bound on Textual in pyproject.toml can be raised. It also compares the snapshots.
   # Never upload snapshot_report.html: it contains the job's environment variables.
   newest-textual:

@@ -34,10 +34,10 @@ def majority(votes: Iterable[Order | None], default: Order = RETREAT) -> Order:
             attacks += 1
         else:
             retreats += 1
-    return _winner(attacks, attacks + retreats, default)
+    return winning_order(attacks, attacks + retreats, default)
 
 
-def _winner(attacks: int, votes: int, default: Order) -> Order:
+def winning_order(attacks: int, votes: int, default: Order) -> Order:
     """The one rule for a count of votes, which OM(m) and its solvers use too: a tie is the default."""
     if 2 * attacks == votes:
         return default

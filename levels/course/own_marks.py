@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Final
 from weakref import WeakKeyDictionary
 
-from levels.course.export import Attempt, _attempt, _files, _mark, _told
+from levels.course.export import Attempt, _attempt, _files, _mark, _told, _unconfirmed, _unconfirmed_note
 from levels.course.pack import Pack
 from levels.store.home import Home
 from levels.store.marks import SELECTED, OwnMark, with_marks
@@ -30,9 +30,9 @@ def own_mark(home: Home, id: str) -> OwnMark | None:
     if not (attempts := [each for file in files if (each := cache[file][1])]):
         return None
     mark, sources = _mark(pack, attempts)
-    return OwnMark(
-        mark.attempt.solved, mark.attempt.stars, mark.points, _told(pack, mark, sources), pack.max_points_of(id)
-    )
+    text = _told(pack, mark, sources) + _unconfirmed_note(level, attempts)
+    stars = max((each.recorded_stars for each in _unconfirmed(level, attempts)), default=mark.attempt.stars)
+    return OwnMark(mark.attempt.solved or stars > 0, stars, mark.points, text, pack.max_points_of(id))
 
 
 def marked_progress(home: Home) -> Progress:

@@ -22,7 +22,7 @@ _PLACES = (
 )
 _LIBRARY = re.compile(
     r"(?i)[\\/](lib[\\/]python[\d.]+|python[\d.]*[\\/]lib|site-packages|node_modules"
-    r"|levels[\\/]classroom[\\/]challenge)[\\/]"
+    r"|levels[\\/]lab)[\\/]"
 )
 _CAUSE = re.compile(r"^[\w.]*(Error|Exception)\b|\berror:|\bAssertion\b")
 

@@ -12,7 +12,10 @@ SELECTED: Final = WeakKeyDictionary[object, object]()
 
 
 class OwnMark(NamedTuple):
-    """What `grade` gives for a level, before any late penalty. `text` is the export's line for it."""
+    """What `grade` gives for a level, before any late penalty. `text` is the export's line for it.
+
+    A win that today's judge does not confirm keeps its `stars`, but not its `points`.
+    """
 
     solved: bool
     stars: int

@@ -11,7 +11,7 @@ from typing import Any, Final
 from engine.checker.search.judging import judged_from
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data, to_data
-from engine.checker.search.verdicts import Verdict
+from engine.checker.search.verdicts import Result, Verdict
 from engine.checker.world.trace import Trace, calm_move
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
@@ -38,6 +38,12 @@ class SavedTry:
     text: str
     result: str = ""
     stars: int = 0
+
+    @property
+    def is_undecided(self) -> bool:
+        """Whether the exact search ran alone, and found neither a failing run nor all proofs."""
+        results = _saved_results(self)[1]
+        return "undecided" in results and "fails" not in results
 
 
 def text_with_result(ruling: Ruling) -> str:
@@ -83,12 +89,16 @@ def starred_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[Sa
 
 def saved_weathers(page: Page, saved: SavedTry) -> int:
     """How many weathers a failed try earned, according to its saved result alone."""
+    passed, results = _saved_results(saved)
+    return min(weathers_earned(page.proofs, passed, Verdict(False, 0, results=results)), len(page.weathers) - 1)
+
+
+def _saved_results(saved: SavedTry) -> tuple[int, tuple[Result, ...]]:
     try:
         data = json.loads(saved.result)
-        verdict, passed = Verdict(False, 0, results=tuple(data.get("results", ()))), int(data["passed"])
+        return int(data["passed"]), tuple(data.get("results", ()))
     except (AttributeError, LookupError, TypeError, ValueError, OverflowError, RecursionError):
-        return 0
-    return min(weathers_earned(page.proofs, passed, verdict), len(page.weathers) - 1)
+        return 0, ()
 
 
 def saved_ruling(page: Page, saved: SavedTry) -> Ruling | None:

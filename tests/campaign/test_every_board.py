@@ -18,6 +18,7 @@ from tests.soak import SAMPLE_LEVELS, soak_except, times_scale
 from tests.tui.view.stages.panels.reading import begun, ids, strings
 from tests.tui.view.stages.scenes.look import picture
 from tui.view.board.model import Board
+from tui.view.board.scene import ColumnScene
 from tui.view.draw.body import Row
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.grid import Cell, Grid
@@ -134,9 +135,10 @@ def texts(board: Board) -> None:
         # The status line has two lines.
         assert len(item.why) <= 2 * WIDE, item.why
     assert len(board.status) <= 2 * WIDE
-    # Only the forge and the cases leave their instructions to the story.
+    # Only the forge, the cases and the board in columns leave their instructions to the story.
     told = board.scene.story if isinstance(board.scene, CaseScene) else ""
     told = board.story if board.header.level == "rule-forge" else told
+    told = told or isinstance(board.scene, ColumnScene)
     assert board.status or told or not board.moves & {"set"}
     assert all(sentence.strip() for sentence in board.describe)
 

@@ -9,10 +9,10 @@ import pytest
 
 from engine.language.run.interpreter import fill
 from levels.course.exchange import Exchange
-from levels.format.campaign import FOLDER, shipped
+from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.io.toml_text import toml_text
-from levels.format.load import load, loads
+from levels.format.load import loads
 from levels.format.nicknames import with_names, with_nicknames
 from levels.format.orders.stages import nights_of
 from levels.game import moves
@@ -20,6 +20,7 @@ from levels.game.level_session import LevelSession
 from levels.game.move_rules import Refused
 from levels.war_room.free_play import CAESAR, LOYAL, Dials
 from levels.war_room.session import Sandbox
+from tests.released.versions import released_level
 from tests.soak import soak_except
 from tests.tui.readable.moments import steps
 from tests.tui.snapshots.states import solved
@@ -120,7 +121,7 @@ def test_a_seat_is_saved_by_its_label():
 
 @pytest.mark.parametrize("id", RELEASED)
 def test_without_nicknames_a_level_is_as_it_was_released(id):
-    level, released = shipped().level(id), load(FOLDER / "earlier" / "format-8" / f"{id}.toml")
+    level, released = shipped().level(id), released_level(id, "73296f3e")
     assert level.play_digest == with_nicknames(level).play_digest == released.play_digest
     assert not re.search(r"\{(C|L\d|Caesar)", repr(level))
 

@@ -207,6 +207,9 @@ def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
             )
         level = homework.levels[0]
     else:
+        with suppress(NothingToVoteOn):
+            if name in pack.successors and (saved := show_for(pack.level(name), home)).place:
+                return saved
         level = _level(name, pack)
     try:
         return show_for(level, home)

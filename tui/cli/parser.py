@@ -276,7 +276,8 @@ def _challenge_orders(
 ) -> int:
     from tui.cli.commands.challenge_orders import check_file, orders_level, print_task, write_starter
 
-    level = orders_level(current_id(name))
+    # A file that exists was written for the level that it is checked against.
+    level = orders_level(name if files else current_id(name))
     if files[1:]:
         raise click.UsageError("give one file of orders: strategikon challenge LEVEL FILE")
     if level.is_page and night not in (None, 1):

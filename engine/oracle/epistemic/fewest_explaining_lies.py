@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.configuration import Configuration
-from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, _winner, received
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received, winning_order
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
@@ -199,7 +199,7 @@ class LieExplainer:
         return results
 
     def _majority(self, watched: int, attacks: int, votes: int) -> int:
-        return _ATTACKS[_winner(attacks, votes, self.machine.defaults[watched])]
+        return _ATTACKS[winning_order(attacks, votes, self.machine.defaults[watched])]
 
     def _entries(self, node: Path, k: int, holds: Order, watched: int, leaf: bool) -> _Table:
         """One receiver's contribution to the watched general's tally: its own vote, or its relay's result."""

@@ -13,7 +13,7 @@ from functools import lru_cache
 
 from engine.model.ballot import Ballot
 from engine.model.events import Message, Send
-from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, _winner
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, winning_order
 
 Path = tuple[int, ...]
 Levels = tuple[tuple[Order, ...], ...]
@@ -127,7 +127,7 @@ class Tree:
             row = []
             for own, children in zip(levels[level], self._children[process][level], strict=True):
                 attacks = (own == ATTACK) + sum(below[child] == ATTACK for child in children)
-                row.append(_winner(attacks, 1 + len(children), default))
+                row.append(winning_order(attacks, 1 + len(children), default))
             resolved.append(tuple(row))
         return tuple(reversed(resolved))
 

@@ -1,18 +1,18 @@
 // Shows what the simulator does, step by step, for the tests that compare it with Python.
 // It reads a list of messages as JSON, and prints the list of replies.
 
-import { linearization } from "../../../../engine/simulator/js/model/linearizability.js";
-import { ABANDONED } from "../../../../engine/simulator/js/model/goals.js";
-import { Program } from "../../../../engine/simulator/js/model/program.js";
-import { State } from "../../../../engine/simulator/js/model/state.js";
-import { encoded } from "../../../../engine/simulator/js/model/wire.js";
-import { World } from "../../../../engine/simulator/js/model/world.js";
-import { Budget, OUT_OF_STEPS } from "../../../../engine/simulator/js/search/budget.js";
-import { Random } from "../../../../engine/simulator/js/search/random.js";
-import { Recovery } from "../../../../engine/simulator/js/search/recovery.js";
-import { Failure, Run } from "../../../../engine/simulator/js/search/run.js";
-import { Strategies } from "../../../../engine/simulator/js/search/strategies.js";
-import { planData, planOf } from "../../../../engine/simulator/js/shrinking/plans.js";
+import { linearization } from "../../../engine/simulator/js/model/linearizability.js";
+import { ABANDONED } from "../../../engine/simulator/js/model/goals.js";
+import { Program } from "../../../engine/simulator/js/model/program.js";
+import { State } from "../../../engine/simulator/js/model/state.js";
+import { encoded } from "../../../engine/simulator/js/model/wire.js";
+import { World } from "../../../engine/simulator/js/model/world.js";
+import { Budget, OUT_OF_STEPS } from "../../../engine/simulator/js/search/budget.js";
+import { Random } from "../../../engine/simulator/js/search/random.js";
+import { Recovery } from "../../../engine/simulator/js/search/recovery.js";
+import { Failure, Run } from "../../../engine/simulator/js/search/run.js";
+import { Strategies } from "../../../engine/simulator/js/search/strategies.js";
+import { planData, planOf } from "../../../engine/simulator/js/shrinking/plans.js";
 
 let program;
 

@@ -34,11 +34,13 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.cards.examples import nights, supper
 from tests.levels.lecture.hall.test_show import WITH_NIGHTS
-from tests.released.data import DATA
 from tests.soak import soak_except
 from tui.plain import Ended, PlainGame
 
-SCRIPT = DATA["034dd25c"] / "orders/paymaster.script"
+SCRIPT = (
+    "run;add a2 2;add b1 1;add b2 2;add d1 5;add d3 3;go;add c2 1;delete d3 1;delete d1 1;add d1 8;add d3 7;"
+    "go;go;step 3 1"
+)
 forks = pytest.mark.skipif(multiprocessing.get_start_method() != "fork", reason="workers must inherit a patch")
 
 
@@ -98,7 +100,7 @@ def searches(tmp_path, monkeypatch):
 def saved(tmp_path, searches):
     """A saved game of paymaster with a failed run, an attack and a win."""
     home, level = Home(tmp_path / "home"), shipped().level("paymaster")
-    lines = "\n".join(["run", *SCRIPT.read_text().splitlines()[:14]])
+    lines = SCRIPT.replace(";", "\n")
     match = open_match(level, home=home)
     with pytest.raises(Ended):
         PlainGame(StringIO(lines), StringIO(), Refused).play(match)

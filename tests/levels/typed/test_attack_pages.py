@@ -155,6 +155,7 @@ def test_random_players_rarely_win_a_shipped_attack():
 
 
 @quick_wins()
+@pytest.mark.usefixtures("retired_levels_start")
 def test_plain_mode_plays_the_attack_and_then_the_fix(play, tmp_path, monkeypatch):  # noqa: F811
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("STRATEGIKON_HOME", "home")

@@ -115,21 +115,13 @@ def test_an_attack_by_twins_is_played_with_any_lies():
     assert checked_target(dare_with(level, text).line).table.weather == "Treason"
 
 
-@pytest.mark.parametrize(
-    ("script", "victory"),
-    [
-        ("attack\ncapture 2", "attack works"),
-        ("help\nGo\ncapture 2", "attack works"),
-        ("{solution}", "You broke it"),
-    ],
-)
-def test_a_script_wins_a_dare_with_the_commands_of_either_release(monkeypatch, capsys, script, victory):
+def test_a_script_wins_a_dare(monkeypatch, capsys):
     line = dare_with(LEVEL, STARTER).line
     solution = "\n".join(map(str, page_of(open_sent(line, None)).target.solution))
     for _ in range(2):  # The first game must leave nothing to resume.
-        monkeypatch.setattr("sys.stdin", StringIO(f"{script.format(solution=solution)}\nquit\n"))
+        monkeypatch.setattr("sys.stdin", StringIO(f"{solution}\nquit\n"))
         assert run(["play", line, "--plain"]) == 0
-        assert victory in " ".join(capsys.readouterr().out.split())
+        assert "You broke it" in " ".join(capsys.readouterr().out.split())
 
 
 def test_help_lists_the_commands_of_a_page(monkeypatch, capsys):

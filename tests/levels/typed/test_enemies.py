@@ -11,6 +11,7 @@ from engine.judge import driver
 from engine.simulator import schedule
 from engine.simulator.host import EnemyUnavailableError
 from levels.course.homework import open_homework, select_homework
+from levels.course.own_marks import own_mark
 from levels.format.page.page import page_of
 from levels.game import moves
 from levels.game.best_scores import best_scores
@@ -215,3 +216,22 @@ def test_the_exact_search_never_gives_a_tested_win(text, code, verdict, options,
 def test_lines_that_never_ran_are_named_in_ranges(enemies):
     enemies.answer((2, replace(TESTED[1], never_ran=(1, 2, 4, 5, 6, 9))))
     assert never_ran_note(rule(PAGE, tidied(STARTER))).startswith("Lines 1, 2, 4 to 6 and 9 never ran")
+
+
+def test_running_the_starter_after_an_overturned_win_accuses_nobody(enemies, capsys):
+    pack = pack_with("", Path("week"))
+    home = saved_try(pack.levels[0], pack)
+    game = open_match(pack.levels[0], home=home)
+    enemies.answer(REFUTES)
+    game.play(moves.Write(STARTER))
+    game.play(moves.Dispatch())
+    shutil.copy(*home.plays(), "ada.jsonl")
+    assert [row["verdict"] for row in graded(capsys)[1]] == ["disputed", "unfinished"]
+
+
+def test_the_homework_screen_keeps_the_stars_of_an_overturned_win(enemies):
+    pack = pack_with("", Path("week"))
+    home = saved_try(pack.levels[0], pack)
+    enemies.answer(REFUTES)
+    mark = own_mark(home, "doorbell")
+    assert (mark.stars, mark.points, "your lecturer decides" in mark.text) == (3, 0, True)

@@ -206,7 +206,7 @@ def test_submitting_the_same_work_again_is_not_late(decide):
 
 
 def test_missing_times_are_reported(grade):
-    assert "the pack has no `due`" in grade({"zoe.jsonl": won()}, "csv", "--late-penalty", "1")[2]
+    assert "--late-penalty needs a deadline" in grade({"zoe.jsonl": won()}, "csv", "--late-penalty", "1")[2]
 
 
 @pytest.mark.parametrize(
@@ -228,7 +228,7 @@ def test_a_possible_group_is_reported_when_the_roster_has_no_names(grade, file):
 def test_a_worksheet_from_before_the_submission_does_not_waive_the_penalty(decide, status):
     book = MOODLE.replace("Submitted for grading - 3 hours late", status)
     _, marks, summary = decide({ZOE["moodle"]: won(began="2027-01-17T10:00:00Z")}, book=book)
-    assert marks[0] == "2.4"
+    assert marks[0] == ""
     assert "The worksheet shows no submission from zoe" in summary
 
 

@@ -175,6 +175,7 @@ def test_values_are_never_partially_parsed(decide, row, message):
 
 @pytest.mark.parametrize(("value", "warned"), [("0.1", True), ("10", True), ("1", False), ("10%", False)])
 def test_a_penalty_that_may_be_meant_as_a_percentage_is_explained(grade, value, warned):
+    Path("lab/pack.toml").write_text(PACK + "due = 2027-01-15T12:00:00+01:00\n", encoding="utf-8")
     assert (
         "For a percentage, write 10%" in grade({"zoe.jsonl": won()}, "csv", "--late-penalty", value)[2]
     ) == warned

@@ -71,7 +71,7 @@ def test_export_gives_a_blank_pages_points_and_grade_warns_without_the_pack(comm
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("format = 3\n", "", "1:1: “format” is missing: begin the file with format = 9"),
+        ("format = 3", "format = 99", "is in a newer format: upgrade Strategikon to use it"),
         ("nights.pay-once", "nights.pay_once", "in this pack; did you mean “pay-once”?"),
     ],
 )

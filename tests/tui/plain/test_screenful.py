@@ -160,8 +160,8 @@ def test_the_choices_and_the_goal_come_before_the_board():
 
 @pytest.mark.parametrize("asks_for_rest", [True, False])
 def test_a_released_script_wins_whether_or_not_it_asks_for_the_rest(asks_for_rest, monkeypatch):
-    lines = [line.removeprefix("?") for line in WINS["own-medicine"][0].lines]
-    replies = Reader(lines, False, asks_for_rest).run(monkeypatch, "play", "own-medicine")
+    lines = [line.removeprefix("?") for line in WINS["third-round"][0].lines]
+    replies = Reader(lines, False, asks_for_rest).run(monkeypatch, "play", "third-round")
     assert "\nWon. " in replies[-1][0]
 
 
@@ -227,7 +227,7 @@ def test_the_first_prompt_is_printed_before_the_script_is_read():
 
 
 def test_each_stage_says_once_who_is_who(monkeypatch):
-    lines = [line.removeprefix("?") for line in WINS["own-medicine"][0].lines]
-    replies = Reader(lines, False, False).run(monkeypatch, "play", "own-medicine")
+    lines = [line.removeprefix("?") for line in WINS["third-round"][0].lines]
+    replies = Reader(lines, False, False).run(monkeypatch, "play", "third-round")
     out = words(" ".join(screens[0] for screens in replies))
-    assert out.count("C is Caesar, L1 Geta, L2 Numa") == len(shipped().level("own-medicine").stages)
+    assert out.count("C is Caesar, L1 Geta, L2 Numa") == len(shipped().level("third-round").stages)

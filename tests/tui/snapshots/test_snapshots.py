@@ -302,7 +302,7 @@ def test_every_scene_has_a_snapshot():
     # The ring's hand is part of its scene, and the other two only wrap a view.
     shown = {shot.scene for shot in SHOTS.values() if isinstance(shot, SceneShot)}
     # An attack that is beaten is on the board of a level of cards.
-    assert scenes - shown <= {"Hand", "KnobScene", "CaseScene", "BeatenScene"}
+    assert scenes - shown <= {"Hand", "KnobScene", "CaseScene", "BeatenScene", "PlannedLetters"}
 
 
 def test_every_stored_snapshot_is_used(pytestconfig):

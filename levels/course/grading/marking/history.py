@@ -11,7 +11,7 @@ from pydantic import BaseModel, ValidationError
 
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.marking.results import Result
-from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.platforms.publishing import first_few
 from levels.format.io.errors import LevelErrors
 from levels.format.io.file_errors import file_error, write_file
 from levels.format.io.sanitize import clean
@@ -60,7 +60,7 @@ class History:
         current = set(_decided(results))
         for output in filter(os.path.exists, self._outputs):
             earlier = self._earlier(_record_path(output))
-            lost = _first_few([each for each in earlier.decisions if each not in current])
+            lost = first_few([each for each in earlier.decisions if each not in current])
             if lost and earlier.file in self._paths:
                 yield f"No longer in the decisions file: {lost}"
             elif lost or (not self._in_use and not _record_path(output).exists() and _has_traces(output)):

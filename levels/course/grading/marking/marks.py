@@ -266,7 +266,7 @@ class Marks:
                 is_bound = (attempt.claim or claims[id]).is_bound
                 theirs, ours = (points_text(self._points(each)) for each in (attempt, judged))
                 says = f"may have earned up to {theirs}" if is_bound else f"earned {theirs}"
-                reason = f"points for {id}: the student's game {says}, and today's judge gives {ours}"
+                reason = f"points for {id}: the saved game {says}, and today's judge gives {ours}"
                 row = Mark(person.id, name, "", "disputed", reason, file=chosen.graded.file)
                 yield replace(row, suspicion="old-game" if is_bound else "enemy"), attempt
 

@@ -76,6 +76,8 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
 def _problem(parts: Sequence[Case]) -> str:
     """Describes a case, which has a part for each level of a copied file."""
     row = parts[0].row
+    if row.verdict == "disputed":
+        return f"{row.reason}. Write accepted for the first figure, or confirmed for the second"
     if len(parts) == 1:
         return ": ".join(filter(None, (row.level or row.file, row.reason)))
     edited = [each.row.level for each in parts if each.row.verdict == "edited"]

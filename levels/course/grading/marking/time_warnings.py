@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from levels.course.grading.marking.lateness import CLOCK, GRADESCOPE, LOCAL_TIMES, MOODLE, Lateness
 from levels.course.grading.marking.results import Result
-from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.platforms.publishing import first_few
 
 _DRIFT: Final = timedelta(minutes=10)
 """How far a student's clock may be ahead without a warning."""
@@ -82,4 +82,4 @@ def time_warnings(results: Sequence[Result]) -> Iterator[str]:
     graded = [each for each in results if each.status == "graded"]
     for applies, text in _WARNINGS.items():
         if students := [each.student for each in graded if any(applies(each, time) for time in each.times)]:
-            yield text.format(_first_few(students))
+            yield text.format(first_few(students))

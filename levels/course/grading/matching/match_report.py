@@ -9,7 +9,7 @@ from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
 from levels.course.grading.marking.results import Result
 from levels.course.grading.matching.matches import Comparison, Match
-from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.platforms.publishing import first_few
 from levels.course.identity import same_id
 from levels.format.io.sanitize import clean
 from levels.phrases import count, join_names
@@ -32,12 +32,12 @@ def match_summary(homework: Homework, found: Comparison, results: Iterable[Resul
     if matches:
         yield "Matching work (a match with a classmate is not evidence of cheating, and changes no mark):"
     for each in matches[:_IN_TERMINAL]:
-        yield f"  {each.level}: {_first_few([labels.get(id, id) for id in each.students])}: {_shared(each)}"
+        yield f"  {each.level}: {first_few([labels.get(id, id) for id in each.students])}: {_shared(each)}"
     if len(matches) > _IN_TERMINAL:
         yield f"  and {len(matches) - _IN_TERMINAL} more, which --html and --json list"
     for level, students in found.short.items():
         short = {id for each in found.matches if each.is_short and each.level == level for id in each.students}
-        same = _first_few([labels.get(id, id) for id in students if id in short])
+        same = first_few([labels.get(id, id) for id in students if id in short])
         yield (
             f"{level}: not checked for copying, as a protocol this short is often written the same way: "
             f"{count(len(students), 'student')}"

@@ -42,7 +42,7 @@ def refuse_private_files(folder: Path, own: Collection[str]) -> None:
     """Raise `LevelErrors` if the folder has anything but the autograder's `own` files and a README."""
     names = sorted(file.name for file in folder.glob("*") if file.name not in own)
     if others := [name for name in names if not name.lower().startswith(_HARMLESS)]:
-        message = f"Classroom 50 would publish all of this folder: move {_first_few(others)} out of it"
+        message = f"Classroom 50 would publish all of this folder: move {first_few(others)} out of it"
         raise file_error(str(folder), message)
 
 
@@ -53,7 +53,7 @@ def publishing_warnings(roster: Roster | None) -> Iterator[str]:
     usernames = {student.id: name for name, student in github_accounts(roster).items()}
     if missing := [student.id for student in roster.students if student.id not in usernames]:
         yield (
-            f"No GitHub username for {_first_few(missing)}, so they could submit anybody's attempts."
+            f"No GitHub username for {first_few(missing)}, so they could submit anybody's attempts."
             " Fill in a “github” column in the roster."
         )
     if any(id.lower() != name for id, name in usernames.items()):
@@ -63,5 +63,5 @@ def publishing_warnings(roster: Roster | None) -> Iterator[str]:
         )
 
 
-def _first_few(names: Sequence[str]) -> str:
+def first_few(names: Sequence[str]) -> str:
     return clean(", ".join(names[:8])) + (f" and {len(names) - 8} more" if len(names) > 8 else "")

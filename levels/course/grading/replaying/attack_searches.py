@@ -23,17 +23,18 @@ class FixSearches(PageSearches):
         tries, task = super()._tries_in(moves), BlankPage(self._page)
         now = task.initial()
         with suppress(DecisionError):
-            for at, move in enumerate(moves[: tries[-1].at + 1] if tries else ()):
+            for at, move in enumerate(moves if tries else ()):
                 now = task.with_text(now, move["text"]) if move["move"] == "write" else now
                 self._attacks[at] = now.attack.best
+        self._has_attack = bool(now.attack.best)
         self._file_stars = {each.at: each.stars for each in tries}
         most = int(has_fix(self._level))
         return [replace(each, stars=min(each.stars, most)) for each in tries if each.at in self._attacks]
 
     def explains_stars(self) -> bool:
-        """No judge has a say in the stars for the attack."""
-        unconfirmed = [each for each in self._tries if each.stars > self._stars(each.at)]
-        return bool(unconfirmed and self._attacks[unconfirmed[0].at]) and super().explains_stars()
+        """No judge has a say in the attack, or in its stars."""
+        is_disputed = any(each.stars > self._stars(each.at) for each in self._tries)
+        return self._has_attack and is_disputed and super().explains_stars()
 
     def _recorded_stars(self, tries: Sequence[SavedTry]) -> int:
         return (

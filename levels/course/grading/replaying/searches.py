@@ -159,7 +159,7 @@ class PageSearches(Searches):
         super().__init__(level, needs, guard)
         recent = _recent or RecentResults()
         self._page = page = page_of(level)
-        self._tries = self._tries_in(moves)
+        self._starter, self._tries = tidied(page.file.page.starter), self._tries_in(moves)
         self._texts = {each.at: each.text for each in self._tries}
         self._search: Callable[[str], Ruling] = cache(partial(recent, _final_ruling, page, store=store))
         self._saved = cache(partial(saved_ruling, page))
@@ -189,9 +189,8 @@ class PageSearches(Searches):
 
     def claim(self, stars: int) -> Claim | None:
         """What the file records, if a judge can have given it. The replay has earned these `stars`."""
-        page, starter = self._page, tidied(self._page.file.page.starter)
-        own = [each for each in self._tries if each.text != starter]
-        if (recorded := self._recorded_stars(own)) > stars:
+        page, own = self._page, [each for each in self._tries if each.text != self._starter]
+        if (recorded := self._recorded_stars(self._tries)) > stars:
             return Claim(recorded, len(page.weathers) - 1)
         saved = max((saved_weathers(page, each) for each in own), default=0)
         if (most := max(map(self._unrecorded_weathers, own), default=0)) > max(saved, self._passed):
@@ -199,11 +198,9 @@ class PageSearches(Searches):
         return Claim(0, saved - 1) if saved > self._passed and not stars else None
 
     def explains_stars(self) -> bool:
-        """Whether another judge can account for every difference between the file's stars and the replay's."""
-        starter = tidied(self._page.file.page.starter)
-        return all(each.text != starter or self._stars(each.at) for each in self._tries if each.stars) and any(
-            each.stars for each in self._tries
-        )
+        """Whether another judge can account for the file's stars. None has ever let the starter win."""
+        first = next((each for each in self._tries if each.stars), None)
+        return first is not None and (first.text != self._starter or self._stars(first.at) > 0)
 
     def _recorded_stars(self, tries: Sequence[SavedTry]) -> int:
         return max((each.stars for each in tries), default=0)
@@ -247,7 +244,9 @@ class PageSearches(Searches):
             if self._stars(claim.at) < claim.stars:
                 self.pending = self.pending or next(iter(self._interrupted.values()), "")
             covered, is_accurate = number, is_accurate and self._stars(claim.at) == claim.stars
-        return self._tries[covered:] if is_accurate else self._tries
+        # The student's computer may have left a try undecided.
+        open_tries = [each for each in self._tries[:covered] if each.is_undecided]
+        return [*open_tries, *self._tries[covered:]] if is_accurate else self._tries
 
     def _find_best(self, tries: Sequence[SavedTry]) -> None:
         for each in sorted(tries, key=lambda each: (self._most_weathers(each), each.at), reverse=True):
@@ -271,7 +270,9 @@ class PageSearches(Searches):
     def _most_weathers(self, each: SavedTry) -> int:
         """How many weathers a try earns at best."""
         failure = self._mistake(each.text) or self._saved(each)
-        return failure.earned if failure else len(self._page.weathers)
+        if failure is None:
+            return len(self._page.weathers)
+        return failure.passed if failure.undecided else failure.earned
 
     def _may_improve(self, each: SavedTry) -> bool:
         """Whether searching a try can raise the mark."""

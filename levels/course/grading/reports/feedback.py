@@ -10,7 +10,7 @@ from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
 from levels.course.grading.marking.results import Result
 from levels.course.grading.ownership.submissions import NOT_EXPORTED
-from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.grader import UNCHECKED
 from levels.course.grading.replaying.last_try import LastTry
 from levels.course.grading.reports.feedback_folder import update_folder
@@ -59,7 +59,7 @@ def write_feedback(
     notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
     if kept:
         notes.append(
-            f"Feedback kept, because you edited it or this run has no submission: {_first_few(list(kept))}"
+            f"Feedback kept, because you edited it or this run has no submission: {first_few(list(kept))}"
         )
     archive, claims = Path(folder, "moodle-feedback.zip"), Counter(worksheet.values())
     rows = {id: row for id, row in worksheet.items() if claims[row] == 1 and participant_number(row)}
@@ -125,6 +125,8 @@ def _lines(homework: Homework, result: Result) -> Iterator[str]:
             points = out_of(row.points, homework.max_points_of(row.level))
             yield f"{homework.title_of(row.level)}: {points} ({_explanation(row)})"
             yield from (f"    {night}" for night in row.nights if row.points)
+        elif row.verdict == "disputed":
+            yield f"The lecturer has reviewed the {row.reason}."
         elif row.decision:
             yield f"Part of your submission was {_DECISIONS[row.decision]}."
         elif row.reason == NOT_EXPORTED:

@@ -5,7 +5,7 @@ from html import escape
 from typing import Final, NamedTuple
 
 from levels.course.grading.graded import Graded
-from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.reports.misconceptions import Mistake, NightMistakes, most_common
 from levels.course.grading.reports.pictures import PICTURE_STYLE, Picture, picture_html
 from levels.format.io.sanitize import clean
@@ -88,12 +88,12 @@ def mistakes_summary(nights: Sequence[NightMistakes], report: str) -> Iterator[s
 def analysis_errors_note(files: Sequence[Graded]) -> str:
     """Names the submissions that the report may describe only in part; "" if there are none."""
     attempts = ((graded.file, each.analysis_error) for graded in files for each in graded.attempts)
-    names = _first_few(sorted({f"{file} ({error})" for file, error in attempts if error}))
+    names = first_few(sorted({f"{file} ({error})" for file, error in attempts if error}))
     return names and f"The report may be incomplete: its analysis failed on {names}. No mark is affected"
 
 
 def _undecided(night: NightMistakes) -> str:
-    students = _first_few(night.undecided)
+    students = first_few(night.undecided)
     if night.level.is_page:
         return f"Some protocols by {students} are only tested. They do not win, as this homework needs a proof."
     return f"The search gave up on some orders by {students}. That does not count as a win."

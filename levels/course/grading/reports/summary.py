@@ -11,7 +11,7 @@ from levels.course.grading.marking.marks import Mark, Marks
 from levels.course.grading.marking.results import Result
 from levels.course.grading.platforms.downloads import parse_path
 from levels.course.grading.platforms.ledger import Enrollment, Ledger
-from levels.course.grading.platforms.publishing import _first_few
+from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.platforms.uploads import EmailUpload, WorksheetUpload
 from levels.course.identity import values
 from levels.course.numbers import points_text
@@ -57,7 +57,7 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
         (UNKNOWN, "No late penalty, because the attempt has no time"),
     ):
         if students := [each.student for each in unpenalized if each.late.source == source]:
-            yield f"{text}: {_first_few(students)}"
+            yield f"{text}: {first_few(students)}"
     if pending := [each.student or each.label for each in results if each.is_pending]:
         yield f"{count(len(pending), 'mark')} not graded yet: {join_names(pending)}. The “pending” rows say why"
     if undated := [each for each in results if each.has_unreadable_time and each.status != "overridden"]:
@@ -83,7 +83,7 @@ def group_warning(rows: Sequence[Mark], roster: Roster) -> str:
         return ""
     return (
         f"Credited only to the player, but the submitter may be a group: "
-        f"{_first_few(list(credited.values()))}. "
+        f"{first_few(list(credited.values()))}. "
         "Add the students' names to the roster, and a “group” column if there are groups"
     )
 
@@ -158,7 +158,7 @@ def outdated_worksheet_warning(enrollment: Enrollment, marks: Marks) -> str:
     statuses = enrollment.statuses(marks.accounts())
     if students := [id for id in marks.totals() if NO_SUBMISSION.match(statuses.get(id, ""))]:
         return (
-            f"The worksheet shows no submission from {_first_few(students)}: download it again. "
+            f"The worksheet shows no submission from {first_few(students)}: download it again. "
             "An old one has no late days, and Moodle may skip its marks"
         )
     return ""

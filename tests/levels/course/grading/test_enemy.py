@@ -100,13 +100,13 @@ def test_without_deno_an_autograder_says_that_the_mark_is_not_final(grade, no_de
     assert scores[0][-1].startswith("pending: not graded yet, because the enemy runs in Deno")
 
 
-@pytest.mark.parametrize("pack_format", [4, 5])
-def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, pack_format):
+@pytest.mark.parametrize("id", ["first-page", "three-all"])
+def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, id):
     (tmp_path / "week").mkdir()
-    manifest = f'format = {pack_format}\nid = "week"\ntitle = "Week"\norder = ["first-page"]'
+    manifest = f'format = 4\nid = "week"\ntitle = "Week"\norder = ["{id}"]'
     (tmp_path / "week/pack.toml").write_text(manifest, "utf-8")
     write_autograder("classroom50", str(tmp_path / "out"), homework_of(str(tmp_path / "week")), None, None)
-    assert ("deno" in (tmp_path / "out/requirements.txt").read_text("utf-8")) == (pack_format == 5)
+    assert ("deno" in (tmp_path / "out/requirements.txt").read_text("utf-8")) == (id == "first-page")
 
 
 def test_without_deno_a_grader_in_this_process_raises(no_deno):

@@ -108,10 +108,10 @@ def test_a_student_who_wins_the_night_got_past_the_mistake():
 @pytest.mark.parametrize(
     "name",
     [
-        "failed_tries.kind_of_mistake",
-        "failed_tries.Tries.watch",
-        "edit_history.EditHistory.watch",
-        "edit_history.EditHistory.signatures",
+        "replaying.failed_tries.kind_of_mistake",
+        "replaying.failed_tries.Tries.watch",
+        "matching.edit_history.EditHistory.watch",
+        "matching.edit_history.EditHistory.signatures",
     ],
 )
 def test_a_bug_in_the_analysis_is_reported_and_costs_no_mark(monkeypatch, name):

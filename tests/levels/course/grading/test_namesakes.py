@@ -53,4 +53,4 @@ def test_a_roster_of_names_asks_for_ids(capsys):
     Path("class.csv").write_text("name\nKim Lee\nKim Lee\n")
     upload(47, play(shipped("the-order"), "", "left"))
     run(["grade", "in", "--roster", "class.csv"])
-    assert "counts once. If these are two students, add an “id” column" in capsys.readouterr().err
+    assert "is also called Kim Lee: add an “id” column" in capsys.readouterr().err

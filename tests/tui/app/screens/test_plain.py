@@ -37,6 +37,7 @@ def moves(home: Path) -> list[dict[str, Any]]:
     return list(read_transcript(file).moves)
 
 
+@pytest.mark.usefixtures("retired_levels_start")
 async def test_the_last_word_is_won_through_a_pipe_as_on_the_screen(tmp_path: Path) -> None:
     async with player(tmp_path / "screen", start="last-word") as city:
         await city.press("x enter")

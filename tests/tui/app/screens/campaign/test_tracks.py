@@ -115,7 +115,7 @@ def test_scores_are_unchecked_until_the_search_is_made(tmp_path):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("levels.typed.rulings._searched", {})
         best = best_scores(PACK.level("road"), home.plays(), home.verdicts, SearchLimits(stop=lambda: True))
-    assert best == Best({"letters": 3, "hours": 2}, "unchecked")
+    assert best == Best({"letters": 3, "hours": 2}, "unchecked", "unchecked")
 
 
 @pytest.mark.soak

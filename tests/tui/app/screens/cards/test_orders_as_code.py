@@ -125,6 +125,7 @@ async def test_an_attack_is_known_after_other_orders_have_run(tmp_path):
         assert you.match.run.now.news == "refuted"
 
 
+@pytest.mark.usefixtures("retired_levels_start")
 def test_plain_mode_prints_a_known_attack(monkeypatch, capsys):
     monkeypatch.setattr("sys.stdin", StringIO("run\nlive\nbug\nwait 1s\nquit\nquit\n"))
     run(["play", "paymaster", "--plain"])
@@ -132,6 +133,7 @@ def test_plain_mode_prints_a_known_attack(monkeypatch, capsys):
     assert live.index("Sent: PAY") < live.index("but another has broken these orders.")
 
 
+@pytest.mark.usefixtures("retired_levels_start")
 def test_plain_mode_saves_and_runs_live(monkeypatch, capsys):
     monkeypatch.setattr("sys.stdin", StringIO("save\nlive\nwait 1s\nbug\nquit\ncode\nquit\n"))
     run(["play", "paymaster", "--plain"])

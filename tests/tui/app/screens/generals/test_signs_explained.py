@@ -66,6 +66,7 @@ async def test_explanation_fits_in_the_drawer(id: str, size: tuple[int, int], tm
         assert newcomer.board.laid == newcomer.board.arranged(newcomer.board.size)
 
 
+@pytest.mark.usefixtures("retired_levels_start")
 def test_plain_mode_explains_each_symbol_once(tmp_path: Path) -> None:
     first = typed(tmp_path, "one-last-letter", lines="x\nc\n")
     assert first.count("dawn: when the armies must act\n") == 1
@@ -74,6 +75,7 @@ def test_plain_mode_explains_each_symbol_once(tmp_path: Path) -> None:
     assert "dawn: when" not in again
 
 
+@pytest.mark.usefixtures("retired_levels_start")
 def test_dawn_is_not_explained_as_a_deadline_where_it_starts_the_run(tmp_path: Path) -> None:
     shown = typed(tmp_path, "long-lunch", lines="")
     assert "At dawn, Nero" in shown

@@ -167,6 +167,7 @@ async def test_vote_count_is_limited(tmp_path: Path) -> None:
         assert lecturer.screen.show.counts == (7, None)
 
 
+@pytest.mark.usefixtures("retired_levels_start")
 def test_plain_mode(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

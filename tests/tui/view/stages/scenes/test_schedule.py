@@ -314,10 +314,10 @@ def test_a_chart_hides_events_only_if_they_do_not_fit():
     assert "2 later steps" in picture(scene, 80, exactly - 1, scene.start())
 
 
-def test_each_fault_has_its_own_key_and_the_old_keys_still_work():
+def test_each_fault_has_its_own_key():
     letters = played("the-bridge").letters
-    assert [letter_for(key, letters).words for key in "zkxo"] == ["delay it", "crash here"] * 2
-    assert [letter_for(key, played("dominoes").letters).words for key in "kx"] == ["crash"] * 2
+    assert [letter_for(key, letters).words for key in "zk"] == ["delay it", "crash here"]
+    assert letter_for("k", played("dominoes").letters).words == "crash"
     assert [letter.key for letter in played("written-in-pencil").letters] == ["x"]
 
 
