@@ -13,7 +13,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play test quick check browser soak attack lint bench mutants snapshots pictures docs clean ready
+.PHONY: play test check browser soak lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -24,32 +24,26 @@ play: STAMP = play
 play: ready
 	@$(BIN)/strategikon $(ARGS)
 
-# Run this before every commit. tests/quick.txt lists its tests.
+# Run this before every commit. It has the tests without a marker.
 test: STAMP = test
 test: ready
-	$(BIN)/python -m pytest --suite=quick -n $(JOBS) $(ARGS)
+	$(BIN)/python -m pytest -m "not slow and not soak" -n $(JOBS) $(ARGS)
 
-quick: test
-
-# The linters, and the tests that `make test` leaves out.
+# The linters, and the slow tests.
 check: lint
-	$(BIN)/python -m pytest --suite=rest -n $(JOBS) $(ARGS)
+	$(BIN)/python -m pytest -m "slow and not soak" -n $(JOBS) $(ARGS)
 
 # Builds the page and plays it in the Chromium on PATH.
 browser: STAMP = browser
 browser: ready
 	$(BIN)/python -m pytest tests/browser $(ARGS)
 
-# Tests too slow for every change. CI runs them weekly. SCALE=10 gives the random tests ten times as many examples.
+# Tests too slow for every change. They take hours, and CI runs them weekly.
+# LEVEL=id selects those of one level. SCALE=10 gives the random tests ten times as many examples.
 soak: STAMP = test
 soak: ready
-	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" -n $(JOBS) \
-	  --timeout $$((600 * $(or $(SCALE),1))) $(ARGS)
-
-# The exhaustive tests of one level (LEVEL=id), for when it or its search changes. All levels take hours.
-attack: STAMP = test
-attack: ready
-	$(BIN)/python -m pytest --attack=$(or $(LEVEL),all) -m attack -n $(JOBS) --timeout 7200 $(ARGS)
+	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" $(if $(LEVEL),--level=$(LEVEL)) -n $(JOBS) \
+	  --timeout $$((7200 * $(or $(SCALE),1))) $(ARGS)
 
 ENEMY := engine/simulator/js
 DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno

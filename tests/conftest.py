@@ -2,7 +2,7 @@
 
 import gc
 import os
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from contextlib import nullcontext
 from functools import cache, partial
 from itertools import takewhile
@@ -16,8 +16,7 @@ from hypothesis.internal.conjecture import providers
 from engine.simulator.workers import cores
 from tests import shared_replies
 from tests.shared_verdicts import shared_verdict
-from tests.soak import apply_sample, attacked_level, scaled
-from tests.suites import SUITES, suite_of
+from tests.soak import is_about, scaled
 
 # The same examples in every run, and none failed because the machine was busy.
 settings.register_profile("steady", derandomize=True, deadline=None, max_examples=scaled(100))
@@ -34,42 +33,20 @@ for name in ("COLUMNS", "LINES"):
 gc.set_threshold(500_000, 20, 50)
 
 
-@pytest.hookimpl(wrapper=True)
-def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
-    """Sample a test's cases before any are selected, so that the sample does not depend on the command line."""
-    cases = yield
-    if isinstance(cases, list):
-        apply_sample(cases)
-    return cases
-
-
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--attack", metavar="LEVEL", help="run only the exhaustive tests of a level, or of `all`")
-    parser.addoption("--suite", choices=SUITES, help="run only the tests in quick.txt, or only the rest")
-
-
-def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Skip the other suite's files without importing them, since imports are slow."""
-    wanted = config.getoption("suite")
-    if wanted and collection_path.match("test_*.py") and suite_of(collection_path) != wanted:
-        return True
-    return None
+    parser.addoption("--level", metavar="ID", help="run only the tests of one level")
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """The cases marked `attack` take hours in all, so no other selection includes them."""
-    wanted = config.getoption("attack")
-    if wanted == "all":
-        items[:] = [item for item in items if attacked_level(item)]
-    else:
-        items[:] = [item for item in items if attacked_level(item) == wanted]
+    if level := config.getoption("level"):
+        items[:] = [item for item in items if is_about(level, item)]
 
 
 def pytest_terminal_summary(terminalreporter: Any, exitstatus: int, config: pytest.Config) -> None:
-    wanted = config.getoption("attack")
+    wanted = config.getoption("level")
     if wanted and exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
-        terminalreporter.write_line(f"No exhaustive test is about “{wanted}”. Check the level's id.")
+        terminalreporter.write_line(f"No test is about “{wanted}”. Check the level's id.")
 
 
 def pytest_collection_finish() -> None:

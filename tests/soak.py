@@ -1,4 +1,4 @@
-"""Helpers that leave the expensive cases of a test to `make soak` or `make attack`."""
+"""Helpers that leave the expensive cases of a test to `make soak`."""
 
 import os
 from collections.abc import Callable, Iterable
@@ -36,45 +36,18 @@ def soak_except(values: Iterable[Any], *kept: Any) -> list[Any]:
 
 
 def exhaustive(level: str | Callable[..., str], *values: Any) -> Any:
-    """One case that only `make attack` runs. `level` is an id, or a function of the case's parameters."""
-    return pytest.param(*values, marks=pytest.mark.attack(level=level))
+    """One case of `make soak` that takes minutes. `level` is an id, or a function of the case's parameters."""
+    return pytest.param(*values, marks=[pytest.mark.soak, pytest.mark.exhaustive(level=level)])
 
 
-def attacked_level(case: pytest.Item) -> str | None:
-    """The level of a case of `make attack`; None for any other case."""
-    mark = case.get_closest_marker("attack")
-    if mark is None:
-        return None
-    level = mark.kwargs["level"]
-    return level(**case.callspec.params) if callable(level) else level
+def is_about(level: str, case: pytest.Item) -> bool:
+    """Whether a case is marked with this level, or has its id as a parameter."""
+    params = case.callspec.params if hasattr(case, "callspec") else {}
+    if mark := case.get_closest_marker("exhaustive"):
+        own = mark.kwargs["level"]
+        return level == (own(**params) if callable(own) else own)
+    return any(isinstance(each, str) and each == level for each in params.values())
 
-
-def apply_sample(cases: list[pytest.Item]) -> None:
-    """Apply `@pytest.mark.sample(every=N)` to the cases of one test. Slow cases do not count."""
-    quick = [case for case in cases if not (case.get_closest_marker("soak") or attacked_level(case))]
-    for index, case in enumerate(quick):
-        if (mark := case.get_closest_marker("sample")) and index % mark.kwargs["every"]:
-            case.add_marker(pytest.mark.soak)
-
-
-SAMPLE_LEVELS = (
-    "one-last-letter",
-    "chain-of-worlds",
-    "three-worlds",
-    "retreat-to-be-safe",
-    "rule-forge",
-    "count-the-notes",
-    "three-all",
-    "who-lied",
-    "keep-them-guessing",
-    "dominoes",
-    "broken-wax",
-    "four-computers",
-    "reliable",
-    "the-crier",
-    "change-of-view",
-)
-"""Quick levels from every chapter, for tests that play the whole campaign only in `make soak`."""
 
 SLOW_LEVELS = (
     *("chronicle", "five-scribes", "head-count", "nine-towns", "ticket-office", "the-audit", "one-gate"),
@@ -88,6 +61,6 @@ def but_slow_levels(ids: Iterable[str]) -> list[str]:
 
 
 def without_slow_levels(cases: Iterable[Any]) -> list[Any]:
-    """Leave `SLOW_LEVELS` to `make attack`."""
+    """Make the cases of `SLOW_LEVELS` exhaustive."""
     ids = ((case, getattr(case, "values", [case])[0]) for case in cases)
     return [exhaustive(id, id) if id in SLOW_LEVELS else case for case, id in ids]

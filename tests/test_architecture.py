@@ -13,6 +13,8 @@ import pytest
 from levels.format.campaign import shipped
 from tests.sources import nodes_of
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[1]
 LAYERS = ("engine", "levels", "tui")
 

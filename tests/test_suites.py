@@ -1,47 +1,36 @@
-"""`make test` touches every part of the game, and CI runs every test that it leaves out."""
+"""Markers divide the tests between the suites, and CI runs all but the weekly one on every change."""
 
 import re
 import subprocess
 import sys
+from pathlib import Path
 
-from tests.suites import QUICK, SUITES, TESTS, suite_of
+import pytest
 
-ROOT = TESTS.parent
-FILES = [file for file in TESTS.rglob("test_*.py") if file.parent.name != "browser"]
-
-
-def test_the_quick_list_names_tests_that_exist():
-    assert [path for path in QUICK if not path.exists()] == []
+ROOT = Path(__file__).parents[1]
 
 
-def test_every_folder_has_a_quick_test():
-    with_quick_tests = {file.parent for file in FILES if suite_of(file) == "quick"}
-    assert {file.parent for file in FILES} - with_quick_tests == set()
+def collected(*options):
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-v", *options]
+    listing = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout
+    return set(re.findall(r"(?m)^tests/.+", listing))
 
 
-def test_the_main_path_is_won_and_compared_with_its_snapshots_in_the_quick_suite():
-    assert {suite_of(TESTS / f"tui/{each}/test_main_path.py") for each in ("screens", "snapshots")} == {"quick"}
+@pytest.mark.slow
+def test_every_test_is_in_exactly_one_suite():
+    markers = re.findall(r'pytest -m "([^"]+)" ', (ROOT / "Makefile").read_text(encoding="utf-8"))
+    files = "tests/released/test_scripts.py", "tests/test_architecture.py", "tests/test_class_depth.py"
+    suites = [collected("-m", each, *files) for each in markers]
+    assert (len(suites), all(suites)) == (3, True)
+    assert sorted(test for each in suites for test in each) == sorted(collected("-m", "", *files))
 
 
-def test_the_two_suites_divide_the_tests_between_them():
-    folder = TESTS / "engine/model/cluster"
-
-    def collected(suite):
-        command = [sys.executable, "-m", "pytest", "--collect-only", f"--suite={suite}", folder]
-        listing = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
-        return {ROOT / name for name in re.findall(r"^tests/\S+\.py", listing, re.MULTILINE)}
-
-    quick, rest = map(collected, SUITES)
-    assert not quick & rest
-    assert quick | rest == set(folder.glob("test_*.py"))
+@pytest.mark.slow
+def test_a_level_selects_its_own_tests():
+    found = collected("-m", "soak", "--level=two-traitors", "tests/released/test_scripts.py")
+    assert [each.rpartition("[")[2] for each in found] == ["two-traitors]"]
 
 
-def test_ci_runs_both_suites_the_linters_and_the_browser_tests():
-    assert re.findall(r"^make (\w+)$", (ROOT / ".ci/run").read_text(encoding="utf-8"), re.MULTILINE) == [
-        "test",
-        "check",
-        "browser",
-    ]
-    makefile = (ROOT / "Makefile").read_text(encoding="utf-8")
-    assert re.search(r"^test: ready\n\t.* --suite=quick ", makefile, re.MULTILINE)
-    assert re.search(r"^check: lint\n\t.* --suite=rest ", makefile, re.MULTILINE)
+def test_ci_runs_both_suites_and_the_browser_tests():
+    targets = re.findall(r"(?m)^make (\w+)$", (ROOT / ".ci/run").read_text(encoding="utf-8"))
+    assert targets == ["test", "check", "browser"]

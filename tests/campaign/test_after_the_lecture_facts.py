@@ -79,7 +79,6 @@ def two_are_chosen(struck: int, vote_is_answer: bool) -> bool:
     return False
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("vote_is_answer", [True, False])
 def test_paxos_as_written_needs_every_line_but_the_fourth(vote_is_answer: bool) -> None:
     """This holds whether or not a vote also counts as an answer."""

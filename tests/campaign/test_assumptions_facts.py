@@ -126,7 +126,6 @@ def test_exactly_one_road_wins_each_stage_of_the_long_road(stage: int, road: str
     assert maps == [{road}]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("generals", [4, 5, 6])
 def test_signed_messages_on_a_ring_take_m_plus_d_rounds(generals: int) -> None:
     ring = [(general, (general + 1) % generals) for general in range(generals)]

@@ -62,7 +62,6 @@ def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
     assert verdict([replace(setup, cards=VARUS.setups[0].cards)], VARUS.solution).holds
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

@@ -11,6 +11,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 PATH = FOLDER / "08-the-messenger-service" / "chat-by-post.toml"
 SADDLE, CHARGE, BRIDGE, REPLY, PIANO, HAT, BUCKET, PIGEON = nights_of(load(PATH))
 GUARD = Block("guard", "MAIL")

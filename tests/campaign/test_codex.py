@@ -16,6 +16,8 @@ from tui.plain.codex import read_codex
 from tui.plain.console import Console
 from tui.view.pages.campaign.cards import main_path
 
+pytestmark = pytest.mark.slow
+
 ENTRIES = {entry.id: entry for entry in entries()}
 
 LEVELS = set(shipped().ids)

@@ -12,6 +12,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 BED, TRUST, WAX, THREE, JUNK = nights_of(load(FOLDER / "05-seals" / "count-the-seals.toml"))
 ORDER = Block("lieutenant", "ORDER")
 

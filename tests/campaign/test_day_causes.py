@@ -333,7 +333,6 @@ def failures(level, stage, most=None):
             yield faults, Day(task.protocol, task.day(faults)), cause.text
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize("most", [SAMPLE, soak(None)])
 @pytest.mark.parametrize(("level", "stage"), STAGES)
 def test_a_cause_is_true_of_its_day(level, stage, most):

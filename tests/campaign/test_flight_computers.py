@@ -17,6 +17,8 @@ from levels.format.orders.stages import nights_of
 from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.view.stages.scenes.orders.run import Run
 
+pytestmark = pytest.mark.slow
+
 ALTIMETERS, WIRE, UPDATE = nights_of(shipped().level("flight-computers"))
 CREW = ("Ada", "Bea", "Cy")
 
@@ -71,7 +73,6 @@ def test_the_gremlin_can_be_in_any_altimeter_or_computer():
     assert {setup.enemy.traitors for setup in WIRE.setups} == {(name,) for name in WIRE.setups[0].cast}
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

@@ -220,7 +220,6 @@ def wins(session: LevelSession, hasty: bool, seed: int | None = None) -> bool:
 every_stage = pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
 
 
-@pytest.mark.sample(every=24)
 @every_stage
 def test_following_the_last_hint_wins_without_a_mistake(stage):
     for hasty in (False, True):

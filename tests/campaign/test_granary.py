@@ -65,7 +65,6 @@ def test_other_correct_orders_win_too(night, changes):
     assert night.verdict(written(night, changes)).holds
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "goal", "cause"),
     [
@@ -110,7 +109,6 @@ TAGS = {
 REFUSALS = {"above": gt, "equal to": eq, "not": ne}
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("tag", "refusal"), list(product(TAGS, REFUSALS)))
 def test_the_last_night_is_won_just_if_every_stale_write_and_no_other_is_refused(tag, refusal):
     writes = (
@@ -148,7 +146,6 @@ def attacked(night, letters):
     return trace
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "letters", "cause"),
     [
@@ -163,7 +160,6 @@ def test_each_attack_takes_a_few_keys(night, letters, cause):
     assert cause in explain(night, trace).cause
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("night", "letters", "comment"),
     [

@@ -19,7 +19,6 @@ FILE = files("levels") / "campaign/08-the-messenger-service/group-chat.toml"
 HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

@@ -18,6 +18,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 CHAPTER = FOLDER / "08-the-messenger-service"
 FIRST_HALF = CHAPTER / "one-man-one-vote.toml"
 NIGHTS = _, QUORUM, INK, NAMES, CAESAR = nights_of(load(FIRST_HALF))

@@ -12,6 +12,8 @@ from levels.format.load import load
 from levels.format.orders.stages import nights_of
 from levels.tasks.orders import StandingOrders
 
+pytestmark = pytest.mark.slow
+
 FORGERY, REPLAY, DATES, ARCHIVE, CURE = nights_of(load(FOLDER / "05-seals" / "last-spring.toml"))
 (COPY,), (ORDER, DAWN) = DATES.open, CURE.open
 SEAL, DATE, KEEP = DATES.solution[COPY]

@@ -27,6 +27,8 @@ from tui.view.certification import certify
 from tui.view.debugger.results import narrator_of
 from tui.view.pages.campaign.cards import main_ids, main_path
 
+pytestmark = pytest.mark.slow
+
 WIDTH = 74
 """What a frame leaves of 80 columns."""
 LINES = 12

@@ -100,7 +100,6 @@ def earns_the_lesson(night, orders):
     return kinds == ["ORDER", "NOTE"] * 2 and letters(shown)[3:] == [("NOTE", True)]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("count", [15, exhaustive("march-at-dawn", 1000)])
 @pytest.mark.parametrize("night", [night for night in NIGHTS if not night.attack_wins], ids=title)
 def test_random_orders_get_a_true_diagnosis_or_earn_the_lesson(night, count):

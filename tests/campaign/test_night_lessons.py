@@ -101,7 +101,6 @@ def test_each_design_gets_its_lesson(level, number, changes, phrase):
     assert lesson is None if phrase is GENERAL else phrase in lesson
 
 
-@pytest.mark.sample(every=12)
 @pytest.mark.parametrize(
     ("level", "number", "changes"),
     [soak(*each[:3]) if each[0] == "scribes" and each[1] > 4 else each[:3] for each in WINNERS if each[2]],

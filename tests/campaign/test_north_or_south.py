@@ -14,6 +14,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 FIRST, SECOND = (FOLDER / "09-after-the-lecture" / f"{id}.toml" for id in ("ink-and-pencil", "north-or-south"))
 QUORUM, TIE, ASKING = nights_of(load(FIRST))
 LEFTOVER, RANKS, SLOW_POST, OLDER, PROMISES = nights_of(load(SECOND))

@@ -18,7 +18,6 @@ FILE = files("levels") / "campaign/07-eight-fallacies/open-sesame.toml"
 PASSWORD, COPYIST, NAP, BACK_GATE, EXPERT = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [
@@ -71,7 +70,6 @@ def test_the_named_answer_survives_three_copies_in_any_order():
     assert verdict([stronger], BACK_GATE.solution).holds
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("night", [NAP, BACK_GATE], ids=lambda night: night.title)
 def test_a_sealed_blank_word_does_not_open_a_gate_that_has_asked_nothing(night):
     setup = copyist(night)

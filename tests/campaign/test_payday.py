@@ -17,6 +17,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 LEVEL = load(FOLDER / "08-the-messenger-service" / "payday.toml")
 HEAD, PAPER, STRIKE, FRIEND, AUDIT, DRAFT, BANK, POST = nights_of(LEVEL)
 PAY, WAKING = Block("server", "PAY"), Block("server", "restart")

@@ -70,7 +70,6 @@ def test_the_auditor_is_fooled_only_by_a_faint_on_each_side_of_the_coin():
     assert wins == {(coin, coin + 1), (coin + 1, coin)}
 
 
-@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("cards", list(permutations(("tear", "write", "pay", "commit"))), ids=" ".join)
 def test_a_draft_may_also_be_torn_up_before_the_next_one(cards):
     lines = tuple(Line(each, int(each in ("write", "pay"))) for each in ("listed", *cards, "done"))

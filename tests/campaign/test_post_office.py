@@ -12,6 +12,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.stages import at_stage
 from tests.tui.app.screens.player import player
 
+pytestmark = pytest.mark.slow
+
 BANK, CIRCUS, SECOND_POET, LEECHES = nights_of(shipped().level("post-office"))
 
 

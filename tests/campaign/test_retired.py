@@ -11,6 +11,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.generals.replay import ReplayScreen
 from tui.view.pages.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
 
+pytestmark = pytest.mark.slow
+
 PACK = shipped()
 
 

@@ -13,6 +13,8 @@ from levels.game.level_session import LevelSession
 from levels.stage.playable import PlayableStage
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 FILE = FOLDER / "03-notes-and-votes" / "seventh-general.toml"
 LEVEL = load(FILE)
 

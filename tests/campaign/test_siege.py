@@ -20,6 +20,8 @@ from levels.game import moves
 from tests.levels.stages import at_stage
 from tests.soak import times_scale
 
+pytestmark = pytest.mark.slow
+
 TRAITOR, FAINT, EVERYTHING = nights_of(shipped().level("the-siege"))
 CAST = ("Caesar", "Geta", "Numa", "Otho")
 ORDERS = ("ATTACK", "RETREAT")

@@ -7,6 +7,8 @@ from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 PASSWORD, REPLAY, BACK_GATE, NAP, _ = NIGHTS = nights_of(shipped().level("swordfish"))
 
 

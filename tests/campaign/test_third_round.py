@@ -15,6 +15,8 @@ from levels.tasks.support.stories import story_links
 from tests.levels.stages import win
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 FILE = FOLDER / "03-notes-and-votes" / "third-round.toml"
 LEVEL = load(FILE)
 LOYAL = range(2, 7)

@@ -17,6 +17,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.soak import exhaustive, soak
 
+pytestmark = pytest.mark.slow
+
 NIGHTS = nights_of(shipped().level("three-scribes"))
 QUORUM, ASKING, RANKS, PROMISES, PAXOS, DUEL = NIGHTS
 
@@ -38,7 +40,6 @@ def story(night, trace):
     return [each.partition(" / ")[2] for each in outcome_table(night, trace).sentences()]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "wrong", "cause"),
     [

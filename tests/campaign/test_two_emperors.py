@@ -15,6 +15,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 LEVEL = load(FOLDER / "04-the-silent-general" / "two-emperors.toml")
 LUNCH, NO_GUESSING, WORLDS, CONTRACT, SENATE, SMALL_PRINT, BUTLER = nights_of(LEVEL)
 NERO, CLAUDIUS = Block("heir", "start"), Block("emperor", "start")

@@ -67,7 +67,6 @@ def test_a_retreat_does_what_silence_does_so_the_traitors_need_not_write_it(kind
         assert all(each.payload.values[-1] == "retreat" for each in result.commands)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

@@ -70,7 +70,6 @@ def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:
         assert seen(session) == end, player.log
 
 
-@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
 def test_every_undo_undoes_something(stage):
     for seed in seeds_for(stage):

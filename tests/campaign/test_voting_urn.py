@@ -17,6 +17,8 @@ from levels.format.orders.stages import nights_of
 from levels.tasks.orders import CLAIM, StandingOrders
 from tests.campaign.test_urn import changed, letters_to
 
+pytestmark = pytest.mark.slow
+
 SOURCE = shipped().source("the-voting-urn").read_text("utf-8")
 FOUR, TERTIUS, CAESAR, WORLDS = nights_of(shipped().level("the-voting-urn"))
 LETTERS = ("ATTACK", "RETREAT", "silence")

@@ -39,7 +39,6 @@ def on_news(night, lines):
     return night.solution | {Block("captain", "NEWS"): block}
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("night", "news"),
     [
@@ -63,7 +62,6 @@ def test_the_card_for_the_majority_does_not_promise_to_wait():
     assert "never waits" in found.assumption
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("night", "design", "cause"),
     [

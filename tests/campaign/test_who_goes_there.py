@@ -17,6 +17,8 @@ from tui.view.board.cards.messages import Telling, messages_of
 from tui.view.board.cards.world import columns_in
 from tui.view.stages.scenes.orders.run import Run
 
+pytestmark = pytest.mark.slow
+
 NIGHTS = nights_of(load(FOLDER / "07-eight-fallacies" / "who-goes-there.toml"))
 _, SAME_DAY, SECRET, QUESTION, BACK_GATE, NAMES, NAP, EXPERT = NIGHTS
 

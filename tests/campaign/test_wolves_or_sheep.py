@@ -10,6 +10,8 @@ from levels.format.campaign import FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 
+pytestmark = pytest.mark.slow
+
 PATH = FOLDER / "04-the-silent-general" / "wolves-or-sheep.toml"
 RULE, ARCHER, HALF, ARROWS, WINTER, COMMITTEE = nights_of(load(PATH))
 

@@ -21,6 +21,8 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 ID = "your-own-lies"
 LEVEL = shipped().level(ID)
 SLIDE_28 = ["A-AARRR", "AA-ARRR", "AAA-RRR", "RAAA-RR", "RAAAR-R", "RAAARR-"]

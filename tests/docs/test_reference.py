@@ -13,6 +13,8 @@ from tools.reference import BLOCK, BLOCKS, files, interface, regenerated
 from tui.app.input.keymap import Scope
 from tui.cli.parser import commands
 
+pytestmark = pytest.mark.slow
+
 MARKERS = [found[2].split() for page in REFERENCE for found in BLOCK.finditer(text(page))]
 
 

@@ -27,7 +27,7 @@ from tui.cli.commands.replay import replay_files
 from tui.cli.commands.selftest import selftest
 from tui.cli.commands.solve import solve_files
 
-pytestmark = pytest.mark.usefixtures("few_random_plays")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("few_random_plays")]
 
 
 def said(command: Callable[..., int], *given: Any, **options: Any) -> tuple[int, str, str]:
@@ -423,7 +423,6 @@ def test_fix_preserves_every_byte_that_it_does_not_correct(here: Path) -> None:
     assert file.read_text(encoding="utf-8") == text
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("goal", "mended"),
     [

@@ -44,7 +44,6 @@ def solved(generals: int, fellow: int, habit: str, player: str, traitors: str = 
     return solution.verdict, solution.par
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("habit", ["loyal", "silent", "flip", "split"])
 @pytest.mark.parametrize(("generals", "fellow"), [(4, 0), (4, 3), (5, 0), (5, 4)])
 def test_a_choice_of_seats_solves_to_the_best_single_seat(generals: int, fellow: int, habit: str) -> None:

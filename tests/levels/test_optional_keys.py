@@ -17,6 +17,8 @@ from tui.view.ending import ending
 from tui.view.game_board import board_of
 from tui.view.review import review_of
 
+pytestmark = pytest.mark.slow
+
 
 def data_of(id):
     # Only an earlier version of the level about PBFT is a day, which can have a repair.

@@ -16,6 +16,8 @@ from tests.soak import soak, soak_except
 from tui.cli.commands.list_protocols import list_protocols
 from tui.cli.commands.simulate import simulate, simulate_files
 
+pytestmark = pytest.mark.slow
+
 ALL = tuple(PROTOCOLS)
 
 
@@ -81,7 +83,6 @@ def names(case: Any) -> str:
     return case.name if isinstance(case, Parameter) else str(case)
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(("id", "parameter", "value", "bound"), sampled_bounds(), ids=names)
 def test_an_out_of_range_value_is_refused_with_its_bound(
     tmp_path: Path, id: str, parameter: Parameter, value: Any, bound: str
@@ -146,7 +147,6 @@ def cast_of(id: str, folder: Path, habit: str) -> str:
     return "\n".join(["", *lines, ""])
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("habit", soak_except(HABITS, "loyal", "seeded"))
 @pytest.mark.parametrize("id", ALL)
 def test_every_protocol_runs_deterministically_with_every_habit(tmp_path: Path, id: str, habit: str) -> None:

@@ -15,6 +15,8 @@ from levels.stage.playable import PlayableStage
 from tests.levels import samples
 from tui.cli.commands.simulate import simulate, simulate_files
 
+pytestmark = pytest.mark.slow
+
 ARMY = '[scenario]\nprotocol = "oral-messages"\ngenerals = 4\ndepth = 1\norder = "attack"\n'
 BROADCAST = '[scenario]\nprotocol = "reliable-broadcast"\ngenerals = 4\norder = "attack"\ntraitors = [0]\n'
 PAXOS = '[scenario]\nprotocol = "paxos"\ninputs = ["attack", "retreat"]\ncrashes = 1\nrestarts = 1\n'

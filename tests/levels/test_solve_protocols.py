@@ -125,7 +125,6 @@ SAFE = {
 """The examples whose first property cannot be broken."""
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("id", list(PROTOCOLS))
 def test_the_verdict_on_the_first_property_of_every_example(tmp_path: Path, id: str) -> None:
     scenario = (FOLDER / f"{id}.toml").read_text(encoding="utf-8")

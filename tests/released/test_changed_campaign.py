@@ -33,7 +33,7 @@ from tests.soak import soak, soak_except
 from tui.cli.entry import run
 from tui.view.game_board import board_of as board_of_game
 
-pytestmark = pytest.mark.usefixtures("quick_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quick_course")]
 
 GAMES = DATA["d6e8fee8"] / "games"
 IDS = sorted(file.stem.removesuffix("-0001") for file in GAMES.iterdir())
@@ -147,7 +147,6 @@ def graded(homework, given, digest):
     return attempt.verdict, attempt.stars if attempt.counts else 0
 
 
-@pytest.mark.sample(every=2)
 def test_old_variants_are_graded_as_before(pack):
     homework = homework_of(pack)
     given = ByKey(homework, KEY)

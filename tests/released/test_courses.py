@@ -141,7 +141,6 @@ def test_a_reference_of_picks_keeps_the_rules_of_the_release_that_wrote_it(pytho
     assert run(["check", "picks.toml"]) == 0
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("source", ["week", "week.pack", "old.pack"])
 def test_an_assignment_has_the_rules_of_its_pack(source):
     Path("week/steps.toml").write_text(TIMERS.format(id="steps", tries=2) + STEPS, encoding="utf-8")

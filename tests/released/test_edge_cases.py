@@ -18,6 +18,8 @@ from tests.released.data import DATA
 from tests.released.test_stored_data import marks, run
 from tests.soak import soak_except
 
+pytestmark = pytest.mark.slow
+
 COURSE = ["--roster", "students.csv", "--key-file", "course.key"]
 
 

@@ -14,6 +14,8 @@ from tui.app.input.keymap import KeyBindings, Scope, scope_commands
 from tui.app.input.own_keys import validate_bindings
 from tui.app.input.screen_keys import on_screen
 
+pytestmark = pytest.mark.slow
+
 SCREENS = defaultdict(dict)
 """Release -> screen -> its commands."""
 REFUSED = defaultdict(set)

@@ -16,6 +16,8 @@ from levels.format.io.toml_text import toml_text
 from levels.format.upgrade.archived_levels import FOLDER, RELEASED_FILE, played_version
 from levels.format.wording import wording_of
 
+pytestmark = pytest.mark.slow
+
 FORMS = Path(__file__).with_name("level-forms.tsv")
 RELEASED = [tuple(line.split("\t")) for line in FORMS.read_text(encoding="utf-8").splitlines()]
 

@@ -24,6 +24,8 @@ from levels.game.fooled import open_sent
 from levels.typed import puzzle
 from levels.typed.protocol_code import puzzle_text
 
+pytestmark = pytest.mark.slow
+
 LEVEL = shipped().level("first-page")
 STARTER = page_of(LEVEL).file.page.starter
 

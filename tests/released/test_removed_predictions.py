@@ -29,6 +29,8 @@ from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak_except
 
+pytestmark = pytest.mark.slow
+
 RECORDED = DATA["7db26e8c"] / "predictions"
 GAMES = {game.header.level: game for game in read_transcripts(RECORDED / "campaign.jsonl")}
 ADA = {game.header.level: game for game in read_transcripts(RECORDED / "ada.jsonl")}
@@ -82,7 +84,6 @@ def test_a_game_replays_and_resumes_with_the_same_stars(id, tmp_path):
     assert (progress.stars(id), progress.small_star(id)) == (end["stars"], end.get("predicted", False))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("reworded", [False, True])
 def test_a_submission_gets_the_same_marks(reworded, tmp_path, monkeypatch):
     if reworded:

@@ -13,7 +13,7 @@ from tests.released.data import DATA
 from tests.soak import exhaustive, soak
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 QUICK = ("march-at-dawn", "the-order")
 SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "autopilot", "flight-computers", "three-scribes")

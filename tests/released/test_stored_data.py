@@ -118,7 +118,6 @@ def test_a_saved_win_keeps_its_stars(file):
     assert (found.reason, found.won, found.stars) == ("", True, transcript.moves[-1]["stars"])
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("file", "expected"), WAR_ROOM)
 def test_a_war_room_game_replays_to_the_same_position(file, expected):
     found = replay_war_room(read_transcript(file))

@@ -10,6 +10,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.confirm import Confirm
 from tui.app.screens.hall.present import PresentScreen
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("unpainted")

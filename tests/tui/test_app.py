@@ -28,7 +28,7 @@ from tui.capture.screenshots import MemoryHome
 Make = Callable[..., StrategikonApp]
 SMALL, LARGE = (80, 24), (120, 36)
 
-pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted", "ordered_keys")]
 
 
 def status(app: StrategikonApp) -> str:

@@ -19,7 +19,7 @@ from tui.app.screens.dialogs import Find
 from tui.app.screens.war_room.screen import WarRoomScreen
 from tui.app.screens.window import ClosesOnce, Dialog
 
-pytestmark = pytest.mark.usefixtures("unpainted")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted")]
 
 
 async def burst(somebody: Player, text: str) -> None:
@@ -34,7 +34,6 @@ def standing(somebody: Player) -> tuple[Any, ...]:
     return [type(screen) for screen in somebody.app.screen_stack], somebody.shown()
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("level", "text"),
     [

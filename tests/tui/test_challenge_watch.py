@@ -70,7 +70,6 @@ def finished(app):
     return text_of(app.playback.slides[app.playback.index])
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "name",
     [

@@ -14,6 +14,8 @@ import pytest
 from tests.soak import soak
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 
 
@@ -69,7 +71,6 @@ def test_bad_usage_is_one_line_and_exit_2(arguments: list[str], tmp_path: Path) 
     assert "Traceback" not in done.stderr
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     "arguments",
     [

@@ -17,6 +17,8 @@ from tui.app.screens.pages.dialogs import Victory
 from tui.view.game_board import board_of
 from tui.view.pages.campaign.cards import main_path
 
+pytestmark = pytest.mark.slow
+
 SYNONYMS = {
     "capture the letter": {"letter: capture", "letter: capture all", "remove", "attack-lose", "drop"},
     "delay the letter": {"letter: delay", "delay", "attack-hold", "hold"},

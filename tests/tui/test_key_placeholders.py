@@ -25,6 +25,8 @@ from tui.plain.words import without_pointing
 from tui.view.game_board import board_of
 from tui.view.pages.hall.pages import paragraphs
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 HARD_CODED = re.compile(
     r"(?<![\w'’{-])(?:"

@@ -52,7 +52,6 @@ class Work:
         return late / early
 
 
-@pytest.mark.sample(every=8)
 @pytest.mark.parametrize(
     "name",
     [

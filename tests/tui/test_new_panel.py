@@ -14,6 +14,8 @@ from tests.tui.app.screens.player import player
 from tui.plain import Ended, PlainGame
 from tui.view.stages.panels import optional
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:

@@ -31,6 +31,8 @@ from tui.view.draw.glyphs import UNICODE, Glyphs
 from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 RELEASED = ("three-worlds", "own-medicine", "the-forgery", "borrowed-seals", "ask-them-twice")
 NICKNAMED = (*RELEASED, "third-round", "seventh-general")
 ROMAN_CARDS = ("the-voting-urn", "chain-of-seals", "count-the-seals", "last-spring")

@@ -22,10 +22,9 @@ from tui.capture.screenshots import MemoryHome
 Make = Callable[..., StrategikonApp]
 FULL = "This game is not being saved: the disk is full."
 
-pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted", "ordered_keys")]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("theme", ["dusk", 5, None, "", "\x1b"])
 async def test_unknown_theme_falls_back_to_the_default(small_app: Make, theme: Any) -> None:
     app = small_app(home=MemoryHome(theme=theme))
@@ -111,7 +110,6 @@ async def test_stale_game_does_not_hide_the_others(
         assert isinstance(app.screen, BriefingScreen)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("given", "id"),
     [({"start": "lies"}, "lies"), ({"level": PACK.level("lies")}, "lies"), ({"start": "lesson"}, "last-word")],

@@ -22,6 +22,8 @@ pytest.importorskip("termios", reason="Windows has no pseudo terminals, and anot
 from tests.soak import soak
 from tui.app.input.driver import Output, TerminalParser
 
+pytestmark = pytest.mark.slow
+
 READY = "quit"
 """In the last line of the campaign screen."""
 

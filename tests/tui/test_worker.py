@@ -14,7 +14,7 @@ from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.small_pack import PACK
 from tui.app.screens import worker
 
-pytestmark = pytest.mark.usefixtures("unpainted")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted")]
 
 
 @pytest.fixture
@@ -39,7 +39,6 @@ async def test_a_burst_of_keys_reaches_the_dialog_that_a_move_opens(tmp_path: Pa
         assert traitor.screen.focused.value == "42"
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("last", "drafts"), [("", {0: "retreat", 2: "retreat"}), ("escape", {})])
 async def test_keys_queue_behind_a_slow_move_and_escape_drops_them(
     tmp_path: Path, may_play: Event, last: str, drafts: dict[int, str]

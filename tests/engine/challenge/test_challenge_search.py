@@ -52,7 +52,6 @@ def test_textbook_protocols_pass_exactly_the_possible_challenges(name):
     assert verdict.holds == (not CHALLENGES[name].impossible)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", NAMES)
 def test_random_tables_agree_with_the_independent_count(name):
     random = Random(name)

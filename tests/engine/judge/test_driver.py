@@ -22,6 +22,8 @@ from tests.levels.typed.test_protocols import assert_is_real
 from tests.levels.typed.test_saved_tries import result_of
 from tests.soak import soak
 
+pytestmark = pytest.mark.slow
+
 OPENS = f"{RINGS}host, on RING():\n    open()\n"
 FEVER = f'[[weather]]\ntitle = "Fever"\n{STORM}\ncrashes = 1\nvictims = ["Bruno"]'
 PAGE = doorbell(never="Bruno.close", rest=FEVER)

@@ -20,6 +20,8 @@ from tests.levels.typed.treaty import PAGE
 from tests.soak import soak
 from tui.view.debugger.report import as_object, paragraphs
 
+pytestmark = pytest.mark.slow
+
 OPENS_EACH_TIME = f"{RINGS}host, on RING():\n    open()\n"
 FEVER = f'{STORM}\ncrashes = "any"\nvictims = ["Bruno"]'
 

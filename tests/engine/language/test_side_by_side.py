@@ -15,6 +15,8 @@ from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from tests.soak import soak
 
+pytestmark = pytest.mark.slow
+
 TEXT = shipped().source("the-siege").read_text("utf-8")
 FIRST, _, LAST = nights_of(shipped().level("the-siege"))
 CHECK = "if name != seals[0]: stop()"

@@ -24,6 +24,8 @@ from levels.format.scenario import Scenario
 from levels.format.scenario_file import read_scenario
 from tests.soak import scaled
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[3]
 VARIANTS: tuple[dict[str, Any], ...] = (
     {"protocol": "raft", "terms": 4, "commands": 2, "heartbeats": 2},
@@ -68,18 +70,15 @@ def does_nothing(model: Model, process: int, state: Any, key: Any) -> bool:
 
 @pytest.mark.parametrize("scenario", SCENARIOS, ids=lambda scenario: scenario.protocol)
 class TestEveryProtocol:
-    @pytest.mark.sample(every=3)
     def test_every_offered_timeout_has_an_effect(self, scenario: Scenario) -> None:
         model = build(scenario)
         assert not [offer for offer in offered_timeouts(model) if does_nothing(model, *offer)]
 
-    @pytest.mark.sample(every=6)
     def test_only_timers_that_would_do_nothing_are_cancelled(self, scenario: Scenario) -> None:
         model = by_rules(build(scenario), 3)
         for offer in offered_timeouts(model):
             assert model.machine.needs_timer(*offer) is not does_nothing(model, *offer)
 
-    @pytest.mark.sample(every=2)
     def test_a_schedule_is_the_same_as_under_version_3(self, scenario: Scenario) -> None:
         model, dice = build(scenario), random.Random(0)
         calm = day(model)

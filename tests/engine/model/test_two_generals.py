@@ -171,7 +171,6 @@ class TestFlooding:
 
 
 class TestActOnAcknowledgement:
-    @pytest.mark.sample(every=4)
     @pytest.mark.parametrize(("k", "r"), [(1, 1), (1, 3), (2, 1), (3, 3), (4, 2)])
     @pytest.mark.parametrize("p", CHANCES)
     def test_the_closed_form_for_receipts(self, k: int, r: int, p: Fraction) -> None:

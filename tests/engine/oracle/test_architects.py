@@ -23,6 +23,8 @@ from engine.protocols import machine
 from tests.engine.oracle.drawings import QUARTER, THOUSANDTH, om, replays, sm, staffs, verdicts, walked, won
 from tests.soak import soak
 
+pytestmark = pytest.mark.slow
+
 # Chapter 1: two armies.
 
 
@@ -164,7 +166,6 @@ def ends(model: Rounds) -> list[Configuration]:
     return [run.now for run in runs]
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("share", "formula", "blocks"),
     [(10, "nakamoto", 5), (30, "nakamoto", 24), (10, "exact", 6), (30, "exact", 32)],
@@ -255,7 +256,6 @@ class TestCapacityForSignedMessages:
         run = play(model, {"traitor": Script.of(lines)})
         assert find_property(model, "agreement").judge(model, run.now).holds is not broken
 
-    @pytest.mark.sample(every=2)
     @pytest.mark.parametrize("default", ORDERS)
     @pytest.mark.parametrize(("n", "m", "traitors"), [(4, 1, 1), (3, 1, 1), soak(3, 2, 2)])
     def test_the_theorem_agrees_with_the_search(self, n: int, m: int, traitors: int, default: str) -> None:

@@ -16,7 +16,6 @@ from tests.soak import soak
 SMALL = [(n, m) for n in (3, 4, 5, 6, 7) for m in (0, 1, 2, 3) if (n, m) != (7, 3)]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("n", "m"), [(n, m) if n + m < 9 else soak(n, m) for n, m in (*SMALL, (7, 3))])
 def test_maxsat_agrees(n: int, m: int) -> None:
     for n_, m_, t, order, loyal, condition in settings_of(n, m):

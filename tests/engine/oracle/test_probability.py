@@ -31,7 +31,6 @@ def rumour(machine: PushGossip, captures: int | None, crashes: int = 0) -> Quest
     return Question(Run(model), "termination", False, frozenset({"network"}))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "asked",
     [

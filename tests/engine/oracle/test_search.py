@@ -27,6 +27,8 @@ from engine.protocols import machine
 from tests.engine.oracle.armies import army, two_faced
 from tests.soak import scaled
 
+pytestmark = pytest.mark.slow
+
 
 def model_of(id: str, inputs: tuple[Any, ...] = (), under: Faults | None = None, /, **with_: Any) -> Model:
     built = machine(id, **with_)
@@ -76,7 +78,6 @@ class TestLeastCost:
         tables = fewest_lies(model, Run(model).now, about, traitors)
         assert (found.verdict, found.cost) == (tables.verdict, tables.lies)
 
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize("fifo", [False, True])
     @pytest.mark.parametrize("about", ["mutual-exclusion", "progress"])
     def test_step_counts_match_the_plain_search(self, fifo: bool, about: str) -> None:
@@ -173,7 +174,6 @@ SERVICES: list[tuple[str, dict[str, Any], Faults | None, Any, dict[str, Any]]] =
 ]
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(("id", "with_", "under", "measure", "known"), SERVICES)
 def test_verdicts_for_middleware_services(
     id: str, with_: dict[str, Any], under: Faults | None, measure: Any, known: dict[str, Any]

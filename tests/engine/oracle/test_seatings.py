@@ -123,7 +123,6 @@ def agrees(question: Question, found: Answer, size: int) -> None:
         replayed(question, found, size)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("n", "depth", "takes", "order"),
     [

@@ -86,7 +86,6 @@ SETTINGS = [
 ]
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(("id", "more", "kind"), SETTINGS)
 def test_a_seeded_run_has_well_formed_texts(id: str, more: int, kind: str) -> None:
     protocol = PROTOCOLS[id]

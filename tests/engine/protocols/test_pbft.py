@@ -29,6 +29,8 @@ from tests.engine.schedules import Survey, happened, survey
 from tests.engine.tables import bounds, differing, required, taken
 from tests.soak import scaled, soak
 
+pytestmark = pytest.mark.slow
+
 
 class Liar(Agent):
     """Replaces messages using a table of (receiver, honest text) -> text, or None for silence.
@@ -147,7 +149,6 @@ class TestAnEquivocatingPrimary:
         assert held(run, "view")[1:] == ["1", "1", "1"]
         assert verdict(run, "termination").holds
 
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize("told", list(product(("r1", "r2", None), repeat=3)))
     def test_every_equivocation_about_number_1(self, told: tuple[str | None, ...]) -> None:
         """All 27 cases, by a formula: a request is committed by those who got it, if at least two did.

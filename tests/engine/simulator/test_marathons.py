@@ -15,6 +15,8 @@ from tests.levels.typed.samples import page_for
 from tests.soak import soak, soak_except
 from tui.view.debugger.report import report
 
+pytestmark = pytest.mark.slow
+
 WRAPS = (Path(__file__).with_name("protocols") / "one-gate-wrong-byte-wraps.txt").read_text("utf-8")
 
 

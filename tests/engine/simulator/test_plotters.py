@@ -13,6 +13,8 @@ from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 SEALED, CRIER = page_for("sealed-orders"), page_for("town-crier")
 LISTS, NESTED, VOTES = SEALED.solutions
 BRACHA = CRIER.solutions[0]
@@ -44,7 +46,6 @@ MISTAKES = {
 }
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", MISTAKES)
 def test_a_traitorous_sender_finds_a_subtle_mistake(name):
     page, text = MISTAKES[name]

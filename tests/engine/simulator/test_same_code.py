@@ -23,6 +23,8 @@ from tests.engine.simulator.observer import observed
 from tests.levels.typed.treaty import PAGE
 from tests.soak import soak, times_scale
 
+pytestmark = pytest.mark.slow
+
 KINDS = ("start", "timer", "timer")
 TOP = f"on PING(value):\n    x = value\n{HELPERS}"
 
@@ -74,7 +76,6 @@ def compare(texts):
     return len(machines)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("part", range(4))
 def test_habits_and_mistakes(part):
     codes = [*HABITS, *WITH_HELPERS, *STATEMENTS, *OTHER_CODE, *SHARED][part::4]

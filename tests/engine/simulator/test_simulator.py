@@ -29,6 +29,8 @@ from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak, soak_except, times_scale
 
+pytestmark = pytest.mark.slow
+
 MISTAKES = (
     "first-page-wrong-no-memory",
     "treaty-wrong-signs-then-writes",

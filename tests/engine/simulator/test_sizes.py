@@ -22,6 +22,8 @@ from tests.levels.typed.samples import page_for
 from tests.soak import soak, soak_except
 from tui.view.debugger.report import report
 
+pytestmark = pytest.mark.slow
+
 PAGE = doorbell()
 
 

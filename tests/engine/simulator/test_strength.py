@@ -25,6 +25,8 @@ from tests.quick_wins import quick_wins
 from tests.soak import exhaustive, soak, soak_except, times_scale
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 SAMPLES = {each.stem: each for each in sorted(Path(__file__).with_name("protocols").glob("*.txt"))}
 """Model-written protocols that are hard to judge."""
 

@@ -16,6 +16,8 @@ from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 
 def attacked(page, text, attack):
     """Call `attack` with an attacker and the second weather. Returns its result, and the steps taken."""

@@ -13,7 +13,7 @@ from engine.simulator import deno_host
 from engine.simulator.host import WORKER_BYTES, workers_for
 from engine.simulator.workers import EnemyUnavailableError, Workers, cores, reusing_replies
 
-pytestmark = pytest.mark.usefixtures("scripts")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("scripts")]
 FOREVER = {"milliseconds": 10**9}
 
 

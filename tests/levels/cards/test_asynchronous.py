@@ -26,6 +26,8 @@ from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.view.orders_file.report import Report
 from tui.view.stages.scenes.orders.run import Run
 
+pytestmark = pytest.mark.slow
+
 RELAY_FILE = Path(__file__).with_name("relay.toml")
 RELAY = load(RELAY_FILE)
 NIGHTS = {
@@ -69,7 +71,6 @@ def level_of(night, **_):
     return night.rpartition("-")[0]
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize("count", [12, exhaustive(level_of, 400)])
 @pytest.mark.parametrize("night", NIGHTS)
 def test_verdicts_agree_with_a_plain_search(night, count):
@@ -78,7 +79,6 @@ def test_verdicts_agree_with_a_plain_search(night, count):
     assert len(outcomes) > 1
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("count", [8, exhaustive(level_of, 100)])
 @pytest.mark.parametrize("night", soak_except(["relay-2", "relay-3", "relay-4", "paymaster-7"], "relay-4"))
 @pytest.mark.parametrize("reduction", list(REDUCTIONS)[1:])

@@ -32,7 +32,6 @@ def attacks(name):
     return night, [each for each in found if each]
 
 
-@pytest.mark.sample(every=6)
 @each_night
 def test_the_facts_and_the_marked_lines_are_true_of_random_failures(name):
     night, failing = attacks(name)

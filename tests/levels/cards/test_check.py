@@ -239,7 +239,6 @@ def test_verdicts_with_letters_to_oneself_agree_with_the_second_method():
     assert len(set(found)) > 1
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("change", "night", "line"),
     [

@@ -27,6 +27,8 @@ from tests.released.versions import released_level
 from tests.soak import soak, soak_except
 from tui.view.orders_file.report import Report
 
+pytestmark = pytest.mark.slow
+
 
 def night_with(faults, more=""):
     """The first night of `paymaster`, under another fault model."""
@@ -66,7 +68,6 @@ def test_a_traitor_with_one_letter_for_each_receiver_is_said_to_lie():
     assert rule == "Radar, GPS or Laser may tell each receiver one lie."
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("faults", "rule"),
     [
@@ -356,7 +357,6 @@ def test_the_attacker_has_the_whole_enemys_powers_and_finds_the_released_ones_fi
         assert menu(NIGHTS[name], now, at)[: len(released)] == released
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("faults", ['late = "any", order = "any"', "asynchronous = true"])
 def test_the_attacker_chooses_where_a_held_letter_lands(faults):
     night = night_with(faults)

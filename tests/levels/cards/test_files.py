@@ -19,10 +19,11 @@ from tests.soak import exhaustive, soak, times_scale
 from tui.cli.entry import run
 from tui.view.certification import certify
 
+pytestmark = pytest.mark.slow
+
 CLERK = Block("server", "PAY")
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
@@ -68,7 +69,6 @@ def test_a_card_that_exists_but_was_not_dealt_is_called_that():
     assert "forget" in error.source_line
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
@@ -94,7 +94,6 @@ def test_a_fault_model_that_does_not_fit_is_refused(old, new, message):
         nights_in(source("paymaster", old, new))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("faults", "rule"),
     [
@@ -156,7 +155,6 @@ def test_solutions_hold_wrong_designs_fail_and_there_are_no_shortcuts(level):
     assert (certificate.findings, certificate.stars) == ((), 3)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("old", "new", "path", "message"),
     [

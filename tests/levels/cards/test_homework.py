@@ -15,7 +15,7 @@ from tests.levels.lecture.hall.test_show import WITH_NIGHTS
 from tests.soak import soak_except
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("quick_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quick_course")]
 
 CLASS = ["--roster", "class.csv", "--key-file", "key"]
 

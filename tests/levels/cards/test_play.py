@@ -31,6 +31,8 @@ from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
 from tui.view.stages.scenes.orders.run import Run
 
+pytestmark = pytest.mark.slow
+
 CLERK = Block("server", "PAY")
 EVERY_NIGHT = [night for level in TEXTS for night in nights(level)]
 each_night = pytest.mark.parametrize("night", EVERY_NIGHT, ids=lambda night: night.title)
@@ -56,7 +58,6 @@ def assert_the_player_can_make(attack):
         trace = trick.applied_to(trace)
 
 
-@pytest.mark.sample(every=21)
 @pytest.mark.parametrize("count", [5, soak(times_scale(20))])
 @each_night
 @pytest.mark.usefixtures("shared_answers")
@@ -147,7 +148,6 @@ def test_a_level_with_broken_code_is_refused_or_can_be_played_without_a_crash():
                 board_of(session).scene.draw(RenderContext(80, 16))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("level", "feedback"),
     [("paymaster", "Undecided, which is not a win: "), ("old-paymaster", "No verdict: the search gave up ")],
@@ -178,7 +178,6 @@ def test_a_win_shows_the_price_of_its_protocol(at, goal):
     assert Line("write") in shown.world.orders[CLERK]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("old", "new", "same"),
     [

@@ -145,7 +145,6 @@ def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):
     assert reduced == tricks()
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("at", [0, 3])
 def test_each_saves_more_than_half_of_the_states(at, monkeypatch):
     night = SCRIBES[at]

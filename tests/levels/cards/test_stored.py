@@ -37,6 +37,8 @@ from tests.levels.lecture.hall.test_show import WITH_NIGHTS
 from tests.soak import soak_except
 from tui.plain import Ended, PlainGame
 
+pytestmark = pytest.mark.slow
+
 SCRIPT = (
     "run;add a2 2;add b1 1;add b2 2;add d1 5;add d3 3;go;add c2 1;delete d3 1;delete d1 1;add d1 8;add d3 7;"
     "go;go;step 3 1"
@@ -124,7 +126,6 @@ def test_resuming_and_submitting_do_not_search_again(saved, searches):
     assert searches() == []
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("content", [b"\xff{", b"[]", b'{"holds":false,"states":1,"grew":"","attack":3}'])
 def test_a_damaged_cache_costs_one_search(saved, searches, content):
     for file in (saved.home / "verdicts").iterdir():

@@ -18,6 +18,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.soak import exhaustive
 
+pytestmark = pytest.mark.slow
+
 NIGHT = nights_of(shipped().level("two-traitors"))[1]
 ARMY = ("Decius", "Felix", "Nero")
 DAWN = Block("lieutenant", "dawn")

@@ -50,7 +50,6 @@ def test_random_failures_have_a_cause_that_speaks_only_of_riders_who_exist(night
             assert f"rider {beyond}" not in f"{told.consequence} {told.cause}".lower()
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize("count", [4, soak(times_scale(15))])
 @each_night
 @pytest.mark.usefixtures("shared_answers")

@@ -18,6 +18,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders, source
 from tests.soak import exhaustive, soak
 
+pytestmark = pytest.mark.slow
+
 BUILT_IN = [id for id in shipped().ids if b"\n[[night]]" in shipped().source(id).read_bytes()]
 CLIENT = """\
 client, on start():
@@ -69,7 +71,6 @@ def indented(text):
     return re.sub(r"(?m)^(\w+, on .*)$", r"\1\n    if True:", inner)
 
 
-@pytest.mark.sample(every=10)
 @pytest.mark.parametrize("id", BUILT_IN)
 def test_saved_orders_are_read_back_as_the_same_cards(id):
     rng = Random(1)
@@ -81,7 +82,6 @@ def test_saved_orders_are_read_back_as_the_same_cards(id):
             assert (program.orders, program.night, program.trusted) == (orders, night, {})
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("id", "nights"),
     [("paymaster", slice(5, 6)), ("urn", slice(3, 4))]

@@ -67,7 +67,6 @@ def compared(setup, orders):
     return found.holds
 
 
-@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("count", [60, exhaustive("paymaster", 600)])
 @pytest.mark.parametrize("at", range(len(PAYMASTER)))
 def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
@@ -95,7 +94,6 @@ def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
     assert results == {True, False}
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("count", [4, exhaustive("urn", 100)])
 @pytest.mark.parametrize("at", range(len(URN)))
 def test_so_do_rounds_with_traitors_and_seals(at, count):
@@ -219,7 +217,6 @@ solution = { "thrower.start" = ["throw"], "thrower.BALL" = ["again"], "catcher.B
 """
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("condition", "holds"), [("ball == 2", True), ("recent == (1, 2, 1)", False)])
 def test_the_enemy_can_order_letters_for_ever_but_cannot_starve_one(condition, holds):
     [night] = nights_in(source_of(JUGGLERS.replace("CONDITION", condition).encode(), "jugglers.toml"))

@@ -24,6 +24,8 @@ from tests.soak import exhaustive, soak, soak_except
 from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.view.stages.scenes.orders.run import Run
 
+pytestmark = pytest.mark.slow
+
 REPLACED = ["the-urn", "flight-computers"]
 """Levels that have left the lists, and that homework may still set."""
 LEVELS = [*(id for id in shipped().ids if shipped().level(id).has_nights), *REPLACED]
@@ -165,7 +167,6 @@ SWITCHES = {
 }
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("count", [2, exhaustive(level_of, 40)])
 @pytest.mark.parametrize(
     ("reduction", "name"),

@@ -18,6 +18,8 @@ from tui.cli.commands.check import check_paths
 from tui.cli.commands.packed_files import read_level_source
 from tui.cli.commands.winners import lines_of
 
+pytestmark = pytest.mark.slow
+
 KNOCK = Path(__file__).with_name("knock.toml")
 
 

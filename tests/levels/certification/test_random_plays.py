@@ -143,7 +143,6 @@ def test_a_par_that_a_random_game_beats_is_detected(monkeypatch: pytest.MonkeyPa
     assert not any("costs" in fault and "line" in fault for fault in found)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("level", ["two-rounds", "retreat-to-be-safe", "three-all"])
 def test_a_solution_that_does_not_win_is_detected(level: str, monkeypatch: pytest.MonkeyPatch) -> None:
     erring(monkeypatch, _honest_line)

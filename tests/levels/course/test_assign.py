@@ -199,7 +199,6 @@ def test_the_alike_option_gives_everyone_the_same_level(desk, capsys):
     assert len({open_pack(record["file"]).level("my-level").play_digest for record in records[3:]}) == 1
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("name", "content", "said"),
     [

@@ -36,7 +36,7 @@ from tests.small_pages import ATTACK_PAGE, LONGER_ATTACK, RIGHT, SHORTEST_ATTACK
 from tests.soak import soak
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 LAMP = tomllib.loads(ATTACK_PAGE)
 BEGUN, SHORT = "[attack]\nlose Anna Bruno LIGHT", f"[attack]\n{SHORTEST_ATTACK}"

@@ -20,6 +20,8 @@ from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 WEEKS = [each.name for each in weeks()]
 
 

@@ -24,7 +24,7 @@ from levels.tasks.cases import Cases, CasesState
 from tests.soak import soak_except
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("quick_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quick_course")]
 
 HEAD = 'id = "week"\ntitle = "Week"\norder = {}\n{}[points]\nsolved = 4\nper_star = 2\n'
 COURSE = ["--roster", "students.csv", "--key-file", "key"]
@@ -79,7 +79,6 @@ def graded(capsys, file="out/ada.assignment", *, export=True, levels="week", cou
     return [row for row in map(json.loads, capsys.readouterr().out.splitlines()) if row["plays"]]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("stages", "points"), [(1, 3.33), (2, 6.67), (3, 10)])
 def test_each_stage_earns_its_share_in_grade_and_in_the_autograder(capsys, stages, points):
     set_homework("three-tents")
@@ -224,7 +223,6 @@ def test_students_get_different_cases_that_are_equally_hard(id):
         assert not any(case.objection(case.answer) for cases in series for case in cases)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("how", ["key", "flag"])
 def test_the_hint_that_gives_the_move_can_be_switched_off(how):
     write_head("seven-tents", more="move_hints = false\n" if how == "key" else "")
@@ -274,7 +272,6 @@ def test_every_file_has_the_format_of_its_folder(format):
 UPGRADED = {"format": 2, "more": "upgraded = true\n"}
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("old", "new", "said"),
     [
@@ -316,7 +313,6 @@ def test_pack_does_not_warn_about_an_exam(capsys):
     assert "warning" not in capsys.readouterr().out
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("due", "uploaded", "decision", "total"),
     [

@@ -11,6 +11,8 @@ from tests.levels.course.test_honest_marks import desk, graded, opened, week  # 
 from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
 
+pytestmark = pytest.mark.slow
+
 
 def pack_of(id):
     return week(id, format=9)

@@ -20,6 +20,8 @@ from levels.store.home import Home
 from tests.levels.course.grading.plays import win
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def desk(tmp_path, monkeypatch):

@@ -17,6 +17,8 @@ from tests.levels.cards.examples import SUPPER
 from tests.soak import soak_except
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 ANSWERS = re.compile(rb"(?m)^(solution|wrong|reference|expect) =|reference\]|expect =|my remark")
 FILES = ("week.pack", "out/ada.assignment", "page.pack", "auto/homework.pack")
 

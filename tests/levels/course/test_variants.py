@@ -20,6 +20,8 @@ from tests.earlier_levels import earlier_level
 from tests.levels.course.samples import SEVEN
 from tests.soak import soak
 
+pytestmark = pytest.mark.slow
+
 KEY = b"0123456789abcdef"
 VARIED = (
     "one-of-three", "twin-worlds", "the-order", "third-round", "seventh-general", "own-medicine",
@@ -57,7 +59,6 @@ def _answers(level: Level) -> list[tuple[str, int | None]]:
 SLOW = ("late-letter", "never-changing", "the-stolen-seal", "three-all", "twin-worlds")
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(
     "id", [soak(id) if id in SLOW or campaign.shipped().level(id).slow else id for id in VARIED]
 )
@@ -70,7 +71,6 @@ def _decisions(stage: Stage) -> tuple[object, ...]:
     return play_out(build(stage.scenario, None, stage.cast), stage_agents(stage, 0)).now.decisions
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", VARIED)
 def test_swapped_generals_make_the_same_decisions(level):
     exchange = Exchange(level)
@@ -84,7 +84,6 @@ def test_swapped_generals_make_the_same_decisions(level):
         assert [_decisions(after)[seats[p]] for p in range(len(done))] == list(done)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("id", VARIED)
 def test_the_texts_name_the_players_new_seat(level):
     for changed in variants(level):

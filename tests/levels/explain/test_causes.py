@@ -18,6 +18,8 @@ from tests.soak import soak
 from tui.view.debugger.report import report
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 COORDINATOR = """\
 city, memory:
     ballots = {}

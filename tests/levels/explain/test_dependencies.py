@@ -18,6 +18,8 @@ from tests.levels.explain.handlers import random_protocol, with_handler
 from tests.levels.explain.runs import Run
 from tests.soak import soak, times_scale
 
+pytestmark = pytest.mark.slow
+
 NAMES = "term", "log", "count", "acks", "votes", "rows", ".number", ".items"
 BATCHES = [0, *map(soak, range(1, times_scale(13)))]
 

@@ -13,6 +13,8 @@ from tests.levels.typed import samples
 from tui.view.debugger.report import report
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("protocols")
 FILES = {each.stem.partition("-wrong-")[0]: each for each in sorted(FOLDER.iterdir())}
 

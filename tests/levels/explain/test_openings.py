@@ -14,6 +14,8 @@ from tui.view.debugger.report import report
 from tui.view.debugger.why.opening import first_link, opening_of
 from tui.view.debugger.why.text import hanging_indent
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("long")
 
 

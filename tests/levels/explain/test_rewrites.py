@@ -9,6 +9,8 @@ from levels.explain.why.dataflow import backward_slice
 from tests.levels.explain.runs import Run
 from tests.soak import scaled
 
+pytestmark = pytest.mark.slow
+
 PROTOCOL = """\
 city, memory:
     tally = {first}

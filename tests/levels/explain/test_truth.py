@@ -75,14 +75,12 @@ def attacked(page, text):
     return Narrator(page, Story(ruling.program, ruling.verdict.attack))
 
 
-@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("name", list(WRONG)[::4])
 def test_the_answers_about_a_stored_attack_on_a_service_are_true(name):
     counts = checked(Narrator(samples.page_for("chronicle"), stored_story(name)))
     assert counts.keys() >= {"letter_read", "line_skipped", "branch", "values"}
 
 
-@pytest.mark.sample(every=10)
 @pytest.mark.parametrize("name", WRONG_SAMPLES[::4])
 def test_the_answers_about_a_random_run_are_true_whether_or_not_it_fails(name):
     seed = WRONG_SAMPLES.index(name)

@@ -15,6 +15,8 @@ from levels.format.level_schema import schema
 from levels.format.load import loads
 from tests.levels import samples
 
+pytestmark = pytest.mark.slow
+
 
 def errors_of(text: str) -> list[str]:
     with pytest.raises(LevelErrors) as caught:
@@ -171,7 +173,6 @@ ONE_FAULT: list[tuple[str, str, str]] = [
 ]  # fmt: skip
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("old", "new", "expected"), ONE_FAULT)
 def test_an_error_is_reported_at_its_location(old: str, new: str, expected: str) -> None:
     found = errors_of(changed(old, new))
@@ -319,7 +320,6 @@ def test_the_schema_for_editors_names_every_key() -> None:
     assert '"break_"' not in text
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("path", "formats"), [("else", [1]), ("then else then", [1, 2]), ("then then", [2])])
 def test_the_schema_has_the_formats_of_each_form(path, formats) -> None:
     form = reduce(getitem, path.split(), schema())

@@ -35,6 +35,8 @@ from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak_except, without_slow_levels
 
+pytestmark = pytest.mark.slow
+
 KEY = b"0123456789abcdef"
 RELEASED_GAMES = DATA["1912e0c9"] / "games"
 OLD_URN = "old-urn"
@@ -172,7 +174,6 @@ def test_rewording_an_exam_keeps_its_identity():
     assert reworded(exam, *WORDING).play_digest == exam.play_digest
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", soak_except(shipped().ids, "two-towers", "the-last-hand", "march-at-dawn"))
 @pytest.mark.usefixtures("shared_answers")
 def test_a_released_game_survives_a_rewording_of_its_campaign_level(id):

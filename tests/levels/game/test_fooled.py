@@ -50,7 +50,6 @@ def test_equal_letters_give_equal_codes_whoever_lied(generals: int) -> None:
     assert len({line for found in told.values() for line, _, _ in found}) == len(told)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("generals", [3, 4])
 def test_a_safe_answer_holds_in_every_consistent_world(generals: int) -> None:
     machine = OralMessages(generals, 1, RETREAT)
@@ -94,7 +93,6 @@ def test_the_sender_sees_the_friends_answer_and_whether_it_was_right(tmp_path: P
     assert "does not know who lied" in " ".join(elsewhere)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", ["three-all", "ask-them-twice", "twenty-five-notes"])
 def test_larger_armies_fit_in_a_short_code(id: str) -> None:
     sent = friend_message(won(id), None)

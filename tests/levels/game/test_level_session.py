@@ -15,7 +15,7 @@ from tests.earlier_levels import earlier_level, number_claim_pack
 from tests.levels.samples import LEVEL
 from tests.levels.stages import at_stage
 from tests.quick_wins import quick_wins
-from tests.soak import SAMPLE_LEVELS, soak_except, without_slow_levels
+from tests.soak import but_slow_levels, soak_except, without_slow_levels
 from tui.view.game_board import board_of
 
 PACK = number_claim_pack()
@@ -33,8 +33,7 @@ def earned(match: LevelSession) -> list[bool]:
     return [star.earned for star in match.stars]
 
 
-@pytest.mark.sample(every=9)
-@pytest.mark.parametrize("id", without_slow_levels(soak_except(PACK.ids, *SAMPLE_LEVELS)))
+@pytest.mark.parametrize("id", without_slow_levels(soak_except(PACK.ids, *but_slow_levels(PACK.ids)[::8])))
 @pytest.mark.usefixtures("shared_answers")
 @quick_wins()
 def test_recorded_moves_replay_to_the_same_result(id: str) -> None:

@@ -85,7 +85,6 @@ def test_other_records_are_refused(record: dict[str, object]) -> None:
         play_record(first(), record)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("id", ["two-rounds", "last-word", "the-order", "war-room"])
 def test_old_positions_stay_valid_and_give_the_same_steps(id: str) -> None:
     random, position, log = Random(1), first(id), []

@@ -134,7 +134,6 @@ def test_the_move_is_saved_and_replayed(home):
     assert open_replay(transcript, level).step.position.viewing.moments[-1].title == "moves on"
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("format", [1, 2])
 def test_homework_refuses_it_even_in_an_edited_file(home, format, capsys):
     select_homework(home, pack := homework(format))

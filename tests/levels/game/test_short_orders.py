@@ -23,7 +23,7 @@ from tests.levels.stages import win
 from tests.soak import soak
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 LEVEL = shipped().level("urn")
 

@@ -43,7 +43,6 @@ def test_a_year_of_days_has_every_kind_of_question_and_every_short_level() -> No
         assert before != after
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("day", [MONDAY + timedelta(n) for n in range(7)])
 def test_each_day_of_a_week_can_be_won(day: date) -> None:
     match = open_match(shipped().level(today_id(day)))

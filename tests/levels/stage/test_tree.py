@@ -23,7 +23,6 @@ def scanned_steps(tree, redo):
     return tuple(TimelineStep(each.number, each.title, each is here, at) for each, at in branches.items())
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("seed", range(20))
 def test_random_moves_agree_with_a_full_scan(seed):
     random, versions = Random(seed), [(Tree.start(None, {}), {})]

@@ -8,6 +8,8 @@ import pytest
 from levels.store.drafts import Draft
 from tests.soak import scaled
 
+pytestmark = pytest.mark.slow
+
 FILES = [
     b"a \n\tb\n\n",
     b"a\r\n\tb  \r\n",

@@ -96,7 +96,6 @@ def kill(child: "subprocess.Popen[str]") -> None:
     child.communicate()
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("moves", [1, 2, 5])
 def test_a_killed_process_loses_no_moves(tmp_path: Path, moves: int) -> None:
     file = tmp_path / "a.jsonl"

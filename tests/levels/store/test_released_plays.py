@@ -32,7 +32,7 @@ from tests.released.data import DATA
 from tui.cli.commands.export import export_levels, judge
 from tui.cli.commands.replay import replay_files
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 RELEASED = DATA["2807cc6"]
 EXPECTED: dict[str, dict[str, Any]] = json.loads((RELEASED / "expected.json").read_text(encoding="utf-8"))

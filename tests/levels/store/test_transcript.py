@@ -53,7 +53,6 @@ def test_every_move_round_trips() -> None:
     assert not transcript.unended
 
 
-@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("cut", range(1, len(written(MOVES)) - len(HEADER.line().encode())))
 def test_truncation_anywhere_keeps_the_complete_lines(cut: int) -> None:
     raw = written(MOVES)[:-cut]

@@ -24,7 +24,6 @@ def diagnosis(computers: int) -> Diagnosis:
     return Diagnosis(loads(stages + dock, "four-computers.toml").stages[-1])
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("computers", [3, 4, 5])
 def test_the_suspects_are_a_lone_stray_and_a_source_that_could_cause_the_split(computers: int) -> None:
     argument, seen = diagnosis(computers), set()

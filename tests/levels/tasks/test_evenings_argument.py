@@ -26,7 +26,6 @@ def wrong_evenings(case: WrongEvening, rule: tuple[str, ...]) -> list[int]:
     return [evening for evening, both in enumerate(actions) if both.count(MARCH) not in allowed[evening]]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("depth", DEPTHS)
 def test_only_the_answer_moves_the_mistake_on_until_it_reaches_the_end(depth: int) -> None:
     argument = Evenings(with_scenario(depth=depth))

@@ -39,7 +39,6 @@ def ruled(case):
         yield {p: (step.votes[p][0] if p in keeps else step.letters[p],) for p in loyal}
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("id", "at", "keys"),
     [

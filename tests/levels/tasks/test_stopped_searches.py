@@ -22,7 +22,6 @@ DAYS = [
 ]
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("stage", DAYS)
 def test_a_stopped_day_search_is_not_cached(stage):
     playing = PlayableStage(stage)

@@ -8,7 +8,7 @@ from tests.tui.view.stages.panels.reading import cells, panel
 from tui.view.board.model import Board
 from tui.view.game_board import board_of
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 NOTHING = "nothing"
 VOID = "stop accepting L1's seal"
@@ -28,7 +28,6 @@ def comes(board: Board) -> str:
     return " ".join(map(str, panel(board, "comes").body.text()))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("answer", "why"),
     [

@@ -14,6 +14,8 @@ from tests.levels.typed.treaty import PAGE
 from tui.view.debugger.notes import mistake_list
 from tui.view.debugger.results import headline
 
+pytestmark = pytest.mark.slow
+
 IMPORTS = """\
 import bisect, copy, heapq, math, collections
 from collections import Counter, defaultdict, deque, namedtuple

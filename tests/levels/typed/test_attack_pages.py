@@ -34,6 +34,8 @@ from tests.quick_wins import quick_wins
 from tests.soak import soak_except
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 
 def page(id):
     return page_of(shipped().level(id))

@@ -26,6 +26,8 @@ from tests.levels.typed.asking import assert_tells
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true, assert_rejects_changes
 
+pytestmark = pytest.mark.slow
+
 PAGE = page_for("senate")
 CODE = """\
 general, memory:

@@ -15,7 +15,7 @@ from tests.docs.pages import blocks, text
 from tests.engine.checker.world.test_fault_models import CALM, HEAD, LOCK, QUEUE, TWO
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 FIXED_RING, CHANG_ROBERTS, MORE_RANKS = blocks("docs/page-levels.md", "toml")
 RING = FIXED_RING + CHANG_ROBERTS + MORE_RANKS

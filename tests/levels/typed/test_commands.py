@@ -21,6 +21,8 @@ from tests.soak import soak
 from tui.app.modes.orders_watcher import OrdersWatcher
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _in_empty_folder(tmp_path, monkeypatch):
@@ -42,7 +44,6 @@ def play(monkeypatch, capsys):
     return typing
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("file", "code", "weather", "scores"),
     [

@@ -25,6 +25,8 @@ from tests.released.test_page_codes import LEVEL, STARTER, with_noise
 from tests.soak import soak, times_scale
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 PAGES = [each.id for each in shipped().levels if each.is_page]
 QUICK = ("first-page", "sealed-orders", "one-gate", "town-crier")
 

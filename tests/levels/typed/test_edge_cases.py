@@ -18,6 +18,8 @@ from tests.soak import soak_except
 from tui.view.debugger.report import as_object, paragraphs
 from tui.view.pages.campaign.tracks import pages_of
 
+pytestmark = pytest.mark.slow
+
 
 def ruled(page, text):
     return rule(page, tidied(text), full_proof=False)

@@ -20,6 +20,8 @@ from tests.levels.typed.samples import page_for
 from tests.levels.typed.service.samples import text_of
 from tests.levels.typed.test_commands import play  # noqa: F401
 
+pytestmark = pytest.mark.slow
+
 UNCHANGED = "your edit adds or removes no message, output or timer."
 LEASE = page_for("expired-lease")
 HARMLESS = {
@@ -64,7 +66,6 @@ def test_the_fix_of_lost_entry_refuses_a_vote():
     )
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("id", ATTACKS)
 def test_each_fix_changes_its_attack_and_a_comment_does_not(id):
     assert against_own_attack(id, page_for(id).solutions[0]).at is not None

@@ -24,6 +24,8 @@ from tui.view.debugger.wrapping import _wrapped
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of
 
+pytestmark = pytest.mark.slow
+
 FAILURES = {
     "STARTER": r"Anna never signs or refuses\. VOTE letters from steps .* never arrive, and are not sent again",
     "COUNTS_COPIES": r"VOTE\(agrees=True\) again.* sign\(\).* yes = 2",
@@ -37,7 +39,6 @@ def narrator(name):
     return narrator_of(rule(treaty.PAGE, tidied(getattr(treaty, name))))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", FAILURES)
 def test_a_failure_is_explained_by_its_cause(name):
     told = narrator(name)
@@ -184,7 +185,6 @@ def sample_narrator(name):
     return narrator_of(rule(page_for(name), tidied(text_of(name))))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "name",
     soak_except(CAUSES, *(e for e in CAUSES if e.startswith(("first", "treaty"))), "road-wrong-no-new-ballot"),

@@ -18,6 +18,8 @@ from tests.levels.typed.samples import page_for
 from tests.levels.typed.test_par import stars_if_won
 from tests.soak import soak_except
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("outlines")
 FILES = {each.stem: each for each in sorted(FOLDER.glob("*.txt"))} | {"five-scribes": FOLDER / "chronicle.txt"}
 CHECKSUMS = {

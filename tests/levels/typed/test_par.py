@@ -19,6 +19,8 @@ from tui.view.debugger.results import score_table
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.lines import plain
 
+pytestmark = pytest.mark.slow
+
 TEXTBOOK = (
     "archive-right-abd",
     "council-right-two-urns",

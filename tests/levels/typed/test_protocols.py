@@ -18,6 +18,8 @@ from tests.levels.typed.treaty import COUNTS_COPIES, PAGE
 from tests.soak import soak, soak_except
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 QUICK = (
     "road-wrong-counts-copies",
     "road-wrong-cheats-after-the-bound",
@@ -79,7 +81,6 @@ def test_a_failing_run_has_only_the_steps_that_matter():
     assert sum(map(bool, map(attack.world.reaction, attack.states, attack.moves))) == 5
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("name", "weather"),
     [

@@ -15,6 +15,8 @@ from levels.store.transcript import read_transcript
 from levels.typed import rulings
 from tests.small_pages import ALWAYS_LIGHTS, RIGHT, blank_page
 
+pytestmark = pytest.mark.slow
+
 LEVEL = blank_page()
 
 

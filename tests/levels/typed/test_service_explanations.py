@@ -34,6 +34,8 @@ from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of
 
+pytestmark = pytest.mark.slow
+
 PAGE = page_for("chronicle")
 USURPS_AT_RESTART = USURPERS.replace("theirs >= term", "True") + 'scribe, on restart():\n    role = "leader"\n'
 RUNS = {

@@ -16,6 +16,8 @@ from tests.soak import soak_except
 from tui.view.debugger.report import as_object, paragraphs
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 GOSSIP = """\
 town, memory:
     known = {}

@@ -9,6 +9,8 @@ from tests.tui.app.screens.pages.test_blank_page import run
 from tests.tui.app.screens.player import player
 from tui.cli import entry
 
+pytestmark = pytest.mark.slow
+
 HABITS = """\
 from collections import defaultdict
 

@@ -38,6 +38,8 @@ from tui.view.debugger.results import result_text, weathers
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain
 
+pytestmark = pytest.mark.slow
+
 TEXT = doorbell_text(
     never="Bruno.close",
     rest="""\

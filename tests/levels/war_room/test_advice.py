@@ -68,7 +68,6 @@ def replays(asked: Question, found: Answer) -> bool:
     return begins and model.choice(now) is None and asked.reached(now)
 
 
-@pytest.mark.sample(every=27)
 @pytest.mark.parametrize(
     "id", [soak(id) if id in ("pbft", "group-communication", "lock-service") else id for id in PROTOCOLS]
 )

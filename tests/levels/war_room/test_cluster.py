@@ -48,7 +48,6 @@ def random_move(session, random):
     return random.choice([time] * 9 + [*map(moves.Interfere, pokes), random.choice(travel)])
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("seed", [0, *map(soak, range(1, 20))])
 @pytest.mark.parametrize("id", LIVE)
 def test_a_live_run_replays_exactly(id, seed, tmp_path):

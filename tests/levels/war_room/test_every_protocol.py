@@ -172,7 +172,6 @@ def act(match: Sandbox, coin: Random) -> None:
         return
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("id", list(PROTOCOLS))
 @pytest.mark.parametrize("setup", [everybody, soak(faulty), soak(one_general)])
 def test_every_role_can_be_played_and_replayed(id: str, setup: Any) -> None:

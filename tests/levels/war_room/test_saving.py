@@ -28,7 +28,6 @@ FLOOD: dict[str, Any] = {
 }
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("setting", "goal", "expect", "par"),
     [

@@ -73,7 +73,6 @@ def test_every_scenario_is_listed() -> None:
     assert {row[0] for row in (*VERDICTS, *PROBABILITIES)} == set(PROTOCOLS)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("protocol", "about", "verdict"), VERDICTS)
 def test_the_verdict(tmp_path: Path, protocol: str, about: str, verdict: str) -> None:
     code, answer = solved(tmp_path, with_goal(protocol, about))

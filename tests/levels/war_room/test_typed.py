@@ -20,7 +20,6 @@ def typed(protocol: str, name: str, text: str, network: bool = False) -> Field:
     return next(each for each in fields(protocol, values) if (each.name, each.network) == (name, network))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("protocol", soak_except(PROTOCOLS, "raft", "signed-messages"))
 def test_every_field_accepts_what_it_shows_its_example_and_other_spellings(protocol: str) -> None:
     for field in fields(protocol, example_values(protocol)):

@@ -19,6 +19,8 @@ from tests.docs.pages import blocks, text
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[3]
 PAGE = "docs/reference/challenges.md"
 Cli = Callable[..., tuple[int, str, str]]
@@ -45,7 +47,6 @@ def deciding(statement: str) -> str:
     return save(f"{SAY}def decide(me, order, heard, seen=[]):\n    {statement}\n")
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("language", ["python", "js"])
 def test_om1_needs_four_generals_and_its_own_vote(cli: Cli, language: str) -> None:
     if language == "python":
@@ -68,7 +69,6 @@ def test_om1_needs_four_generals_and_its_own_vote(cli: Cli, language: str) -> No
         assert all(f"`{key}`" in text(PAGE) for key in result)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("name", soak_except(CHALLENGES, "two-generals", "three-generals"))
 def test_starters_run_and_fail_and_impossible_challenges_are_explained(cli: Cli, name: str) -> None:
     assert cli(name, "--starter", "my general.py")[0] == 0
@@ -113,7 +113,6 @@ def test_wrong_arguments_change_no_file(cli: Cli, arguments: str, message: str) 
     assert {path.name: path.read_text("utf-8") for path in Path().iterdir()} == {file: OM1}
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", soak("cp1252")])
 def test_file_is_accepted_as_students_save_it(cli: Cli, encoding: str) -> None:
     for neighbour in ("random.py", "json.py"):
@@ -126,7 +125,6 @@ def test_file_is_accepted_as_students_save_it(cli: Cli, encoding: str) -> None:
     assert not Path("__pycache__").exists()
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("statement", "message"),
     [

@@ -35,7 +35,6 @@ def script(source: str, name: str = "general") -> str:
     return name
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("source", "line", "cause"),
     [

@@ -20,6 +20,8 @@ from tui.app.modes.orders_watcher import OrdersWatcher
 from tui.cli.entry import run
 from tui.view.draw.body import RenderContext
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def cli(tmp_path, monkeypatch, capsys):
@@ -73,7 +75,6 @@ def test_a_lecturers_level_works_as_a_file_and_in_a_pack(cli):
     assert "as in week.pack/vase.toml" in cli("week.pack", "0.txt")[2]
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

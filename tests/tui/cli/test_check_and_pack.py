@@ -63,7 +63,6 @@ def write(files):
         Path(name).write_text(text, encoding="utf-8")
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("files", "code", "message"), CASES.values(), ids=CASES)
 def test_check_and_pack_agree(capsys, files, code, message):
     write(files)

@@ -13,6 +13,8 @@ from tests.soak import soak
 from tui.cli.commands.copied_script import variants_won_by_copying
 from tui.plain import Ended, PlainGame
 
+pytestmark = pytest.mark.slow
+
 
 def wins(level, script):
     match = open_match(level)

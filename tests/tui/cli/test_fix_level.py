@@ -25,7 +25,6 @@ def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 REFERENCE = re.compile(r"^(?:reference = .*\n|\[(?:stage\.)?reference\]\n(?:(?!\[).*\n?)*)", re.MULTILINE)
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     "id",
     [
@@ -65,7 +64,6 @@ def test_wrong_claim_number_is_fixed(tmp_path: Path) -> None:
     assert file.read_text(encoding="utf-8") == right
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("old", ['order = "retreat" },\n]', "traitors = [0, 6]"])
 def test_outdated_reference_is_regenerated(old: str, here: Path) -> None:
     assert run(["new", "ten-tents"]) == 0

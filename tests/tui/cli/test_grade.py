@@ -12,6 +12,8 @@ from tests.levels.course.grading.plays import play, shipped
 from tui.cli.commands.grade import grade
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 PACK = 'format = 1\nid = "week-1"\ntitle = "Week 1"\norder = ["the-order", "last-word"]\n'
 SUMMARY = """\
 Week 1: 2 students, 0 without a submission

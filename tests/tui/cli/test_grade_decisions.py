@@ -10,6 +10,8 @@ import pytest
 from tests.tui.cli import test_grade_platforms
 from tests.tui.cli.test_grade_platforms import MOODLE, PACK, ROSTER, ZOE, won
 
+pytestmark = pytest.mark.slow
+
 grade = test_grade_platforms.grade
 
 FILE = Path("decisions.csv")
@@ -51,7 +53,6 @@ def test_a_suspicion_withholds_the_mark_without_a_decisions_file(grade):
     assert "1 mark withheld: zoe. To decide, add --decisions FILE" in summary
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("decision", "kim"), [("confirmed", "0"), ("accepted", "3"), ("", "")])
 def test_every_output_agrees(decide, capsys, decision, kim):
     assert decide(copied())[:2] == (1, ["", "", ""])

@@ -13,6 +13,8 @@ from levels.course.pack import open_pack
 from tests.levels.course.grading.plays import play, shipped
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 PACK = 'format = 1\nid = "lab"\ntitle = "Lab 2: orders"\norder = ["the-order"]\n'
 ROSTER = "id,name,email\nzoe,Zoë Peña,z@uni.edu\ntom,Tom D'Arcy,t@uni.edu\nkim,Kim Park,k@uni.edu\n"
 CANVAS = """\
@@ -247,7 +249,6 @@ def test_blind_marking(grade, variant, roster):
     assert "Late" in summary
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("options", "omitted", "cause"),
     [

@@ -83,7 +83,6 @@ def test_a_decisions_file_is_refused_for_another_homework(decide, labelled, move
     assert ("are for lab, not next" if labelled else "add “# homework: next”") in summary
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("output", ["--feedback fb", "--html report", "--format moodle -o marks"])
 @pytest.mark.parametrize(
     ("options", "message"),

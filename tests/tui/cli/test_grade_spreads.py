@@ -19,6 +19,8 @@ from tests.tui.cli import test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER
 from tests.tui.cli.test_grade_platforms import won
 
+pytestmark = pytest.mark.slow
+
 grade = test_grade_platforms.grade
 
 IDS = [f"s{number}" for number in range(12)]

@@ -8,7 +8,7 @@ import pytest
 from tests.levels.typed.samples import text_of
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 PACK = """format = 3
 id = "week"

@@ -9,6 +9,8 @@ from tests.tui.pseudo_terminal import PseudoTerminal
 from tui.cli import progress
 from tui.cli.parser import commands
 
+pytestmark = pytest.mark.slow
+
 on_unix = pytest.mark.skipif(sys.platform == "win32", reason="needs a pseudo-terminal")
 
 SLOW_COMMAND = """

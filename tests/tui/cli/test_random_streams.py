@@ -60,7 +60,6 @@ def test_coin_is_independent_of_the_traitors_choice(file: Path) -> None:
     pytest.fail(f"never seen: {missing}")
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("text", "digest"),
     [

@@ -12,6 +12,8 @@ from tui.cli.entry import run
 from tui.view.debugger.results import narrator_of
 from tui.view.debugger.why.text import MAX_ANSWERS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def file(tmp_path):

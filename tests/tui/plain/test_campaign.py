@@ -75,7 +75,6 @@ class Typist(Typed):
         return f"{number} {option.action}" if option.letter else number
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     "id", soak_except(ON_A_BOARD, *(chapter.names[0] for chapter in shipped().chapters[:5]), "flight-computers")
 )

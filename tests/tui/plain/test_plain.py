@@ -24,6 +24,8 @@ from tui.plain.console import Console
 from tui.plain.game import WORDS
 from tui.view.stages.panels.as_text import panel_lines
 
+pytestmark = pytest.mark.slow
+
 
 def played(lines: str, id: str) -> tuple[str, str]:
     """What was printed, and how it ended."""

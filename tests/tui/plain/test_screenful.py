@@ -27,7 +27,7 @@ from tui.plain.console import Console
 from tui.plain.paging import paged
 from tui.view.ending import ending
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 ON_THE_PATHS = [id for id in ON_A_BOARD if id in BOTH_PATHS]
 BOARDS = [id for id in ON_A_BOARD if id in {*BOTH_PATHS, "own-medicine", *ON_A_BOARD[::5]} - {"scribes"}]

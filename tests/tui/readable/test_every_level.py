@@ -12,7 +12,7 @@ from tests.tui.readable.moments import moments, steps
 from tests.tui.readable.prompts import check_prompts
 from tui.capture.screenshots import studio
 
-pytestmark = pytest.mark.usefixtures("shared_answers", "unpainted", "no_campaign")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers", "unpainted", "no_campaign")]
 
 
 @pytest.mark.parametrize("id", soak_except(ON_A_BOARD, "one-last-letter"))

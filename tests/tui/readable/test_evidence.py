@@ -20,7 +20,7 @@ from tui.view.board.description import ASIDE, DETAIL, SELECT_ONLY
 from tui.view.game_board import board_of
 from tui.view.stages.scenes.orders.listing import place_of
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 PATH = [each for each in map(shipped().level, BOTH_PATHS) if not each.is_page]
 WRITTEN = [
@@ -125,7 +125,6 @@ async def test_the_wrong_answers_that_a_level_lists(tmp_path, id, number):
             assert_evidence(you)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(("id", "number"), slow_if_siege(WRITTEN))
 async def test_random_mistakes_in_the_solution(tmp_path, id, number):
     random = Random(f"{id} {number}")
@@ -142,7 +141,6 @@ async def test_random_mistakes_in_the_solution(tmp_path, id, number):
             assert_evidence(you)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("id", "number"), OTHERS)
 async def test_random_letters_and_plans(tmp_path, id, number):
     """No table is cut, and of the traitors' letters, only those that are honestly passed on are left out."""

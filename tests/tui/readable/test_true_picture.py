@@ -34,7 +34,7 @@ from tui.view.draft import Draft
 from tui.view.game_board import board_of
 from tui.view.stages.scenes.orders.run import Run
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 LEVELS = [each for each in map(shipped().level, BOTH_PATHS) if not each.is_page]
 NIGHTS = [(each.id, night.number) for each in LEVELS if each.has_nights for night in nights_of(each)]

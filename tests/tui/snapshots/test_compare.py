@@ -4,6 +4,8 @@ import pytest
 
 from tests.tui.snapshots.shots import Shot
 
+pytestmark = pytest.mark.slow
+
 
 def crash_in_a_handler(studio):
     studio.app.call_later(lambda: 1 / 0)

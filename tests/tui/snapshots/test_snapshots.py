@@ -31,7 +31,7 @@ from tui.view.stages import scenes as scene_package
 from tui.view.stages.scenes.knobs import KnobScene, PlanView
 from tui.view.stages.tasks.arguments import CaseScene, CaseView
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 
 class SceneShot(Shot):

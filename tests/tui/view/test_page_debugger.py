@@ -24,6 +24,8 @@ from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
 
+pytestmark = pytest.mark.slow
+
 AWKWARD = '''\
 customer, on start():
     """A docstring

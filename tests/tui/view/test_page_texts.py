@@ -12,6 +12,8 @@ from tui.view.debugger.run import code_beside, line_to_edit
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain
 
+pytestmark = pytest.mark.slow
+
 PAGE = page_for("first-page")
 
 

@@ -32,6 +32,8 @@ from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of
 
+pytestmark = pytest.mark.slow
+
 SIZES = (58, 17), (78, 21), (118, 33)
 VOTING = """\
 city, memory:

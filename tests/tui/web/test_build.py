@@ -141,7 +141,6 @@ def test_only_a_damaged_cache_entry_is_downloaded_again():
     assert (site(), [call[0] for call in calls()]) == (first, ["npm", "pip", "npm"])
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(
     ("damage", "message"),
     [
@@ -165,7 +164,6 @@ def test_failed_download_leaves_no_site(capsys, damage, message):
     assert os.listdir("cache") == ["pyodide-1.0.tgz"]
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     "login", ["http://ada:secret", "http://secret", "http://ada:secret @/secret", "ada:secret"]
 )
@@ -198,7 +196,6 @@ def test_other_files_are_never_replaced(capsys, path):
     assert (Path(path).read_text(), calls()) == ('{"files": []}', [])
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("path", ["site/.course.key", "site/vendor/ada.assignment"])
 def test_file_added_to_a_site_stops_the_build(capsys, path):
     assert page() == 0
@@ -222,7 +219,6 @@ def test_rebuild_removes_old_files_and_keeps_hosting_files(week, monkeypatch):
     assert site().keys() & {libraries, game, "week-3.pack"} == {libraries}
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("rebuild", [False, True])
 @pytest.mark.parametrize(
     ("method", "error", "code"),

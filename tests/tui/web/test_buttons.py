@@ -12,6 +12,8 @@ from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.pages.dialogs import Briefing
 from tui.web.page.buttons import buttons_of, disabled_keys
 
+pytestmark = pytest.mark.slow
+
 WAYS_IN = (
     *("enter x enter", "enter ?", "enter h", "enter ctrl+p", "enter tab", "enter d", "enter x enter enter R"),
     *("c enter", "f4", "f", "t", "s", "l", "w f tab enter", "w f s", "w enter b"),
@@ -100,7 +102,7 @@ async def test_no_button_types_into_the_code(tmp_path):
         assert [key for key in buttons.values() if key_to_character(key)] == ["keyboard"]  # It is no key.
         await you.strike(buttons["indent"])
         assert editor.text == f"    {before}"
-        await you.strike(buttons["undo"], buttons["redo"], buttons["unindent"], buttons["task and language"])
+        await you.strike(buttons["undo"], buttons["redo"], buttons["unindent"], buttons["help"])
         assert (editor.text, type(you.screen)) == (before, Briefing)
 
 

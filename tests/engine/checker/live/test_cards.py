@@ -31,7 +31,6 @@ def night(id, number):
     return nights_of(level(id))[number - 1]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", BUILT_IN)
 def test_every_solution_meets_its_goals_when_it_is_left_alone(id):
     for each in (each for each in nights_of(level(id)) if not each.impossible):

@@ -18,6 +18,8 @@ from tui.view.cluster import details_of
 from tui.view.cluster.board import story_of
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 RAFT = text_of("raft-right")
 FIGURE_8 = "raft-wrong-commits-an-old-term"
 
@@ -73,7 +75,6 @@ def assert_plays_as_told(page, story):
         assert told(film, at)
 
 
-@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("name", WRONG)
 def test_a_failing_run_plays_as_the_checker_ran_it_and_the_right_code_survives_it(name):
     assert_plays_as_told(PAGE, story := stored_story(name))
@@ -128,7 +129,6 @@ def test_the_player_can_take_over_at_every_step_of_an_attack():
         open_protocol(film.clock, "", frame.time).play(moves.RunTo(frame.time + 1))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", RIGHT)
 def test_each_design_answers_through_a_partition_and_a_crash(name):
     session = live(text_of(name))

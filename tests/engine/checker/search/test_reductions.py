@@ -135,7 +135,6 @@ def test_reductions_keep_all_that_the_goals_can_see(name, count, limit):
                 assert list(map(steps.visible, reached)) == list(map(steps.visible, locals)), reductions
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("count", "limit"), [(2, 2_000), *LARGER])
 @pytest.mark.parametrize("name", [each for each in SAMPLES if each.startswith("road")])
 def test_an_optimistic_search_that_meets_no_conflict_misses_nothing(name, count, limit):

@@ -21,6 +21,8 @@ from levels.typed.rulings import read, rule
 from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.quick_wins import quick_wins
 
+pytestmark = pytest.mark.slow
+
 PAGE = page_for("oral")
 ORAL, SILENT = PAGE.solutions
 LIEUTENANTS = ("Bruno", "Carla", "Dora")
@@ -107,7 +109,6 @@ def test_the_verdict_is_that_of_brute_force(variant: Variant) -> None:
     assert rule(PAGE, variant.text).verdict.holds is all(survives(variant, *each) for each in situations)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     ("handler", "lie"),
     [

@@ -30,7 +30,7 @@ from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
 from tui.view.debugger.results import narrator_of
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 HEAD = """
 format = 2

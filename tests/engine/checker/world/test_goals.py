@@ -26,7 +26,7 @@ from tests.soak import soak
 from tui.cli.entry import run
 from tui.view.debugger.report import paragraphs
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 IS_OPEN = "len(Bruno.open) > len(Bruno.close)"
 ROUNDS = {"weather": "traitors = 1", "page": "rounds = 2", "at_the_end": "False"}

@@ -16,6 +16,8 @@ from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.levels.typed.treaty import PAGE
 from tests.soak import soak
 
+pytestmark = pytest.mark.slow
+
 
 def compare(page, text, random, steps):
     """Takes the same random events in both worlds. Returns the uncached one, and the last states."""

@@ -15,6 +15,8 @@ from engine.language.parse.syntax import (
 from engine.language.run.interpreter import Meter, evaluate, execute, fill
 from tests.soak import soak, times_scale
 
+pytestmark = pytest.mark.slow
+
 WORDS = Vocabulary({"me"}, variables={"n", "t", "s"}, letters={"PAY": ("number",)})
 VALUES = {"me": "Anna", "n": 3, "t": (2, 1, 2), "s": frozenset({1, 4})}
 
@@ -86,7 +88,6 @@ def test_damaged_code_runs_or_raises_a_code_error(count):
     assert count // 10 < ran < count
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("source", "message"),
     [

@@ -150,7 +150,6 @@ HUGE = {
 }
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(
     "name", [soak(each) if each in ("aliases", "loops", "helpers", "handlers") else each for each in HUGE]
 )

@@ -19,6 +19,8 @@ from tests.levels.typed.doorbell import judged
 from tests.levels.typed.treaty import PAGE
 from tui.view.debugger.report import as_object, paragraphs
 
+pytestmark = pytest.mark.slow
+
 MEMORY = "x = None; n = 0; s = set(); l = []; d = {}"
 
 HABITS = [

@@ -6,7 +6,7 @@ from levels.format.io.errors import LevelErrors
 from levels.typed.rulings import rule
 from tests.levels.typed.doorbell import doorbell, judged
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from tests.levels.typed.doorbell import RINGS, STORM, doorbell, doorbell_text, j
 from tests.soak import soak_except
 from tui.view.debugger.report import paragraphs
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 WORDS = """
     crashes alive name now round sender me it mistake_at traitors hosts seals count step given

@@ -11,6 +11,8 @@ from tests.engine.simulator.test_same_code import compare
 from tests.levels.typed.doorbell import RINGS, judged
 from tests.soak import soak
 
+pytestmark = pytest.mark.slow
+
 MEMORY = "x = 5; l = []; d = {'b': 1}"
 TOP = """\
 def find(wanted):

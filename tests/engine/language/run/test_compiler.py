@@ -19,6 +19,8 @@ from tests.engine.language.programs import program
 from tests.engine.language.run import reference_interpreter as reference
 from tests.soak import soak, times_scale
 
+pytestmark = pytest.mark.slow
+
 LATER_CONSTRUCTS = (
     r"isinstance|\*[\w(\[{]|:\] =|del \w\[\d*:|\.sort\(\w|\(k for k in \(|items\(\) [-<]|\(\)\.sort"
 )
@@ -99,7 +101,6 @@ OTHER_CODE = [
 ]
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("part", range(8))
 def test_habits_and_mistakes(part):
     compared, top = 0, f"on PING(value):\n    x = value\n{HELPERS}"
@@ -214,7 +215,6 @@ DEEP = {
 }
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", DEEP)
 def test_the_deepest_code_that_is_accepted_compiles(name):
     for depth in range(51, 20, -1):

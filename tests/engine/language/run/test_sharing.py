@@ -17,6 +17,8 @@ from tests.levels.typed.treaty import PAGE
 from tests.soak import soak, times_scale
 from tui.view.debugger.report import paragraphs
 
+pytestmark = pytest.mark.slow
+
 SHARED = [
     "d = {1: {'open': {1, 2}}}; audit = d[1]; audit['open'].discard(1); x = len(audit['open'])",
     "d = {1: {'n': 0}, 2: {'n': 1}}\nfor audit in d.values(): audit['n'] += 5",

@@ -13,6 +13,8 @@ from tests.engine.language import student_programs
 from tests.engine.language.harness import GIVEN, first_values, parsed, protocol
 from tests.soak import soak, times_scale
 
+pytestmark = pytest.mark.slow
+
 LOG = "d = {k: [k] for k in range(0, 20, 2)}; x = None; l = []"
 USES = [
     "own = d.setdefault(2, []); own.append(1); x = len(d)",

@@ -49,7 +49,6 @@ def test_without_pokes_an_example_keeps_every_promise(protocol, seed):
     assert protocol != "pbft" or {state.view for state in moment.now.states} == {0}
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("seed", [0, *map(soak, range(1, 15))])
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_a_run_with_random_pokes(protocol, seed):

@@ -34,7 +34,6 @@ def until_confirmed(clock, moment, request):
 LATENCIES = (1, 50, 100, *range(130, 270, 10), 300, 400, 450, 500, 800, 1_600, 3_000, 10_000)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("crashes", [False, soak(True)])
 @pytest.mark.parametrize("latency", soak_except(LATENCIES, 150, 200, 800))
 def test_loyal_replicas_make_progress_at_any_fixed_latency(latency, crashes):

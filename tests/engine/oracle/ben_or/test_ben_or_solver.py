@@ -63,7 +63,6 @@ class TestNeverDeciding:
         ("parity", 50): "-+--",
     }
 
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize(("coin", "rounds"), [soak(*case) if case[1] == 50 else case for case in NEVER])
     @pytest.mark.parametrize("crashes", [0, 1])
     def test_verdicts_for_three_generals(self, coin: Coin, rounds: int, crashes: int) -> None:

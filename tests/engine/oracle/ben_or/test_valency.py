@@ -29,6 +29,8 @@ from tests.engine.protocols.asynchronous.test_ben_or import TestTheEndlessRun
 from tests.engine.schedules import happened
 from tests.soak import scaled, soak
 
+pytestmark = pytest.mark.slow
+
 A, R = ATTACK, RETREAT
 COINS: tuple[Coin, ...] = ("zero", "parity", "keep", "fair")
 SIZES = [(2, 0), (3, 1), (4, 1), (5, 1), (5, 2), (6, 2), (7, 2), (7, 3)]
@@ -63,7 +65,6 @@ class TestTheTable:
             found = valences(army("".join(inputs), coin, crashes=1), army("".join(inputs), coin).initial())
             assert shown(found.now) == self.RULES[coin][inputs.count("A")]
 
-    @pytest.mark.sample(every=4)
     @pytest.mark.parametrize("coin", COINS)
     @pytest.mark.parametrize(("n", "f"), [(n, f) if n < 6 else soak(n, f) for n, f in SIZES])
     def test_both_graphs_agree_on_fresh_rounds(self, n: int, f: int, coin: Coin) -> None:

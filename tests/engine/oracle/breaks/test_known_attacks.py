@@ -100,7 +100,6 @@ def test_no_attack_is_claimed_to_be_the_cheapest() -> None:
     assert ask(replace(gossip(GossipMembership(4), 20), cast={})).verdict == "unknown"
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("n", [soak(2), 3, soak(4)])
 @pytest.mark.parametrize(("proxies", "patience"), list(product((0, 1, 2), (1, 2))))
 def test_silencing_the_first_member_works_whoever_is_pinged(n: int, proxies: int, patience: int) -> None:

@@ -23,6 +23,8 @@ from engine.protocols.paxos.machine import Paxos
 from engine.protocols.pbft.machine import Pbft
 from tests.soak import scaled, soak
 
+pytestmark = pytest.mark.slow
+
 A, R = ATTACK, RETREAT
 TRAITORS = frozenset({"traitor", "scheduler"})
 

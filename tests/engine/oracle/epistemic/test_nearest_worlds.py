@@ -37,7 +37,6 @@ def nearest_by_force(
 MIXED = (RETREAT, RETREAT, ATTACK, ATTACK)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("generals", "depth", "most", "default"),
     [

@@ -271,7 +271,6 @@ ARMIES: dict[str, Callable[[int], Model]] = {
 }
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize("seeds", [2, soak(4)])
 @pytest.mark.parametrize("whole", [True, False])
 @pytest.mark.parametrize("name", ARMIES)

@@ -64,7 +64,6 @@ def replays(question: Question, got: Answer) -> None:
 
 
 class TestSmall:
-    @pytest.mark.sample(every=2)
     @pytest.mark.parametrize("kind", KINDS)
     def test_every_small_model_matches_the_search(self, kind: str) -> None:
         """All inputs up to symmetry, all round and crash counts, and both truth values of every property."""
@@ -166,7 +165,6 @@ def test_witnesses_for_large_models_replay(data: st.DataObject) -> None:
 
 
 class TestClosedForms:
-    @pytest.mark.sample(every=2)
     @pytest.mark.parametrize("kind", KINDS)
     def test_the_bound_on_rounds(self, kind: str) -> None:
         """Disagreement needs all holders of the default to crash in round 1, then one crash per round.

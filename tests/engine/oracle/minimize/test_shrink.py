@@ -155,7 +155,6 @@ def redone(case: Play, deeds: tuple[Deviation, ...], model: Any) -> Run[Configur
     return stage.replay(deeds).run
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "case", [soak(case) if case.name == "pbft, crashes" else case for case in PLAYS], ids=lambda case: case.name
 )
@@ -193,7 +192,6 @@ def test_minimising_is_idempotent_and_deterministic(case: Play) -> None:
     assert twice.matters == twice.marks
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("case", PLAYS, ids=lambda case: case.name)
 def test_there_is_a_mark_for_every_entry(case: Play) -> None:
     whole, found = once(case.name)

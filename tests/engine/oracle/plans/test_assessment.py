@@ -48,7 +48,6 @@ def test_a_signed_retreat_order_is_harder_to_break(n: int) -> None:
 # Cross-checks.
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "default",
     [

@@ -47,7 +47,6 @@ def walked(king: PhaseKing, traitors: tuple[int, ...], condition: str) -> int | 
     return min(costs, default=None)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("n", "f", "variant", "traitors"),
     [
@@ -70,7 +69,6 @@ def test_it_matches_brute_force(n: int, f: int, variant: int, traitors: tuple[in
             replays(king, traitors, found)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("n", "f", "variant", "traitors", "lies"),
     [

@@ -146,7 +146,6 @@ class TestClosedForms:
 
 
 class TestAgainstSearch:
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize(
         ("n", "m", "most", "least"),
         [(2, 0, 1, 8), (3, 0, 2, 24), (3, 1, 2, 24), soak(4, 0, 3, 56), soak(4, 1, 2, 30), (4, 2, 1, 16)],

@@ -19,7 +19,6 @@ def question(ttl: int, moves: int, faults: Faults) -> Question:
     return Question(Run(model), "staleness", False, frozenset({"network", "scheduler"}))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("faults", [Faults(captures=None), soak(Faults(captures=1, crashes=1))])
 @pytest.mark.parametrize(("ttl", "moves"), [(1, 0), (1, 1), (1, 2), (2, 2), (2, 3), (1, 6), (1, 7)])
 def test_it_agrees_with_the_search(ttl: int, moves: int, faults: Faults) -> None:

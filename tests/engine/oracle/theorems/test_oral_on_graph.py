@@ -41,7 +41,6 @@ def asked(start: Rounds | Run[Any], about: str, wanted: bool = False) -> Questio
     return Question(run, about, wanted, frozenset({"traitor"}), {}, "lies")
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("order", soak_except(ORDERS, "attack"))
 @pytest.mark.parametrize(
     ("size", "traitor"), [soak(s, t) if t > 2 else (s, t) for s in SIZES[:3] for t in range(s[0])]

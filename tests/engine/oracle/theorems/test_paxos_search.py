@@ -136,7 +136,6 @@ class TestKnownAttacks:
 class TestAgainstThePlainSearch:
     """One acceptor, or two with one proposer, so that the unreduced search finishes."""
 
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize("about", PROMISES)
     @pytest.mark.parametrize("mutant", ["none", "ignore-accepted", "accept-below-promise"])
     @pytest.mark.parametrize("wanted", [False, True])

@@ -88,7 +88,6 @@ def test_agreement_against_worst_case_traitors() -> None:
     assert broken
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("n", "f"), [(3, 0), (3, 1), (4, 1)])
 def test_the_proofs_hold_for_every_behaviour_of_a_traitor_commander(n: int, f: int) -> None:
     """None of the 110,592 behaviours for four generals violates them. For three, 128 violate totality."""

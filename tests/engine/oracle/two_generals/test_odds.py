@@ -40,7 +40,6 @@ def three_ways(formula: Odds, p: Fraction, protocol: str, **parameters: Any) -> 
     assert Odds.of(exact_odds(two(protocol, **parameters), p)) == formula
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("p", CHANCES)
 @pytest.mark.parametrize("k", range(1, 8))
 def test_the_methods_agree_on_chains(k: int, p: Fraction) -> None:

@@ -75,7 +75,6 @@ SMALL = [
 
 
 class TestSmall:
-    @pytest.mark.sample(every=4)
     @pytest.mark.parametrize("model", SMALL)
     def test_every_position_matches_the_search(self, model: Rounds) -> None:
         """Including mid-round and final positions, for both truth values of every property."""

@@ -79,7 +79,6 @@ def _after(model: Asynchronous, picks: int) -> list[Any]:
 
 
 class TestEverySchedule:
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize(
         ("rule", "each", "fifo", "states", "cost"),
         [

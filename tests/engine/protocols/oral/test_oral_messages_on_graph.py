@@ -342,7 +342,6 @@ class TestVectors:
 
 
 class TestTheorem:
-    @pytest.mark.sample(every=4)
     @pytest.mark.parametrize("order", ORDERS)
     @pytest.mark.parametrize("traitor", range(6))
     def test_theorem_3_on_k33(self, traitor: int, order: str) -> None:

@@ -45,6 +45,8 @@ from tests.engine.protocols.sealed_orders import Spread, outcomes, violations
 from tests.engine.worlds import decided, entries
 from tests.soak import scaled, soak
 
+pytestmark = pytest.mark.slow
+
 LINE = ((0, 1), (1, 2), (2, 3), (3, 4))
 
 
@@ -115,7 +117,6 @@ def walked(model: Rounds, orders: tuple[str, ...] = ORDERS) -> Counter[tuple[str
 
 
 class TestMessageSets:
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize(
         ("n", "m", "traitors", "order", "sets", "broken"),
         [

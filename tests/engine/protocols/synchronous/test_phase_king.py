@@ -165,7 +165,6 @@ class TestEveryBehaviour:
             found += count(n, 1, variant, (traitor,), all_orders(n - 1))
         assert found == Counter(expected)
 
-    @pytest.mark.sample(every=2)
     @pytest.mark.parametrize(
         ("variant", "n", "traitors"),
         [(2, 4, (1,)), (3, 3, (0,)), soak(2, 4, (2,)), soak(3, 3, (1, 2)), soak(2, 5, (4,))],

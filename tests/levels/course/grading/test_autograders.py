@@ -22,7 +22,7 @@ from tests.levels.course.grading.plays import play, shipped
 from tests.soak import soak
 from tui.cli.commands.grade import autograder
 
-pytestmark = pytest.mark.usefixtures("quick_course")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quick_course")]
 
 KEY = b"0123456789abcdef"
 PACK = """\

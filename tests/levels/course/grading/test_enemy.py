@@ -23,6 +23,8 @@ from tests.levels.typed.treaty import ALL_TO_ALL, LEVEL
 from tests.small_pages import RIGHT
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 NOT_INSTALLED = "The enemy runs in Deno, which is not installed. To fix it, run `pip install deno`"
 
 

@@ -83,7 +83,6 @@ def saved(file, rows):
     return read_roster(file)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("platform", ["canvas", "moodle"])
 @settings(max_examples=scaled(150), derandomize=True, deadline=None)
 @given(people=classes(), by_login=st.booleans(), typed=st.booleans())

@@ -28,6 +28,8 @@ from tests.levels.typed.samples import NAMES as SAMPLES
 from tests.levels.typed.samples import page_for, text_of
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 LECTURE = text_of("treaty-right-lecture")
 NAMES = {"votes": "acks", "acks": "v", "finish": "end", "outcome": "o", "VOTE": "ACK", "ACK": "OK", "yes": "y"}
 

@@ -24,6 +24,8 @@ from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.levels.typed.treaty import COUNTS_COPIES, STARTER, WRITES_TOO_LATE
 from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE, RIGHT
 
+pytestmark = pytest.mark.slow
+
 HOMEWORK = Homework("all")
 COPY = "A process acts on a second copy of a letter"
 LATE = "A process sends or acts first, and crashes before it writes to disk"

@@ -36,7 +36,7 @@ from tests.levels.typed import treaty
 from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE, RIGHT, STARTER, STARTS_ONCE, WASTEFUL
 from tui.cli.entry import run
 
-pytestmark = pytest.mark.usefixtures("short_attacks")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 forks = pytest.mark.skipif(get_start_method() != "fork", reason="the workers must inherit the fake search")
 

@@ -21,6 +21,8 @@ from tests.levels.course.grading.plays import play, shipped
 from tests.levels.course.grading.tries import LAMP, typed
 from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE
 
+pytestmark = pytest.mark.slow
+
 
 class Hurt(Grader):
     """A grader that a hand-in can hurt in the ways in which a bug would let it."""

@@ -128,7 +128,6 @@ def test_reasonable_nesting_is_allowed(text: str) -> None:
     assert locate(text).deep is None
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     "text",
     [

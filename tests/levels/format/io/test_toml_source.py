@@ -70,7 +70,6 @@ def test_a_value_over_a_limit_is_reported_at_its_path() -> None:
     ]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "raw",
     [

@@ -128,7 +128,6 @@ def test_a_wrong_count_can_be_retyped_and_the_position_is_saved() -> None:
     assert (again.place, again.saved_state) == (0, "")
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("kept", ["x", "999", "3 bet=1", "3 0=a,b what=1,2", "-1 0=١,2"])
 def test_arbitrary_saved_state_is_tolerated(kept: str) -> None:
     assert shown("three-tents", kept=kept)[1][-1].kind == "end"

@@ -32,7 +32,7 @@ from tui.view.pages.hall.pages import Page
 from tui.view.pages.hall.show import Show
 from tui.view.stages.panels.as_text import body_lines
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 SAMPLE = (
     "three-tents", "seven-tents", "shared-seals", "last-word", "the-receipt", "chain-of-worlds", "who-lied",
@@ -87,7 +87,6 @@ def facts_of(level: Level, number: int) -> Iterator[str]:
             yield from (words(line.partition("[ ]")[0]) for line in lines if "[ ]" in line)
 
 
-@pytest.mark.sample(every=12)
 @every_level
 def test_a_stage_is_shown_before_its_result(id: str) -> None:
     level, pages, at = PACK.level(id), slides(id), 0
@@ -103,7 +102,6 @@ def test_a_stage_is_shown_before_its_result(id: str) -> None:
             at = next(index for index in range(first, len(pages)) if marker in text(pages[index]))
 
 
-@pytest.mark.sample(every=4)
 @every_level
 def test_a_lesson_follows_its_own_case(id: str) -> None:
     pages, at = slides(id), 0
@@ -120,7 +118,6 @@ def test_a_lesson_follows_its_own_case(id: str) -> None:
             assert all(words(fact) in text(pages[at - 1]) for fact in (*facts, case.story))
 
 
-@pytest.mark.sample(every=18)
 @every_level
 def test_a_solution_is_complete_and_names_only_letters_that_were_listed(id: str) -> None:
     level, pages = PACK.level(id), slides(id)
@@ -202,7 +199,6 @@ def can_win(playing: PlayableStage, run: Run[Any]) -> bool:
     return solve(playing, run).verdict != "impossible"
 
 
-@pytest.mark.sample(every=6)
 @every_level
 def test_an_option_loses_if_and_only_if_no_winning_line_fits_its_words(id: str) -> None:
     level, pages = PACK.level(id), slides(id)
@@ -260,7 +256,6 @@ def test_no_slide_names_a_key_or_a_command(id: str) -> None:
         assert not KEYS.search(text(page)), text(page)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("key", DEFAULT_KEYS)
 def test_sentences_about_keys_are_left_out(key: str) -> None:
     texts = f'before = "Decide. Use {{{key}}} now.", rules = "{{{key.capitalize()}}} helps. Obey.", '

@@ -20,6 +20,8 @@ from tui.view.pages.hall.evidence import stage_evidence
 from tui.view.pages.hall.show import Show, save_show
 from tui.view.pages.hall.talk import Talk
 
+pytestmark = pytest.mark.slow
+
 ENTRIES = {each.id: each for each in entries()}
 ROWS = [
     line.split("|")[2:6] for line in text("docs/lecture.md").splitlines() if re.match(r"\|[^|]+\| \d", line)

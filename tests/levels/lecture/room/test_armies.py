@@ -12,6 +12,8 @@ from levels.lecture.room.view import protocol_picks
 from tests.levels.lecture.room.halls import answer_at_random, finish, hall
 from tui.view.playback import slides_of
 
+pytestmark = pytest.mark.slow
+
 A, R = "attack", "retreat"
 BUTTONS = {"Attack": {A}, "Retreat": {R}, "Nothing": set(), "Both": {A, R}}
 GAMES = [(3, False), (4, False), (3, True), pytest.param(4, True, marks=pytest.mark.soak)]
@@ -71,7 +73,6 @@ def worlds(size, signed):
     }
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("size", "signed"), GAMES)
 def test_only_three_generals_without_signatures_can_be_beaten(size, signed):
     beaten = set()
@@ -105,7 +106,6 @@ def test_joining_first_does_not_reveal_the_deal():
     assert deals == set(product(range(3), (A, R)))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("size", "signed"), GAMES)
 def test_a_choice_that_may_be_ignored_says_so_outside_the_card(size, signed):
     warnings = {"What do you tell": "Only a traitor's choice is sent", "What do you do": "does not count"}

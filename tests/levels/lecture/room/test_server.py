@@ -17,6 +17,8 @@ from tui.web.phones.bots import Bot, open_socket, run_bots
 from tui.web.phones.limits import RateLimit, reserve_connections
 from tui.web.phones.server import FULL, REPLACED, WRONG_CODE, Server
 
+pytestmark = pytest.mark.slow
+
 ANY_PORT = Address(LOOPBACK, 0)
 
 

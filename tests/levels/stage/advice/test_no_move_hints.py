@@ -10,6 +10,8 @@ from levels.game import moves
 from levels.game.level_game import NO_MOVE_HINT
 from levels.game.level_session import LevelSession
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("text", "is_shown"),

@@ -17,6 +17,8 @@ from tests.levels.tasks.exam_paper.test_questions import Places, check
 from tests.tui.app.screens.player import player
 from tui.view.pages.campaign.cards import main_path
 
+pytestmark = pytest.mark.slow
+
 SEEDS = PATH_EXAMS[:24]
 
 
@@ -100,7 +102,6 @@ def test_a_payment_needs_a_retry_a_filter_and_after_a_crash_a_transaction():
         assert ("retries" not in lacks, "filter" not in lacks) == (retries, filters)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("seed", SEEDS[:4])
 async def test_every_question_is_answered_by_keys_on_a_small_screen(seed, tmp_path):
     async with player(tmp_path, start=exam_id(seed)) as you:

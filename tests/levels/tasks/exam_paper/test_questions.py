@@ -17,6 +17,8 @@ from tests.soak import soak, times_scale
 from tui.view.draw.body import RenderContext, drawn
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 EVERY = tuple(name for _, group in GROUPS for name in group)
 SLOW = ("the_fall", "the_tally", "the_letter")
 
@@ -58,13 +60,11 @@ def check(name: str, seed: int, places: Places) -> str:
     return "; ".join(ask.right for ask in question.asks)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", SLOW)
 def test_a_slow_generator_makes_short_questions_with_different_answers(name: str) -> None:
     assert len({check(name, seed, Places()) for seed in range(6)}) > 1
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", [soak(name) if name in SLOW else name for name in EVERY])
 def test_each_generator_makes_short_questions_with_different_answers(name: str) -> None:
     places = Places()
@@ -144,7 +144,6 @@ def test_each_service_that_can_fail_says_why(happens: FaultKind) -> None:
         assert fails(name, happens) == (happens in dict(service.why)), name
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("seed", [*range(12), *range(1_000_000, 1_000_006)])
 def test_every_question_fits_a_small_screen(seed: int) -> None:
     play = open_match(shipped().level(exam_id(seed)))

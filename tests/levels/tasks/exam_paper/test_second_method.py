@@ -190,7 +190,6 @@ def check(method: Callable[[Question], Answers], seeds: range) -> None:
         assert [ask.right for ask in question.asks] == method(question), seed
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("method", METHODS, ids=lambda method: method.__name__)
 def test_a_second_method_finds_the_same_answers(method: Callable[[Question], Answers]) -> None:
     check(method, range(15))

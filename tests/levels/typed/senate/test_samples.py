@@ -10,6 +10,8 @@ from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak_except
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 OTHERS = [name for name in NAMES if name.removesuffix("-right") not in SOLUTIONS]
 """The level's own solutions are attacked when it is certified."""
 

@@ -14,12 +14,13 @@ from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import exhaustive, soak, soak_except
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 LAST = PAGE.weathers[-1].title
 WHOLE_VERDICT = ("slots-right", "backup-wrong-read-alone", "raft-wrong-commits-an-old-term")
 """`make soak` tries these in every weather. The milder ones take most of the time."""
 
 
-@pytest.mark.sample(every=12)
 @pytest.mark.parametrize("name", WRONG)
 def test_the_stored_run_proves_a_sample_wrong(name):
     world = Game(LAST, text_of(name)).world
@@ -41,7 +42,6 @@ def test_the_stored_run_proves_a_sample_wrong(name):
     assert failure.goal == WRONG[name].goal
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", RIGHT)
 def test_a_right_sample_serves_calm_clients_and_survives_a_death(name):
     assert scores_if_won(PAGE, text_of(name)).keys() == PAGE.records.keys()

@@ -21,6 +21,8 @@ from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak_except
 from tui.view.debugger.results import narrator_of
 
+pytestmark = pytest.mark.slow
+
 ENDLESS = {
     "letters": (
         "send(OTHERS, ECHO)\nscribe, on ECHO():\n    send(OTHERS, ECHO)",

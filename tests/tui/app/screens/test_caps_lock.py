@@ -8,6 +8,8 @@ from tests.soak import soak
 from tests.tui.app.screens.player import PlayScreen, player
 from tui.app.screens.dialogs import BeginAgain
 
+pytestmark = pytest.mark.slow
+
 
 async def test_r_and_enter_with_caps_lock_lose_no_work(tmp_path: Path) -> None:
     async with player(tmp_path, start="three-all") as traitor:
@@ -34,7 +36,6 @@ async def test_u_with_caps_lock_is_distinguished_from_undo(tmp_path: Path) -> No
         assert traitor.sentence == "There is nothing to redo; u undoes. Is Caps Lock on?"
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("letter", "said"),
     [

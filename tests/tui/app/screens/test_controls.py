@@ -7,7 +7,7 @@ from tests.tui.app.screens.hands import Mouse
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.app.screens.test_main_path import play_everything
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 
 async def test_the_mouse_alone_wins_the_path_and_the_exam(tmp_path):

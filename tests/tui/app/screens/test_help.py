@@ -10,7 +10,6 @@ from tests.tui.app.screens.player import CampaignScreen, PlayScreen, player
 from tui.app.screens.help import HelpScreen
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("keys", "opens"), [(None, "?"), soak(None, "f1"), ({"help": "f7"}, "f7")])
 async def test_the_help_key_closes_the_help_and_esc_then_leaves(
     tmp_path: Path, keys: dict[str, str] | None, opens: str

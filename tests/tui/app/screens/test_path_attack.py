@@ -1,5 +1,7 @@
 """On the main path, bad-sensor is complete after its attack. Its track still asks for the fix."""
 
+import pytest
+
 from levels.format.campaign import shipped
 from levels.format.tracks import Track
 from levels.store.progress import Progress
@@ -8,6 +10,8 @@ from tui.app.screens.pages.attack.editor import FixScreen
 from tui.view.pages.campaign.cards import complete, main_path
 from tui.view.pages.campaign.navigation import current_track, next_in_track, track_ids
 from tui.view.pages.campaign.path_end import farewell
+
+pytestmark = pytest.mark.slow
 
 ATTACK = "5 0 0 down 5 2 0 enter"
 

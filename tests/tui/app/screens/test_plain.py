@@ -16,6 +16,8 @@ from tests.tui.app.screens.reference_keys import win_stage
 from tests.tui.keyboard_input import Typed
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 
 def typed(home: Path, *arguments: str, lines: str) -> str:
     """All that the game prints for these lines on its standard input, on a screen that holds it."""

@@ -86,7 +86,6 @@ async def test_the_footer_follows_the_cursor_after_try_again(tmp_path):
         assert you.footer["space"] == "delay it"
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("id", "keys"), [("secure", "space enter"), ("instant", "z enter")])
 async def test_try_again_keeps_the_move(tmp_path, id, keys):
     async with player(tmp_path, start=id) as you:

@@ -12,6 +12,8 @@ from tui.app.screens.menu import Menu
 from tui.cli.entry import run
 from tui.view.pages.hall.show import save_show, show_for
 
+pytestmark = pytest.mark.slow
+
 
 async def test_a_draft_that_was_never_run_is_offered_at_the_start(tmp_path):
     Home(tmp_path).draft("treaty").save("# mine\n")

@@ -24,7 +24,7 @@ from tui.plain import Ended, PlainGame, campaign
 from tui.view.pages.campaign.cards import main_path
 from tui.view.pages.campaign.tracks import recommended
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 PACK = shipped()
 

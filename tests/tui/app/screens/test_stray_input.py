@@ -20,6 +20,8 @@ from tui.app.screens.confirm import Confirm
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.worker import Wait
 
+pytestmark = pytest.mark.slow
+
 HELD = [0.66, *[0.03] * 8]
 """The gaps between the presses that a held key sends."""
 
@@ -58,7 +60,6 @@ async def typist(home: Path, **given: Any) -> AsyncIterator[Typist]:
         yield timed
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("gap", [0.05, 0.3])
 async def test_a_double_enter_opens_a_level_and_makes_a_move(tmp_path: Path, gap: float) -> None:
     async with typist(tmp_path) as you:
@@ -168,7 +169,6 @@ async def test_escape_says_that_it_discards_the_waiting_keys(
         assert not you.match.drafts
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("gap", "status"), [(0.2, "lost"), (0.8, "playing")])
 async def test_enter_typed_ahead_skips_an_animation_and_acts(tmp_path: Path, gap: float, status: str) -> None:
     async with typist(tmp_path, start="last-word") as you:

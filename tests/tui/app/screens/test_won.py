@@ -11,7 +11,7 @@ from tests.tui.app.screens.hands import routes
 from tests.tui.app.screens.player import CampaignScreen, Player, player
 from tests.tui.app.screens.reference_keys import assert_selection_is_visible, assert_shows, win_stage
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 SAMPLE = (
     "reliable", "chain-of-worlds", "cowards-not-liars", "count-the-notes", "retreat-to-be-safe", "the-price",
@@ -29,7 +29,6 @@ def check_first_board(someone: Player) -> None:
     assert_shows(someone, someone.body("goal").sentence)
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("id", soak_except(ON_A_BOARD, *SAMPLE))
 async def test_level_is_won_with_the_keyboard_alone(id: str, tmp_path: Path) -> None:
     level = shipped().level(id)

@@ -10,6 +10,8 @@ from tui.app.look.theme import NIGHT, PALETTES
 from tui.app.widgets.panel import PanelView
 from tui.view.draw.glyphs import ASCII
 
+pytestmark = pytest.mark.slow
+
 
 def sight(app):
     """The ids of the panels that can be seen."""

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import pytest
 from textual.events import MouseScrollUp
 
 from levels.stage.snapshot import NOTES
@@ -15,6 +16,8 @@ from tui.view.draw.drawing import Line as BoardLine
 from tui.view.draw.lines import plain
 from tui.view.draw.prose import Prose
 from tui.view.draw.rows import Rows
+
+pytestmark = pytest.mark.slow
 
 
 def board(*panels):

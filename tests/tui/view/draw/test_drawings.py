@@ -44,7 +44,6 @@ def styles(body, width, word, height=40, cursor=None):
 EVERY = [(level, panel.id) for level in BOARDS for panel in BOARDS[level]().panels]
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("level", "id"), EVERY)
 def test_no_drawing_is_wider_than_its_panel(level, id):
     shown = body(level, id)

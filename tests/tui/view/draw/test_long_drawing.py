@@ -44,7 +44,6 @@ def drawings(room: RenderContext, monkeypatch: pytest.MonkeyPatch) -> tuple[Draw
         return at_once, drawn(replace(LETTERS), room)
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize("glyphs", [UNICODE, ASCII])
 @pytest.mark.parametrize("width", [12, 24, 40, 90])
 @pytest.mark.parametrize("cursor", [None, (1, 0), (5, 0), (12, 0)])

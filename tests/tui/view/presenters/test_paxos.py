@@ -197,7 +197,6 @@ def seen_with_planted_bug(mutant):
     return checked(game.clock, **options)
 
 
-@pytest.mark.sample(every=8)
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_every_claim_holds_in_random_runs(mutant):
     assert {Says.OWN, Says.PREPARES, Says.CHOSE} <= seen_in_random_runs(mutant, range(2))

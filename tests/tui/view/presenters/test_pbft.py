@@ -210,7 +210,6 @@ def pbft(seed=0, **keys):
     return replace(clock_for("pbft", seed, **keys), cast={"traitor": Seeded(0)})
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("seeds", [[0], soak(range(1, times_scale(8)))], ids=["few", "many"])
 @pytest.mark.parametrize("traitor", [False, True])
 @pytest.mark.parametrize("mutant", MUTANTS)

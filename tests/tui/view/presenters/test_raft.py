@@ -216,7 +216,6 @@ def checked(clock, **options):
     return check_run(clock, run, history.holds) | history.check_writes()
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("seeds", [range(2), soak(range(2, times_scale(14)))], ids=["few", "many"])
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_every_claim_holds_in_random_runs(mutant, seeds):

@@ -96,7 +96,6 @@ def checked(clock, **options):
     return check_run(clock, run, History(clock, run).holds)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("army", ARMIES)
 def test_every_claim_holds_in_random_runs(army):
     seen = set().union(*(checked(clock_with(army, seed), gap=30) for seed in range(3)))

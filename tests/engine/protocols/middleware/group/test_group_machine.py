@@ -132,7 +132,6 @@ class TestAgreement:
         assert found.witness is not None
         assert len(found.witness.now.crashed) == 1
 
-    @pytest.mark.sample(every=3)
     @pytest.mark.parametrize(
         ("multicast", "crashes", "states"),
         [

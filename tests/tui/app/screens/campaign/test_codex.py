@@ -52,7 +52,6 @@ async def test_escape_leaves_the_levels_then_the_search_then_the_codex() -> None
         assert isinstance(app.screen, CampaignScreen)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("level", "entry"), [("the-receipt", "remote-calls"), ("exam-17", "take-home")])
 async def test_the_help_leads_from_a_board_to_its_entry_and_back(
     tmp_path: Path, level: str, entry: str

@@ -14,6 +14,8 @@ from levels.store.transcript import read_transcripts
 from tests.tui.app.screens.player import CampaignScreen, player
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 PACK = """\
 format = 1
 id = "week-3"

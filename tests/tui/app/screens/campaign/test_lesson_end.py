@@ -22,7 +22,7 @@ ALL_BUT_THE_LAST = dict.fromkeys(FIRST_LESSON[:-1], 3)
 ALL_BUT_A_SHORT_ONE = {id: 3 for id in FIRST_LESSON if id != "one-last-letter"}
 WIN_THE_SHORT_ONE = "x\nc\nx\nc\nc\nx\nimpossible\nyes\n4\nsubmit\n"
 
-pytestmark = pytest.mark.usefixtures("unpainted", "ordered_keys")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted", "ordered_keys")]
 
 
 def won(id: str = "one-last-letter") -> LevelSession:

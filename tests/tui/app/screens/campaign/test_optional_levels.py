@@ -21,6 +21,8 @@ from tui.view.pages.campaign.cards import complete, main_ids, main_path
 from tui.view.pages.campaign.search import find_levels
 from tui.web.page.buttons import buttons_of
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_cursor_visits_the_main_path_and_then_the_exam() -> None:
     road, visited = Road(shipped(), Progress((), {}), "", False), []

@@ -28,6 +28,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.pages.dialogs import Victory
 from tui.cli.entry import run
 
+pytestmark = pytest.mark.slow
+
 LEVEL = Path(__file__).with_name("one-lamp.toml").read_text("utf-8")
 DATA = tomllib.loads(LEVEL)
 FIX = DATA["protocol"][0]["text"]

@@ -26,6 +26,8 @@ from tui.view.pages.campaign.navigation import switch_track, track_ids
 from tui.view.pages.campaign.search import find_levels
 from tui.view.pages.campaign.tracks import level_after_win
 
+pytestmark = pytest.mark.slow
+
 PACK = shipped()
 MAIN = main_path(PACK)
 BUGS, PROTOCOLS = track_ids(PACK, Track.REAL_BUGS), track_ids(PACK, Track.WRITE_PROTOCOLS)

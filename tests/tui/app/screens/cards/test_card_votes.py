@@ -7,7 +7,7 @@ from tests.soak import soak
 from tests.tui.app.screens.player import player
 from tui.app.screens.generals.play import PlayScreen
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 
 @pytest.mark.parametrize("size", [(80, 24), soak((120, 36))])

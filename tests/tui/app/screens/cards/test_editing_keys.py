@@ -6,6 +6,8 @@ from tests.levels.stages import old_gate
 from tests.tui.app.screens.hands import routes
 from tests.tui.app.screens.player import player
 
+pytestmark = pytest.mark.slow
+
 
 async def test_a_second_enter_only_skips_the_animation_and_a_third_sends_the_next_round(tmp_path):
     async with player(tmp_path, level=old_gate()) as you:

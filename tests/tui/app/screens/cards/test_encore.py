@@ -16,6 +16,8 @@ from tests.levels.stages import win
 from tests.tui.app.screens.player import player
 from tui.plain import PlainGame, play_level
 
+pytestmark = pytest.mark.slow
+
 PACK = shipped()
 LEVEL = PACK.level("march-at-dawn")
 WITH_ENCORE = [id for id in PACK.ids if PACK.nights_to_win(id)]

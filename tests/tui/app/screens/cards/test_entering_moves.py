@@ -6,7 +6,7 @@ from tests.tui.app.screens.cards.test_tray import digit_of
 from tests.tui.app.screens.player import player
 from tests.tui.readable.test_evidence import open_stage
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 
 def options(you):

@@ -26,7 +26,7 @@ from tui.view.board.description import SELECT_ONLY
 from tui.view.stages.scenes.orders.listing import WRITING, line_at, place_of
 from tui.view.stages.scenes.orders.run import BOXES
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 LEVELS = [each for each in map(shipped().level, BOTH_PATHS) if not each.is_page]
 STAGES = [
@@ -53,7 +53,6 @@ def assert_stops_can_be_changed(you):
             assert at[1] == BOXES or changes_at(scene.run, at)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(("id", "number"), STAGES)
 async def test_the_cursor_stops_on_what_can_be_changed_and_never_vanishes(tmp_path, id, number):
     random = Random(f"{id} {number}")
@@ -66,7 +65,6 @@ async def test_the_cursor_stops_on_what_can_be_changed_and_never_vanishes(tmp_pa
                 assert_stops_can_be_changed(you)
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(("id", "number"), [each for each in STAGES if each[1] > 1])
 async def test_the_cursor_does_not_start_on_the_answer_and_a_run_leaves_it(tmp_path, id, number):
     async with player(tmp_path) as you:

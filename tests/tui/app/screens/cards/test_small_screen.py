@@ -18,6 +18,8 @@ from tests.tui.snapshots.states import solved
 from tui.view.game_board import board_of
 from tui.view.pages.campaign.cards import main_path
 
+pytestmark = pytest.mark.slow
+
 FORMERLY = (
     *("one-more-receipt", "the-urn", "watchtowers", "ballot-after-ballot", "chain-of-seals"),
     *("flight-computers", "pay-once", "granary-key", "three-scribes", "road"),

@@ -22,6 +22,8 @@ from tests.tui.readable.test_evidence import run_orders
 from tui.app.screens.generals.play import PlayScreen
 from tui.view.stages.scenes.orders.listing import place_of
 
+pytestmark = pytest.mark.slow
+
 CLERK = Block("server", "PAY")
 
 
@@ -55,7 +57,6 @@ async def test_paymaster_is_won_by_keys_and_its_saved_game_replays(tmp_path):
     assert (replayed.won, replayed.stars, replayed.line) == (True, 3, 0)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("size", [(60, 20), (80, 24), (120, 36)])
 async def test_a_failure_shows_consequence_letter_line_and_cause_at_once(tmp_path, size):
     async with player(tmp_path, size) as you:

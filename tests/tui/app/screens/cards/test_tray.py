@@ -6,7 +6,7 @@ from engine.language.setup import Block
 from tests.levels.stages import at_stage
 from tests.tui.app.screens.player import PlayScreen, player
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 ORDER, VOTE = Block("lieutenant", "ORDER"), Block("lieutenant", "VOTE")
 

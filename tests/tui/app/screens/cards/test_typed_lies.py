@@ -6,7 +6,7 @@ from levels.cards.explain.diagnosis import steps_of
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.tui.app.screens.player import player
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 
 def heights(session):

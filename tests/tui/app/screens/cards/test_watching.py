@@ -4,6 +4,8 @@ from dataclasses import replace
 from threading import Event
 from unittest.mock import patch
 
+import pytest
+
 from engine.checker.search.verdicts import Verdict
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.cards.beaten import beaten_attacks
@@ -14,6 +16,8 @@ from levels.game.level_session import LevelSession
 from tests.tui.app.screens.player import PlayScreen, player
 from tui.app.screens import worker
 from tui.app.screens.cards import watching
+
+pytestmark = pytest.mark.slow
 
 
 def test_each_attack_is_a_real_run_of_the_whole_enemy_that_the_orders_survive():

@@ -11,6 +11,8 @@ from tests.tui.app.screens.test_plain import typed
 from tui.app.input.keymap import KeyBindings
 from tui.view.cluster.board import BUTTONS
 
+pytestmark = pytest.mark.slow
+
 
 def live(home, id="raft-cluster"):
     return player(home, setting=situation(id).setting)

@@ -11,7 +11,6 @@ from tui.app.widgets.choice_list import Choices
 from tui.view.game_board import bet_panel
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("id", ["live-with-it", "spot-the-mutant"])
 async def test_briefing_fits_without_scrolling(tmp_path: Path, id: str) -> None:
     async with player(tmp_path, level=earlier_level(id)) as reader:

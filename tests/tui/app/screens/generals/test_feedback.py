@@ -11,6 +11,8 @@ from tests.tui.app.screens.player import Player, player
 from tests.tui.app.screens.reference_keys import assert_shows, win_stage
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 # "level" or "level/stage" -> the keys of a try that fails. The scenes' own tests check what the causes say.
 FAILURES = {
     **dict.fromkeys(
@@ -65,7 +67,6 @@ async def test_the_player_cannot_exceed_their_budget(tmp_path: Path) -> None:
         assert someone.shown().count("║") == 1, "a delay too many replaces the earlier ones"
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("where", "keys"), [("four-computers/3", "enter"), ("secure/2", "space enter")])
 async def test_unfinished_marks_are_not_submitted(where: str, keys: str, tmp_path: Path) -> None:
     async with playing(where, tmp_path) as someone:

@@ -15,7 +15,7 @@ from tui.app.widgets.status import StatusLine
 from tui.view.game_board import board_of
 from tui.web.page.buttons import buttons_of
 
-pytestmark = pytest.mark.usefixtures("shared_answers")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 ARROWS = {"arrows", "↑↓", "←→", "↑↓←→", "←↑↓→"}
 SKIPPED = {"esc", "?", "F4", "ctrl+p", "d", "h", "v", "w", "i", "R", "[ ]", "F6", "t", "y", "tab", *ARROWS}

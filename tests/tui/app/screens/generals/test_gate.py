@@ -7,6 +7,8 @@ import pytest
 from tests.levels.stages import old_gate
 from tests.tui.app.screens.player import player
 
+pytestmark = pytest.mark.slow
+
 
 async def test_each_answer_shows_immediately_and_enter_submits(tmp_path: Path) -> None:
     async with player(tmp_path, level=old_gate()) as city:

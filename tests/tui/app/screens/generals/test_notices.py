@@ -10,7 +10,7 @@ from tests.tui.app.screens.generals.test_oracle import until
 from tests.tui.app.screens.player import player
 from tui.app.screens.worker import Wait
 
-pytestmark = pytest.mark.usefixtures("unpainted")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted")]
 
 
 @pytest.fixture(autouse=True)
@@ -29,7 +29,6 @@ async def test_nothing_to_send_ends_when_the_clock_waits_for_messages(tmp_path: 
         assert you.sentence.startswith("The clock waits for you")
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("key", "refusal"), [("request", "takes a client request"), ("drop", "none to drop")])
 async def test_a_refusal_in_the_cluster_lasts_until_the_key_would_work(
     tmp_path: Path, key: str, refusal: str
@@ -42,7 +41,6 @@ async def test_a_refusal_in_the_cluster_lasts_until_the_key_would_work(
         await you.watch("leads term 1", seconds=0.5)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("change", ["resize", "another screen", "a move"])
 async def test_a_notice_on_the_board_ends_without_a_key(tmp_path: Path, change: str) -> None:
     async with player(tmp_path, start="last-word") as you:

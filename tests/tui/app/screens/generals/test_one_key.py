@@ -8,6 +8,8 @@ from textual import events
 from tests.tui.app.screens.player import CampaignScreen, PlayScreen, keys, player
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 
 async def test_one_undo_reverts_a_one_key_move(tmp_path: Path) -> None:
     async with player(tmp_path, start="last-word") as city:

@@ -34,6 +34,8 @@ from tui.app.screens.dialogs import Missed, Notice
 from tui.app.screens.generals.play import WatchScreen
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 UNKNOWN = Solution("unknown", "lies", None, Explanation("limit", "It was stopped."), 0)
 
 

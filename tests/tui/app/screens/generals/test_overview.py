@@ -1,5 +1,7 @@
 """Messages, Votes and Outcome under the generals of the main path."""
 
+import pytest
+
 from levels.game import moves
 from tests.levels.stages import at_stage
 from tests.tui.app.screens.player import PlayScreen, player
@@ -7,6 +9,8 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
 from tui.view.stages.scenes.film import Animation
+
+pytestmark = pytest.mark.slow
 
 
 async def test_a_traitor_sees_the_tallies_change_for_free(tmp_path):

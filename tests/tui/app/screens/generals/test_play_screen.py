@@ -21,6 +21,8 @@ from tui.view.draw.prose import Prose
 from tui.view.draw.scene import Scene
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 
 @dataclass(frozen=True)
 class Column(Scene):
@@ -111,7 +113,6 @@ async def test_the_drawer_is_one_key_away_and_always_open_on_a_large_screen(play
         assert all(f"─ {title}" in you.shown() for title in ("Messages", "Votes", "Outcome"))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("least", [24, 60])
 async def test_news_opens_its_page_once_unless_that_would_cover_the_scene(play, monkeypatch, least):
     monkeypatch.setattr(Column, "MIN_WIDTH", least)
@@ -141,7 +142,6 @@ async def test_unread_news_is_dropped_when_the_next_board_has_none(play, monkeyp
         assert you.board.drawer.unread == ""
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("earlier", [False, True], ids=["story", "briefing"])
 async def test_the_rule_stays_and_the_picture_and_the_footer_keep_their_places(play, earlier):
     async with play("twenty-five-notes", earlier=earlier) as you:
@@ -163,7 +163,6 @@ async def test_the_tallest_selection_has_its_room_from_the_start(play, monkeypat
         assert (you.shown().count("More"), you.board.stage.region) == (4, picture)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("keys", ["end a", "end space"])
 async def test_a_block_is_saved_as_single_drafts_and_undone_as_one(play, keys):
     records = []

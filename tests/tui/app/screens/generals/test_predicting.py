@@ -17,6 +17,8 @@ from tui.plain.console import Ended
 from tui.plain.game import PlainGame
 from tui.view.draw.glyphs import UNICODE
 
+pytestmark = pytest.mark.slow
+
 
 async def test_correct_prediction_earns_the_small_star(tmp_path: Path) -> None:
     async with player(tmp_path, level=level_of()) as you:
@@ -29,7 +31,6 @@ async def test_correct_prediction_earns_the_small_star(tmp_path: Path) -> None:
         assert "You predicted “never”, and you were right." in you.result
 
 
-@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(("keys", "chosen"), [("escape", ""), ("down enter", "yes"), ("", "never")])
 async def test_answering_and_skipping(keys: str, chosen: str, tmp_path: Path) -> None:
     async with player(tmp_path, level=level_of("the-fourth-general")) as you:

@@ -25,6 +25,8 @@ from tui.view.result_pages import pages
 from tui.view.review import review_of
 from tui.view.stages.scenes.film import Animation
 
+pytestmark = pytest.mark.slow
+
 
 def won(id):
     session = LevelSession(campaign.shipped().level(id))
@@ -66,7 +68,6 @@ async def test_a_film_shows_each_frame_and_only_then_the_result(play):
         assert "\n".join(map(plain, stage.lines)) == picture(film.after, *size)
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("key", "turns"), [("enter", 1), soak("space", 1), soak("escape", 1), ("x", 1), soak("u", 0)]
 )
@@ -156,7 +157,6 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
         assert not you.screen.animator.running
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("key", "turns"), [("enter", 1), soak("u", 1), soak("f7", 1), ("R", 0)])
 async def test_a_loss_can_be_retried_on_the_same_board(play, key, turns):
     async with play("enter*2", keys={"back-to-fatal": "u,f7"}) as you:

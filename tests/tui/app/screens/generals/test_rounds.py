@@ -8,6 +8,8 @@ from levels.format.load import load
 from levels.format.upgrade.archived_levels import FOLDER
 from tests.tui.app.screens.player import CampaignScreen, PlayScreen, player
 
+pytestmark = pytest.mark.slow
+
 
 async def test_round_starts_on_the_first_recipient(tmp_path: Path) -> None:
     async with player(tmp_path, start="twenty-five-notes") as traitor:

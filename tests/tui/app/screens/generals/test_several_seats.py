@@ -2,10 +2,14 @@
 
 from pathlib import Path
 
+import pytest
+
 from levels.format.load import loads
 from tests.levels.samples import TWO_SEATS
 from tests.tui.app.screens.player import player
 from tui.view.game_board import board_of
+
+pytestmark = pytest.mark.slow
 
 
 async def test_player_takes_two_tents_and_wins(tmp_path: Path) -> None:

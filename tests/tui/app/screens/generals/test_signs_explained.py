@@ -11,6 +11,8 @@ from tests.tui.app.screens.player import Player, player
 from tests.tui.app.screens.test_plain import typed
 from tui.view.draw.signs import SYMBOLS, WORDS
 
+pytestmark = pytest.mark.slow
+
 MEANINGS = {(sign.name, sign.means) for sign in SYMBOLS} | {(word.name, word.means) for word in WORDS}
 MEANINGS |= {("A", "ATTACK"), ("R", "RETREAT")}
 WIDE = (118, 24)

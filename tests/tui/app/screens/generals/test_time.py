@@ -10,6 +10,8 @@ from tests.levels.stages import old_gate
 from tests.tui.app.screens.player import Player, PlayScreen, player
 from tui.view.game_board import board_of
 
+pytestmark = pytest.mark.slow
+
 
 def branches(player: Player) -> list[tuple[str, int]]:
     """The steps of the timeline: what led there, on which branch."""

@@ -20,7 +20,7 @@ from tui.app.screens.menu import Menu
 from tui.app.widgets.drawer import name_of
 from tui.view.game_board import board_of
 
-pytestmark = pytest.mark.usefixtures("unpainted", "shared_answers", "no_campaign")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted", "shared_answers", "no_campaign")]
 
 KEYS = keys("enter*4 space*5 up down*3 left right*2 x c z k a r s")
 

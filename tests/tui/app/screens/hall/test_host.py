@@ -203,7 +203,6 @@ def test_an_army_saved_by_a_guess_is_replayed_by_the_protocol():
     assert replay_of(lecture)[-1].board.header.title == "Army 1, by the protocol"
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("page", ["decide", "protocol", "summary"])
 @pytest.mark.parametrize("phones", [1, 300])
 def test_pages_fit(page, phones):

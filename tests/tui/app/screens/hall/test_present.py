@@ -15,6 +15,8 @@ from tui.app.screens.menu import Menu
 from tui.cli.entry import run
 from tui.view.pages.hall.show import show_for
 
+pytestmark = pytest.mark.slow
+
 
 async def show(lecturer: Player, level: str) -> None:
     """Open the presentation of a level from the campaign."""

@@ -88,7 +88,6 @@ async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[R
             assert app.activity.polling.show.saved_state == ""
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("options", "message"),
     [("--phones", "was not opened"), ("--phones --plain", "count hands"), ("--port 9000", "add --phones")],

@@ -14,6 +14,8 @@ from tests.tui.app.screens.player import player
 from tui.plain.attack import PlainAttack
 from tui.plain.console import Console, Ended
 
+pytestmark = pytest.mark.slow
+
 
 async def searched(you):
     await you.app.workers.wait_for_complete()

@@ -11,6 +11,8 @@ from tests.tui.app.screens.player import player
 from tui.view.debugger.board.attack import frame_of
 from tui.view.debugger.board.cast import figure_of
 
+pytestmark = pytest.mark.slow
+
 REAL_BUGS = (
     *("signed-update", "expired-lease", "stale-read", "high-watermark"),
     *("lost-entry", "catching-up", "forked-chain", "the-fast-track"),

@@ -17,6 +17,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.pages.blank_page import PageScreen
 
+pytestmark = pytest.mark.slow
+
 TYPED = """\
 memory:
 yes = set()

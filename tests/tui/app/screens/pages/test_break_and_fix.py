@@ -17,6 +17,8 @@ from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.pages.dialogs import Victory
 from tui.app.screens.pages.run import FailureScreen
 
+pytestmark = pytest.mark.slow
+
 
 def page(id):
     return page_of(shipped().level(id))

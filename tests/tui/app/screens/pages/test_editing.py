@@ -8,6 +8,8 @@ from tests.tui.app.screens.pages.test_blank_page import paste, run, screen_text,
 from tests.tui.app.screens.player import player
 from tui.app.screens.pages.blank_page import PageScreen
 
+pytestmark = pytest.mark.slow
+
 
 def lamp(home):
     return player(home, level=blank_page())
@@ -72,7 +74,6 @@ async def test_a_mistake_is_marked_at_its_line_until_it_is_fixed(tmp_path):
         ("\tb\x1b[31m\r\n", [], "\tb\n"),
     ],
 )
-@pytest.mark.sample(every=6)
 async def test_the_editor_indents_like_python(text, keys, result, tmp_path):
     async with lamp(tmp_path) as you:
         await you.press("enter")

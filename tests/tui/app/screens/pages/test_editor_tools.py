@@ -11,6 +11,8 @@ from tests.tui.app.screens.pages.test_blank_page import screen_text, treaty, typ
 from tui.app.screens.pages.blank_page import PageScreen
 from tui.app.screens.pages.editor import code_check
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _pauses_only_when_told(monkeypatch):

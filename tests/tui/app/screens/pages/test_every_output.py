@@ -29,7 +29,7 @@ LIES = "sealed-orders", "lies"
 USES = "stores", "outputs", "raises"
 CASES = [(id, USES[(at + turn) % 3]) for at, id in enumerate(PAGES) for turn in range(min(3, times_scale(1)))]
 """The pages take turns with the uses. `make soak SCALE=3` tries every pair."""
-pytestmark = pytest.mark.usefixtures("first_failure")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("first_failure")]
 every_case = pytest.mark.parametrize(("id", "use"), [LIES, *(soak(*each) for each in CASES)])
 
 

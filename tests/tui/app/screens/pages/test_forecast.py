@@ -7,6 +7,8 @@ import pytest
 from tests.tui.app.screens.hands import Mouse
 from tests.tui.app.screens.player import player
 
+pytestmark = pytest.mark.slow
+
 SIZES = ((80, 24), (120, 36))
 
 

@@ -1,9 +1,13 @@
 """After an edit, the screens say what it changes in the previous attack."""
 
+import pytest
+
 from tests.levels.typed import treaty
 from tests.tui.app.screens.pages.test_blank_page import paste, run
 from tests.tui.app.screens.pages.test_break_and_fix import break_it, on_screen, page
 from tests.tui.app.screens.player import player
+
+pytestmark = pytest.mark.slow
 
 
 async def test_a_failure_a_replay_and_a_win_tell_the_change(tmp_path):

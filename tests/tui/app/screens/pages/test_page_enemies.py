@@ -18,6 +18,8 @@ from tests.tui.app.screens.player import player
 from tui.plain.console import Console, Ended
 from tui.plain.page import PlainPage
 
+pytestmark = pytest.mark.slow
+
 
 async def press(you, key, until):
     """Unlike `you.press`, it does not wait for a search."""

@@ -16,6 +16,8 @@ from tests.tui.app.screens.pages.test_blank_page import paste, run, screen_text
 from tests.tui.app.screens.player import player
 from tui.app.screens.pages.blank_page import PageScreen
 
+pytestmark = pytest.mark.slow
+
 LEVEL = loads(doorbell_text(), "doorbell.toml")
 TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000_000)
 

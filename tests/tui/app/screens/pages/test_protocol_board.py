@@ -1,9 +1,13 @@
 """The keys of the board: hidden steps, and pinned or hidden variables."""
 
+import pytest
+
 from tests.levels.typed.test_turning_points import GOSSIP
 from tests.tui.app.screens.pages.test_blank_page import run, screen_text
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.test_plain import typed
+
+pytestmark = pytest.mark.slow
 
 
 async def test_one_key_shows_the_other_steps_and_a_hidden_variable_stays_hidden_in_the_cluster(tmp_path):

@@ -1,5 +1,7 @@
 """Asking a failing run "why?", with keys and with the mouse."""
 
+import pytest
+
 from engine.checker.search.verdicts import Verdict
 from levels.explain.edits import Edit
 from levels.format.campaign import shipped
@@ -11,6 +13,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.pages.run import FailureScreen
 from tui.view.debugger.board.targets import Cell, ChartRow, CodeLine, Link, Promise
 from tui.web.page.buttons import buttons_of, disabled_keys
+
+pytestmark = pytest.mark.slow
 
 
 async def open_failure(you, text=USURPERS, edit=None, effort=1):

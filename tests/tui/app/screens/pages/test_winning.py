@@ -19,6 +19,8 @@ from tui.app.screens.pages.dialogs import Victory
 from tui.app.screens.pages.editor.contender import Contender
 from tui.app.screens.pages.run import FailureScreen
 
+pytestmark = pytest.mark.slow
+
 SOLUTION = treaty.PAGE.solutions[0]
 PAGES = [each.id for each in shipped().levels if each.is_page and not page_of(each).target]
 
@@ -103,7 +105,6 @@ async def test_leaving_the_picture_stops_the_attack(tmp_path, long_attack):
         assert (page.match.run.now.last, page.editor.text) == (None, SOLUTION)
 
 
-@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("id", PAGES)
 async def test_a_win_fits_one_screen_and_its_limits_are_one_key_away(tmp_path, answer, id):  # noqa: F811
     page = page_of(shipped().level(id))

@@ -16,6 +16,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.war_room import challenge as _challenge
 from tui.app.screens.war_room.free_play import FreePlayScreen
 
+pytestmark = pytest.mark.slow
+
 THREE = Army(Dials(LIEUTENANTS, 3, 1, 2), "attack")
 FOUR = Army(Dials(LIEUTENANTS, 4, 1, 2), "attack")
 WITH_CAESAR = Army(Dials(CAESAR, 4, 2, 2), "attack")

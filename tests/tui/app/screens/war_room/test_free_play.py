@@ -14,6 +14,8 @@ from tests.tui.app.screens.hands import Mouse
 from tests.tui.app.screens.player import player
 from tui.app.screens.war_room.free_play import FreePlayScreen
 
+pytestmark = pytest.mark.slow
+
 
 def assert_panels(you):
     assert re.search("(?s)─ Messages.*─ Votes.*─ Outcome", you.shown()), you.shown()

@@ -18,7 +18,7 @@ from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain
 from tui.view.result_pages import Typesetter
 
-pytestmark = pytest.mark.usefixtures("no_campaign")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("no_campaign")]
 
 
 async def to_the_desk(somebody: Player, protocol: str) -> WarRoomScreen:

@@ -23,7 +23,6 @@ def anew(match: Sandbox) -> Board:
     return made(match.snapshot)
 
 
-@pytest.mark.sample(every=8)
 @pytest.mark.parametrize(
     "setting",
     [

@@ -45,7 +45,6 @@ def chronicle(match: LevelSession) -> Chronicle:
     return next(panel.body for panel in board_of(match).panels if isinstance(panel.body, Chronicle))
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", RUNS)
 def test_marks_come_from_the_shortest_run(id: str) -> None:
     match = won(id)

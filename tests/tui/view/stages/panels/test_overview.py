@@ -47,7 +47,6 @@ def cut_off(run, crashed):
             yield from set(about.path) - reached
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("id", [*PROTOCOLS, *FAULTY_LINKS])
 def test_message_counts_match_the_journal(id):
     for sight in sights(snapshot_of(id), 1, Part("")):
@@ -67,7 +66,6 @@ def test_message_counts_match_the_journal(id):
             )
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("id", ["the-fourth-general", "acknowledgements", "flood-set", "instant"])
 def test_runs_that_look_alike_to_a_general_give_the_same_panels(id):
     snapshot, panels, runs = snapshot_of(id), {}, set()

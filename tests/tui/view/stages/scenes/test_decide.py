@@ -31,7 +31,6 @@ def send(session, *labels, first=0):
     return board_of(session.play(Dispatch())).scene
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("level", [*QUICK, *(pytest.param(level, marks=pytest.mark.soak) for level in SLOW)])
 def test_every_board_fits_and_shows_every_choice(level):
     for _, board in boards(level):

@@ -47,7 +47,6 @@ def check(before: Scene | None, scene: Scene | None) -> None:
     assert all(picture(scene, cursor=at).count("‹") == 1 for at in scene.choices())
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(
     "level",
     [
@@ -67,7 +66,6 @@ def test_every_choice_is_drawn_and_every_film_ends_on_the_board(level: str) -> N
         check(before, scene)
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "protocol", ["acknowledgements", "flooding-messengers", "messenger-plan", "information-levels"]
 )

@@ -28,6 +28,8 @@ from tui.view.stages.scenes.orders.listing import place_of
 from tui.view.stages.scenes.orders.run import Run
 from tui.view.stages.scenes.orders.scene import OrdersScene
 
+pytestmark = pytest.mark.slow
+
 LEVELS = (
     "march-at-dawn",
     "urn",
@@ -94,7 +96,6 @@ def test_each_process_reads_its_letters_in_the_order_of_the_rows(level):
             assert steps == sorted(steps)
 
 
-@pytest.mark.sample(every=2)
 @each_level
 def test_the_selected_letter_is_always_in_view_and_nothing_is_wider_than_the_board(level):
     for run in runs(level):
@@ -111,7 +112,6 @@ def test_ascii_mode_draws_only_ascii(level):
         assert board_text(run, SIZES[1], glyphs=ASCII).isascii()
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("night", NIGHTS)
 def test_the_selected_block_is_whole_and_its_cards_have_different_digits(night):
     scene = OrdersScene(night, OrdersState("writing", night.solution), None)
@@ -122,7 +122,6 @@ def test_the_selected_block_is_whole_and_its_cards_have_different_digits(night):
         assert keys == list(DIGITS[: len(keys)])
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("night", [each for each in NIGHTS if each.values[0].attack])
 def test_every_option_of_an_attack_gives_a_run_that_moves_can_reach(night):
     random, start = Random(night.number), play(World(night.setups[0], night.solution))

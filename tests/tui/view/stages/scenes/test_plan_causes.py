@@ -34,7 +34,6 @@ def drafted(where, drafts):
     return session
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize(
     ("where", "drafts", "cause", "mark"),
     [

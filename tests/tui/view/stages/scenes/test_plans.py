@@ -15,6 +15,8 @@ from tui.view.draw.glyphs import ASCII
 from tui.view.game_board import board_of
 from tui.view.stages.scenes.knobs import KnobScene
 
+pytestmark = pytest.mark.slow
+
 
 def play(level: str, *moves: Draft | Dispatch) -> str:
     session = drafted(level, {})
@@ -24,7 +26,6 @@ def play(level: str, *moves: Draft | Dispatch) -> str:
     return picture(board_of(session).scene)
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(
     "level",
     [
@@ -65,7 +66,6 @@ def test_army_grows_with_its_size_parameter() -> None:
     assert "L7 Septimus" in play("the-price", Draft(0, "8"))
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("level", "move", "verdict"),
     [

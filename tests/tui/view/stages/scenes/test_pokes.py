@@ -63,7 +63,6 @@ def test_the_story_tells_of_an_election_that_failed_before_the_one_that_was_won(
     )
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("move", ["write to S1", "cut off S1", "cut off S5", "cut off S4 S5"])
 def test_no_label_covers_another_beside_the_drawer(move):
     scene = played("split-brain", move, stage=2).scene

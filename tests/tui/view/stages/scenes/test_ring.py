@@ -19,6 +19,8 @@ from tui.view.stages.panels.moves.tricks import OVERWRITE
 from tui.view.stages.scenes.ring.picture import Tent
 from tui.view.stages.scenes.ring.scene import MARCH, Ring
 
+pytestmark = pytest.mark.slow
+
 EIGHT = str(earlier_file("three-all"))
 """A level that ends with L1 splitting eight generals."""
 
@@ -54,7 +56,6 @@ def test_a_large_army_lists_senders_only_at_the_deciding_tent_and_one_to_compare
     assert sum(bool(tent.evidence) for tent in played("the-fourth-general", "C", {}).tents) == 3
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("level", ["seven-tents", "three-all", "twenty-five-notes", "the-stolen-seal"])
 def test_soldiers_keep_clear_of_text(level):
     for scene in (scene for scene in scenes(level) if scene.march):
@@ -225,7 +226,6 @@ def test_letters_travel_and_then_a_split_army_falls():
     assert after.frame(before, 12) == after
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("count", [*range(2, 12), 30])
 def test_every_tent_is_readable_and_reachable(count):
     tents = tuple(Tent(f"P{p:02}", "loyal", "", (("5 of 9 say RETREAT", "RETREAT 5/9"),)) for p in range(count))

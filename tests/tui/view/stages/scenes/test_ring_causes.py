@@ -183,7 +183,6 @@ def losses(level, stage, tries):
             yield session
 
 
-@pytest.mark.sample(every=9)
 @pytest.mark.parametrize(
     ("level", "stage", "check"),
     [

@@ -16,7 +16,6 @@ from tui.view.stages.scenes.plans.road_map import RoadMap, min_height
 from tui.view.stages.scenes.sketch import Sketch
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("level", ["one-bridge-burns", "the-long-road", "never-changing"])
 def test_roads_share_a_cell_only_where_they_cross_at_a_right_angle(level):
     for stage in range(len(campaign.shipped().level(level).stages)):

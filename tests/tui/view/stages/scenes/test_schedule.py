@@ -60,7 +60,6 @@ def check(scene):
         assert picture(scene, *size, scene.start(), ASCII).isascii()
 
 
-@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     "level",
     [
@@ -83,7 +82,6 @@ def test_levels_can_be_navigated_and_end_with_a_film(level):
     assert 3 < len({picture(frame) for frame in frames}) <= len(frames) <= 14
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     "protocol", ["paxos", "ben-or", "ricart-agrawala", "early-deciding", "gossip-membership"]
 )
@@ -291,7 +289,6 @@ def test_a_quiet_round_is_the_cause_of_agreement():
     assert ["RETREAT" in line for line in marked(scene)] == [True]
 
 
-@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(
     ("level", "stage", "evidence"),
     [

@@ -14,7 +14,6 @@ def scene_of(question):
     return QuestionScene(question, _answer(question, {}).rows, (True, False), 10)
 
 
-@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("kind", [kind for _, group in GROUPS for kind in group])
 def test_a_question_fits_with_its_picture_and_all_answers(kind):
     for seed in range(6):
