@@ -21,7 +21,7 @@ from levels.format.io.sanitize import clean
 from levels.store.attacks import ATTACKS, attack_stars
 from levels.store.drafts import DRAFTS, Draft
 from levels.store.known_symbols import KnownSymbols
-from levels.store.progress import GameSummary, Judge, Progress, progress_of, summary
+from levels.store.progress import GameSummary, Progress, progress_of
 from levels.store.recorder import Recorder
 from levels.store.records import Records
 from levels.store.saved_games import SavedGames
@@ -32,7 +32,6 @@ from levels.store.transcript import (
     SANDBOX,
     Header,
     Transcript,
-    TranscriptError,
     read_transcript,
     time_text,
 )
@@ -287,17 +286,10 @@ class Home:
 
     # Progress.
 
-    def progress(self, judge: Judge | None = None) -> Progress:
-        """The player's progress. `judge` replays each transcript to find its result.
-
-        Without a judge the recorded results are used. That is enough for the campaign screen, but not for
-        grading, since a transcript can be edited.
-        """
+    def progress(self) -> Progress:
+        """The player's progress, as the games record it. They can be edited, so no mark rests on this."""
         every = self._summaries()
         plays = self._own_games(every)
-        if judge is not None:
-            # These results are not saved, since they depend on the current version of the levels.
-            plays = {name: self._judged(self.transcripts / name, play, judge) for name, play in plays.items()}
         progress = progress_of(plays, self.transcripts, self._is_free)
         attacks = {} if self.pack else attack_stars(self.settings.get(self.personal(ATTACKS)))
         return replace(progress, others=self._others(every), _attacks=attacks)
@@ -311,12 +303,6 @@ class Home:
             for name in count_by_student(_names(plays))
             if not same_student(name, me) and (name or not claimed)
         )
-
-    def _judged(self, file: Path, play: GameSummary, judge: Judge) -> GameSummary:
-        try:
-            return summary(read_transcript(file), play.stamp, judge)
-        except TranscriptError:
-            return replace(play, won=False, stars=0)
 
     def _summaries(self) -> dict[str, GameSummary]:
         """The summaries of all students' games, by file name."""

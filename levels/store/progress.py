@@ -15,9 +15,6 @@ _COUNTED = ("set", "dispatch", "bet", "next", "hint", "hinted", "claim", "argue"
 _ATTACK = re.compile(r"\[attack(, hinted)?\]\n.")
 """The text of a `write` move that has decisions of an attack. It counts too."""
 
-Judge = Callable[[Transcript], tuple[bool, int]]
-"""Replays a transcript and returns (whether it is won, its stars from 0 to 3)."""
-
 
 @dataclass(frozen=True, slots=True)
 class Unfinished:
@@ -127,20 +124,17 @@ def progress_of(plays: Mapping[str, GameSummary], folder: Path, is_free: Callabl
     return Progress(free, stars, best, tried, _predicted=predicted, _whole=whole)
 
 
-def summary(transcript: Transcript, stamp: tuple[int, int], judge: Judge | None) -> GameSummary:
-    """The summary of a transcript. Without a judge, the result is the one that the transcript records."""
+def summary(transcript: Transcript, stamp: tuple[int, int]) -> GameSummary:
+    """The summary of a transcript, with the result that it records."""
     ends = [move for move in transcript.moves if move["move"] == "end"]
-    if judge is not None:
-        won, stars = judge(transcript)
-    else:
-        won = any(move["won"] for move in ends)
-        stars = max((move["stars"] for move in ends if move["won"]), default=0)
+    won = any(move["won"] for move in ends)
+    stars = max((move["stars"] for move in ends if move["won"]), default=0)
     moves = sum(
         move["move"] in _COUNTED or bool(_ATTACK.match(move.get("text", ""))) for move in transcript.moves
     )
     ended = bool(transcript.moves) and transcript.moves[-1]["move"] == "end"
     predicted = any(move.get("predicted") for move in ends)
-    return GameSummary(stamp, transcript.header, moves, ended, won, stars if won else 0, predicted)
+    return GameSummary(stamp, transcript.header, moves, ended, won, stars, predicted)
 
 
 def entry_of(play: GameSummary) -> dict[str, Any]:

@@ -36,7 +36,7 @@ class SavedGames:
             play = known.get(name)
             if play is None or play.stamp != stamp:
                 try:
-                    play = summary(read_transcript(self._folder / name), stamp, None)
+                    play = summary(read_transcript(self._folder / name), stamp)
                 except TranscriptError as error:
                     # An empty file is left if the game was killed before the first line, and needs no warning.
                     if stamp[0] and not _belongs_to_other_user(self._folder / name):

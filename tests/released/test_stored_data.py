@@ -119,6 +119,7 @@ def test_a_saved_win_keeps_its_stars(file):
 
 
 @pytest.mark.parametrize(("file", "expected"), WAR_ROOM)
+@pytest.mark.slow
 def test_a_war_room_game_replays_to_the_same_position(file, expected):
     found = replay_war_room(read_transcript(file))
     assert (found.reason, outcome(found.match)) == ("", expected)

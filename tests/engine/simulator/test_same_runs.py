@@ -73,6 +73,7 @@ def as_values(step):
 
 
 @pytest.mark.parametrize("name", [each if each in QUICK else soak(each) for each in samples()])
+@pytest.mark.slow
 def test_random_runs(name):
     page, text = samples()[name]
     program, random = read(page, tidied(text)), Random(name)

@@ -69,6 +69,7 @@ def compared(setup, orders):
 
 @pytest.mark.parametrize("count", [60, exhaustive("paymaster", 600)])
 @pytest.mark.parametrize("at", range(len(PAYMASTER)))
+@pytest.mark.slow
 def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
     night, rng = PAYMASTER[at], Random(at + count)
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]

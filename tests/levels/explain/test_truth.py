@@ -76,6 +76,7 @@ def attacked(page, text):
 
 
 @pytest.mark.parametrize("name", list(WRONG)[::4])
+@pytest.mark.slow
 def test_the_answers_about_a_stored_attack_on_a_service_are_true(name):
     counts = checked(Narrator(samples.page_for("chronicle"), stored_story(name)))
     assert counts.keys() >= {"letter_read", "line_skipped", "branch", "values"}

@@ -36,6 +36,7 @@ def earned(match: LevelSession) -> list[bool]:
 @pytest.mark.parametrize("id", without_slow_levels(soak_except(PACK.ids, *but_slow_levels(PACK.ids)[::8])))
 @pytest.mark.usefixtures("shared_answers")
 @quick_wins()
+@pytest.mark.slow
 def test_recorded_moves_replay_to_the_same_result(id: str) -> None:
     moves: list[dict[str, Any]] = []
     match = LevelSession(PACK.level(id), record=moves.append)

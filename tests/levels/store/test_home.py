@@ -11,7 +11,7 @@ import pytest
 import levels.format.io.files
 from levels.store.home import Home
 from levels.store.recorder import Busy, Recorder
-from levels.store.transcript import Header, Transcript, TranscriptError
+from levels.store.transcript import Header, TranscriptError
 
 DIGEST = "0" * 64
 GO = {"move": "dispatch"}
@@ -94,16 +94,6 @@ def test_a_game_left_in_this_window_can_be_resumed(home: Home) -> None:
     recorder.write(GO)
     left.write({"move": "undo"})
     assert len(home.resume(unfinished.path)[0].moves) == 2
-
-
-def test_the_judge_is_trusted_over_the_transcript(home: Home) -> None:
-    play(home, "last-word", GO, WON).close()
-
-    def judge(transcript: Transcript) -> tuple[bool, int]:
-        assert list(transcript.moves) == [GO, WON]
-        return False, 0
-
-    assert not home.progress(judge).won("last-word")
 
 
 def test_a_missing_cache_is_rebuilt(home: Home) -> None:

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 
 from levels.certification.reference_play import follow
+from levels.course.export import best_attempt
 from levels.format import campaign
 from levels.format.campaign import Chapter, Pack
 from levels.format.io.text_file import TextFile
@@ -29,7 +30,7 @@ from levels.store.transcript import read_transcript
 from levels.war_room import replay_war_room, resume_war_room
 from tests.quick_wins import quick_wins
 from tests.released.data import DATA
-from tui.cli.commands.export import export_levels, judge
+from tui.cli.commands.export import export_levels
 from tui.cli.commands.replay import replay_files
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
@@ -126,8 +127,7 @@ def test_wins_survive_edits_to_every_text(home: Home, tmp_path: Path, monkeypatc
         assert now.digest != before.digest
         assert (now.title, now.text.won) != (before.title, before.text.won)
     monkeypatch.setattr(campaign, "shipped", lambda: pack)
-    progress = home.progress(judge)
-    assert {id: progress.stars(id) for id in LESSON} == dict.fromkeys(LESSON, 3)
+    assert {id: replayed_stars(home, id) for id in LESSON} == dict.fromkeys(LESSON, 3)
     out, err = io.StringIO(), io.StringIO()
     handed_in = tmp_path / "mine.jsonl"
     assert export_levels(LESSON, str(handed_in), out=out, err=err) == 0, err.getvalue()
@@ -172,7 +172,7 @@ def fewer_nights(home: Home, monkeypatch: pytest.MonkeyPatch) -> Pack:
 
 def test_games_on_an_old_version_replay_on_that_version(home: Home, fewer_nights: Pack) -> None:
     level = fewer_nights.level("three-tents")
-    assert home.progress(judge).stars("three-tents") == 3
+    assert replayed_stars(home, "three-tents") == 3
     lost = replay(read_transcript(home.transcripts / "three-tents-0002.jsonl"), level)
     # Five nights: on the new form the third could not have been played.
     assert (lost.whole, len(lost.match.run.picks)) == (True, 5)
@@ -198,11 +198,11 @@ def test_a_game_without_its_old_version_is_refused_but_keeps_its_stars(
     path = home.transcripts / "three-tents-0003.jsonl"
     with pytest.raises(Refused, match="The level has changed since this was played"):
         resume(path, fewer_nights.level("three-tents"), home)
-    assert not home.progress(judge).won("three-tents")
+    assert not replayed_stars(home, "three-tents")
     # The cache holds what the plays note of themselves: a later release may know the old form again.
     assert home.progress().stars("three-tents") == 3
     monkeypatch.undo()
-    assert Home(home.path).progress(judge).stars("three-tents") == 3
+    assert replayed_stars(home, "three-tents") == 3
 
 
 def test_a_custom_level_keeps_its_games_when_a_text_changes(tmp_path: Path) -> None:
@@ -243,3 +243,8 @@ def test_a_new_game_stores_the_play_digest_in_format_1(tmp_path: Path) -> None:
     (path,) = home.transcripts.iterdir()
     header = json.loads(path.read_text(encoding="utf-8").splitlines()[0])
     assert (header["format"], header["digest"]) == (1, level.play_digest)
+
+
+def replayed_stars(home: Home, id: str) -> int:
+    best = best_attempt(campaign.shipped().level(id), home.plays())
+    return best.stars if best else 0

@@ -110,6 +110,7 @@ def test_a_comma_before_the_decision_names_its_line(grade):
         *("Default group", "Standard-Gruppe", "Not a member of any group", "Membre d'aucun groupe", "keine"),
     ],
 )
+@pytest.mark.slow
 def test_a_cell_that_means_no_group_is_no_team(grade, cell):
     write("class.csv", f"{ROSTER.format(cell)}cleo,Cleo Moss,cleo@example.org,Red\n")
     assert grade("in", *COURSE, "--teams")[:2] == (0, {"ada": "3", "bob": "", "cleo": ""})

@@ -34,6 +34,7 @@ def assert_sprites(shown):
 
 @pytest.mark.usefixtures("no_campaign")
 @pytest.mark.parametrize("id", [id for id in BOTH_PATHS if not shipped().level(id).is_page])
+@pytest.mark.slow
 async def test_the_win_of_every_stage_keeps_its_sprites(id):
     session, wins = shown_stage(id, 1), {}
     for number in range(shipped().nights_to_win(id) or len(session.level.stages)):

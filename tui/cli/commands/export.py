@@ -12,25 +12,11 @@ from levels.format.io.errors import LevelErrors, whole_file_error
 from levels.format.io.file_errors import file_error
 from levels.format.io.files import reason, replace_bytes
 from levels.format.io.sanitize import clean
-from levels.game.move_rules import Refused
-from levels.game.opening import replay
 from levels.phrases import count
 from levels.store.home import Home
 from levels.store.students import same_student
-from levels.store.transcript import Transcript
 from tui.cli.commands.output import print_errors, print_json
 from tui.cli.common import open_home
-
-
-def judge(transcript: Transcript) -> tuple[bool, int]:
-    """Replay a game of a built-in level, ignoring its recorded result. Returns (won, stars)."""
-    pack = campaign.shipped()
-    try:
-        level = pack.level(transcript.header.level)
-        replayed = replay(transcript, level)
-    except (KeyError, Refused):
-        return False, 0
-    return (replayed.won, replayed.stars) if replayed.whole else (False, 0)
 
 
 class _NotExported(Exception):

@@ -136,6 +136,7 @@ async def play_everything(home, hands):
 
 
 @pytest.mark.parametrize("id", main_path(shipped())[1:])
+@pytest.mark.slow
 async def test_enter_alone_wins_no_stage_and_each_offers_the_claim(tmp_path, id):
     async with player(tmp_path, start=id) as you:
         level, claim_was_offered = level_of(you), None

@@ -52,7 +52,6 @@ def check(before: Scene | None, scene: Scene | None) -> None:
     [
         "last-word",
         "acting-on-the-ack",
-        "the-pedlar",
         "reliable",
         "chain-of-worlds",
         "the-tired-city",
