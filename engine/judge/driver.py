@@ -247,7 +247,9 @@ class _Driver:
 
     def _test(self, weather: Weather) -> Finding:
         found = self._attacker.glance(weather) or self._prover.small_search(weather)
-        return (self._attacker.test(weather) or found) if isinstance(found, GaveUp) else found
+        if not isinstance(found, GaveUp):
+            return found
+        return (self._prover.nearest if self._options.exact else self._attacker.test)(weather) or found
 
     def _has_unproved_runs(self, number: int) -> bool:
         """Whether a fault model has passed so far, and has runs that no proof covers."""

@@ -30,6 +30,8 @@ from engine.language.parse.syntax import CARD_LIMITS, Code
 from engine.language.setup import Orders, Setup
 from engine.oracle.question import SearchLimits
 
+NEARBY: Final = 30
+"""The most steps of a failure that `nearest` looks for."""
 SHORTENING: Final = 1_500
 """The limit in states on the search for a shorter failure: with the same input, and again with the others."""
 OUT_OF_REACH: Final = 15
@@ -194,6 +196,20 @@ class Prover:
             if acts is not None:
                 found = self._confirmed(setup, search.world, acts) or found
         return found
+
+    def nearest(self, setups: Sequence[Setup]) -> Counterexample | None:
+        """A short failure for any input, for want of a simulator. A proof gives up at its first hard input."""
+        if not setups[0].provable or setups[0].rounds or setups[0].enemy.reliable:
+            return None
+        for setup in setups:
+            search, acts = self._search(setup, SHORTENING), None
+            with suppress(LimitError):
+                for acts, _ in search.shorter_attacks(NEARBY):  # noqa: B007  # The last is the best.
+                    pass
+            self._count(search)
+            if acts is not None and (found := self._confirmed(setup, search.world, acts)):
+                return found
+        return None
 
     def _confirmed(self, setup: Setup, searched: World, acts: list[Act]) -> Counterexample | None:
         """Confirm a failure by replaying it. None if the work is only slow, or the run too long to count."""

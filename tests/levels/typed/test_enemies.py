@@ -12,6 +12,7 @@ from engine.simulator import schedule
 from engine.simulator.host import EnemyUnavailableError
 from levels.course.homework import open_homework, select_homework
 from levels.course.own_marks import own_mark
+from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.game import moves
 from levels.game.best_scores import best_scores
@@ -235,3 +236,8 @@ def test_the_homework_screen_keeps_the_stars_of_an_overturned_win(enemies):
     enemies.answer(REFUTES)
     mark = own_mark(home, "doorbell")
     assert (mark.stars, mark.points, "your lecturer decides" in mark.text) == (3, 0, True)
+
+
+def test_the_exact_search_finds_a_short_failure_although_the_states_are_endless():
+    page = page_of(shipped().level("treaty"))
+    assert rule(page, tidied(page.file.page.starter), exact=True).verdict.results == ("proved", "fails")
