@@ -6,10 +6,16 @@ It uses only what release d6e8fee8 had, so it runs on every release with packs.
 import subprocess
 import sys
 
-from levels.course.homework import look_at, open_homework
-from levels.game.opening import open_match
 from levels.stage.solution import batch_along
-from levels.store.home import Home
+
+try:
+    from levels.course.homework import look_at, open_homework
+    from levels.game.opening import open_match
+    from levels.store.home import Home
+except ModuleNotFoundError:  # The tree of 0.10.0 and before.
+    from levels.classroom.homework import look_at, open_homework
+    from levels.player_data.home import Home
+    from levels.session.opening import open_match
 
 
 def win(game):

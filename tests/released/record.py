@@ -43,7 +43,6 @@ from levels.war_room import ready_made
 from levels.war_room.cluster import moment_of
 from levels.war_room.examples import FOLDER, example
 from levels.war_room.opening import open_war_room
-from tests.campaign.plain_player import PlainPlayer, orders_command
 from tests.levels.cards.examples import SUPPER
 from tests.levels.course.grading.plays import win
 
@@ -175,7 +174,6 @@ def record_orders(out):
     out.mkdir()
     verdicts = {}
     for level in (each for each in shipped().levels if each.has_nights):
-        (out / f"{level.id}.script").write_text(winning_script(level), encoding="utf-8")
         for night in (each for each in writable(level) if not each.impossible):
             for name, orders in (("solution", night.solution), *list(night.wrong.items())[:1]):
                 file = f"{level.id}-{night.number}-{'right' if name == 'solution' else 'wrong'}.txt"
@@ -216,22 +214,6 @@ def wrong_protocols(page):
 def run_protocol(session, text):
     session.play(moves.Write(text))
     session.play(moves.Dispatch())
-
-
-def winning_script(level):
-    session, typed = open_match(level), []
-
-    def lines():
-        while True:
-            [label] = session.playing.model.reference_answers(None, 0, session.run).values()
-            typed.append(orders_command(session, label))
-            yield typed[-1]
-
-    while session.status != "won":
-        PlainPlayer(session).play(lines)
-        if session.status == "between":
-            session.next_stage()
-    return "".join(f"{line}\n" for line in typed)
 
 
 def write_table(file, table):

@@ -8,13 +8,13 @@ The script also checks that two commands may have the same key unless they share
 
 import string
 import sys
-from importlib import import_module
 from itertools import combinations
-from pathlib import Path
-from types import ModuleType
 from typing import get_args
 
 from textual.keys import _character_to_key
+
+from tui.app.input import keymap
+from tui.app.input.own_keys import validate_bindings
 
 _CHARACTERS = string.ascii_letters + string.digits + string.punctuation.replace(",", "")
 _NAMED = "enter space tab escape backspace delete insert home end pageup pagedown up down left right"
@@ -29,16 +29,8 @@ KEYS = (
 
 
 def record(release: str) -> None:
-    def module(*paths: str) -> ModuleType | None:
-        return next((import_module(e.replace("/", ".")) for e in paths if Path(f"{e}.py").exists()), None)
-
-    keymap = module("tui/app/input/keymap", "tui/keymap", "tui/keys")
-    assert Path(keymap.__file__).is_relative_to(Path.cwd())
-    own_keys = module("tui/app/input/own_keys", "tui/own_keys")  # The first release accepted everything.
-    validate = own_keys and (getattr(own_keys, "validate_bindings", None) or own_keys.checked)
-
     def accepts(bindings: dict[str, str]) -> bool:
-        return validate is None or not validate(bindings)[1]
+        return not validate_bindings(bindings)[1]
 
     screens = {scope: [each.id for each in keymap.scope_commands(scope)] for scope in get_args(keymap.Scope)}
     for pair in combinations(keymap.BY_ID, 2):

@@ -1,11 +1,9 @@
 """Record seeded random wins of every level, as lines piped into plain mode and as the moves that they made.
 
-This runs on the code of any release. With a checkout of that release in FOLDER:
+In a checkout of the release: `python -m tests.released.record_scripts scripts.tsv [WINS]`.
 
-    python tests/released/record_scripts.py FOLDER scripts.tsv [WINS]
-
-WINS is the number of wins for each level of cards, which are slow to replay. It was 2 for 1912e0c9, and 1
-for later releases. Levels that are already in the file are skipped.
+WINS is the number of wins for each level of cards, which are slow to replay. Levels that are already in the
+file are skipped.
 
 Each row has a level, a seed, the lines and the moves. A question mark, which is not typed, marks the answer to
 a bet or a prediction. Blank pages are left out, because they have no numbered choices.
@@ -15,37 +13,24 @@ import io
 import json
 import sys
 from contextlib import suppress
-from importlib import import_module
 from pathlib import Path
 from random import Random
+
+from levels.certification.reference_play import follow
+from strategikon import LevelSession, Refused, board_of, shipped
+from tests.campaign.plain_player import orders_command
+from tui.plain.console import Ended
+from tui.plain.game import PlainGame
+from tui.plain.options import options
 
 WINS = 2
 SEEDS = 12
 MOST_LINES = 400
 
 
-def find(name, *modules):
-    """A name from the first of these modules that the release has."""
-    for module in modules:
-        file = Path(sys.path[0], *module.split("."))
-        if file.with_suffix(".py").is_file():
-            return getattr(import_module(module), name)
-    raise LookupError(name)
-
-
-def new_session(level, record):
-    try:
-        kind = find("LevelSession", "levels.game.level_session")
-    except LookupError:
-        kind = find("Match", "levels.match")
-    return kind(level, 0, "", record)
-
-
 def reference_moves(level):
     records = []
-    find("follow", "levels.certification.reference_play", "levels.reference")(
-        new_session(level, records.append)
-    )
+    follow(LevelSession(level, record=records.append))
     return records
 
 
@@ -54,13 +39,12 @@ class Player:
 
     def __init__(self, level, seed):
         self.random, self.records, self.typed = Random(f"{level.id} {seed}"), [], []
-        self.session, self._out = new_session(level, self.records.append), io.StringIO()
+        self.session, self._out = LevelSession(level, record=self.records.append), io.StringIO()
         self._lines = self.lines()
 
     def wins(self):
-        refused = find("Refused", "levels.game.move_rules", "levels.refusals")
-        with suppress(find("Ended", "tui.plain.console", "tui.plain.voice")):
-            find("PlainGame", "tui.plain.game")(self, self._out, refused, width=10_000).play(self.session)
+        with suppress(Ended):
+            PlainGame(self, self._out, Refused, width=10_000).play(self.session)
         return self.session.status == "won"
 
     def isatty(self):
@@ -122,10 +106,10 @@ class BoardPlayer(Player):
 
     def _options(self):
         try:
-            board = find("board_of", "tui.view.game_board")(self.session)
+            board = board_of(self.session)
         except LookupError:
             board = self.session.board
-        return list(enumerate(find("options", "tui.plain.options")(board), 1))
+        return list(enumerate(options(board), 1))
 
     def _lines_for(self, record):
         if record["move"] == "set":
@@ -186,7 +170,7 @@ class OrdersPlayer(Player):
                     yield self._command(label)
 
     def _command(self, label):
-        return find("orders_command", "tests.campaign.plain_player")(self.session, label)
+        return orders_command(self.session, label)
 
     def _random_trick(self, tricks):
         trick, stage = self.random.choice(tricks), self.session.stage
@@ -226,18 +210,14 @@ def wins_of(level, wins_of_cards):
     return list(rows.values()) or [row(level, 0, [], reference or reference_moves(level))]
 
 
-def main(folder, out, wins_of_cards=1):
-    sys.path[0] = str(folder)
-    campaign = find("shipped", "levels.format.campaign", "levels.packs")()
+def main(out, wins_of_cards=1):
+    campaign = shipped()
     with out.open("a", encoding="utf-8") as file:
         done = {line.partition("\t")[0] for line in out.read_text(encoding="utf-8").splitlines()}
-        for id in (*campaign.ids, *getattr(campaign, "successors", ())):
-            if id not in done and not getattr(campaign.level(id), "is_page", False):
+        for id in (*campaign.ids, *campaign.successors):
+            if id not in done and not campaign.level(id).is_page:
                 print(*wins_of(campaign.level(id), wins_of_cards), sep="\n", file=file, flush=True)
-    for name, module in sys.modules.items():
-        if name.partition(".")[0] in ("engine", "levels", "tui") and module.__file__:
-            assert Path(module.__file__).is_relative_to(folder), f"{name} is not that of the release"
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]).resolve(), Path(sys.argv[2]), *map(int, sys.argv[3:]))
+    main(Path(sys.argv[1]), *map(int, sys.argv[2:]))
