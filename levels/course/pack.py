@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from datetime import datetime, time
-from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Final, Literal
 from zoneinfo import ZoneInfo
 
@@ -40,6 +39,7 @@ from levels.format.io.toml_source import Source, source_of
 from levels.format.level import Level
 from levels.format.load import level_in
 from levels.format.parameter_values import suggestion
+from levels.format.upgrade.archived_levels import file_for_pack
 from levels.format.upgrade.formats import NEWEST_PACK, PackFormat
 from levels.format.validate import tables_of
 from levels.game.homework import deal_of
@@ -165,8 +165,6 @@ class Assignment(Table):
     digest: Digest = Field(description="The digest of the student's own levels.")
 
 
-_FORMAT_7_GOALS: Final = {"expired-lease": "bb5383417ac19d7f", "high-watermark": "f6d29f8309a2fa33"}
-"""The play digests in 0.8.0 of the levels whose goals are now corrected. Earlier packs keep their marks."""
 _NOT_LEVELS: Final = (PACK_FILE, ASSIGNMENT_FILE, campaign.CHAPTER_FILE)
 
 
@@ -230,7 +228,8 @@ class Pack(campaign.Pack):
         """Any version of a level, with this pack's rules on par, and on protocols that are only tested."""
         if not level.is_page:
             return level
-        from levels.typed.proofs import with_current_attacks, with_scheme
+        from levels.format.upgrade.page_copies import with_current_attacks
+        from levels.typed.proofs import with_scheme
 
         if self.single:
             return with_scheme(level, "optional")
@@ -472,7 +471,7 @@ def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source)
         elif name in own:
             found[name] = own[name]
         elif (source_file := shipped.source(id)) is not None:
-            found[name] = (_earlier_file(id, PackFormat(tables.format)) or source_file).read_bytes()
+            found[name] = (file_for_pack(id, PackFormat(tables.format)) or source_file).read_bytes()
         elif advice := dict(misnamed_levels(own)).get(id):
             problems.append(Problem(("order", i), advice))
         else:
@@ -482,10 +481,3 @@ def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source)
     if problems:
         raise LevelErrors(source.errors(problems))
     return found
-
-
-def _earlier_file(id: str, format: PackFormat) -> Path | None:
-    """The file of a built-in level in packs of this format, unless it is the campaign's."""
-    if id in _FORMAT_7_GOALS and not format.has_corrected_goals:
-        return campaign.FOLDER / "earlier" / f"{id}.{_FORMAT_7_GOALS[id]}.toml"
-    return None

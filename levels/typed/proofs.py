@@ -14,9 +14,8 @@ from itertools import takewhile
 from typing import Final
 
 from engine.checker.search.verdicts import Result, Verdict
-from levels.format.campaign import shipped
 from levels.format.level import Level
-from levels.format.page.page import Page, PageTask, ProofRule, page_of
+from levels.format.page.page import ProofRule, page_of, with_page
 
 RULE_TEXTS: Final[dict[ProofRule, str]] = {
     "required": "This homework needs proofs: a weather that is only tested earns no points, and no win.",
@@ -28,25 +27,7 @@ def with_scheme(level: Level, rule: ProofRule, has_par: bool = True) -> Level:
     """A level under the parts of a pack's marking scheme that concern pages."""
     if not level.is_page or ((page := page_of(level)).proofs, page.has_par) == (rule, has_par):
         return level
-    return _with_page(level, replace(page, proofs=rule, has_par=has_par))
-
-
-def with_current_attacks(level: Level) -> Level:
-    """Gives an old copy of a built-in page the campaign's playbook and edge cases, if it lacks either."""
-    page, campaign = page_of(level), shipped()
-    if not campaign.has(level.id) or not campaign.level(level.id).is_page:
-        return level
-    own, file = page.file, (current := page_of(campaign.level(level.id))).file
-    is_weaker = (file.simulation.plays and not own.simulation.plays) or (file.edge_case and not own.edge_case)
-    if current.digest != page.digest or not is_weaker:
-        return level
-    weathers = tuple(replace(a, setups=b.setups) for a, b in zip(page.weathers, current.weathers, strict=True))
-    own = own.model_copy(update={"edge_case": file.edge_case})
-    return _with_page(level, replace(page, file=own, weathers=weathers, scored=current.scored))
-
-
-def _with_page(level: Level, page: Page) -> Level:
-    return replace(level, stages=(level.stages[0].model_copy(update={"task": PageTask.of(page)}),))
+    return with_page(level, replace(page, proofs=rule, has_par=has_par))
 
 
 def under_rule(rule: ProofRule, passed: int, verdict: Verdict) -> tuple[int, Verdict]:

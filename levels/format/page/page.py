@@ -1,7 +1,7 @@
 """A blank page: what the player's protocol must do, and what it must withstand."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Literal, get_args
 
 from pydantic import PrivateAttr
@@ -107,3 +107,7 @@ def page_of(level: "Level") -> Page:
     task = level.stages[0].task
     assert isinstance(task, PageTask)
     return task.page
+
+
+def with_page(level: "Level", page: Page) -> "Level":
+    return replace(level, stages=(level.stages[0].model_copy(update={"task": PageTask.of(page)}),))

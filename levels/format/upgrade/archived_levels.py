@@ -27,12 +27,15 @@ from levels.format.level import Level, Prediction
 from levels.format.load import load, loads
 from levels.format.play_id import fits
 from levels.format.today_file import short_level, today_day
+from levels.format.upgrade.formats import PackFormat
 from levels.format.wording import identity, play_digest_of, with_wording
 
 FOLDER: Final = campaign.FOLDER / "earlier"
 DIGESTS_FILE: Final = "digests.toml"
 RELEASED_FILE: Final = "released.toml"
 _DIGITS: Final = 16
+_FORMAT_7_GOALS: Final = {"expired-lease": "bb5383417ac19d7f", "high-watermark": "f6d29f8309a2fa33"}
+"""The play digests in 0.8.0 of the levels whose goals are now corrected."""
 
 
 def played_version(level: Level, digest: str) -> Level | None:
@@ -82,6 +85,12 @@ def _as_released(level: Level, row: Mapping[str, Any]) -> Level | None:
 def earlier_versions(id: str) -> list[Level]:
     """The earlier copies of a level's file."""
     return list(_copies(id))
+
+
+def file_for_pack(id: str, format: PackFormat) -> Path | None:
+    """The file of a built-in level in packs of this format, unless it is the campaign's."""
+    is_archived = id in _FORMAT_7_GOALS and not format.has_corrected_goals
+    return FOLDER / file_name(id, _FORMAT_7_GOALS[id]) if is_archived else None
 
 
 def _copies(id: str) -> Iterator[Level]:
