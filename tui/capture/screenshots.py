@@ -33,7 +33,7 @@ from levels.store.drafts import Draft
 from levels.store.home import Home
 from levels.store.known_symbols import KnownSymbols
 from levels.store.outputs import Outputs
-from levels.store.progress import Judge, Progress
+from levels.store.progress import Progress
 from levels.store.recorder import Recorder
 from levels.store.sent_letters import SentLetters, Truth
 from levels.store.settings import Setting
@@ -128,7 +128,7 @@ class MemoryHome(Home):
     def draft(self, level: str) -> Draft:
         return _NoDraft(Path(os.devnull), lambda _: None)
 
-    def progress(self, judge: Judge | None = None) -> Progress:
+    def progress(self) -> Progress:
         return Progress((), self._stars)
 
     def save_settings(self, settings: Mapping[str, Setting]) -> None:
