@@ -11,7 +11,7 @@ from tests.browser.test_blank_page import PASTE
 from tests.levels.typed.senate import samples as senate
 from tests.levels.typed.service.samples import WRONG, text_of
 
-STAND_IN = Path(__file__).parents[1] / "engine/checker/simulator/stand_in.js"
+STAND_IN = Path(__file__).parents[1] / "engine/simulator/stand_in.js"
 # Tasks start eagerly, and Python can pause only once the event loop has resumed it.
 RUN_PYTHON = (
     "self.runPython = (code) => python.runPythonAsync(`import asyncio; await asyncio.sleep(0)\\n${code}`);"

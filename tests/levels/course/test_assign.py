@@ -86,7 +86,9 @@ def test_check_verifies_a_pack_folder_or_file(desk, capsys):
     assert run(["check", "week3.pack", "--format", "json"]) == 0
     first, *levels = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
     assert first == {"file": "week3.pack", "pack": "week-3", "levels": ["my-level", "last-word", "the-order"]}
-    assert [level["file"] for level in levels] == [f"week3.pack/{id}.toml" for id in first["levels"]]
+    assert [level["file"] for level in levels] == [f"week3.pack/{id}.toml" for id in first["levels"][1:]], (
+        "its solution is left out"
+    )
     (desk / "levels" / "pack.toml").write_text(PACK.replace("due", "dew"), encoding="utf-8")
     assert run(["check", "levels"]) == 2
     assert "unknown key “dew”; did you mean “due”?" in capsys.readouterr().err
@@ -219,9 +221,8 @@ def test_unreadable_input_is_reported_and_nothing_is_written(desk, capsys, name,
 @pytest.mark.parametrize("format", [5, 9])
 def test_every_shipped_level_can_be_assigned(desk, format):
     from levels.course.assignment import assignment_of
-    from levels.course.pack import _FORMAT_9_LEVELS
 
-    ids = json.dumps([id for id in campaign.shipped().ids if format == 9 or id not in _FORMAT_9_LEVELS])
+    ids = json.dumps(campaign.shipped().ids)
     text = f'format = {format}\nid = "all"\ntitle = "All"\norder = {ids}\n'
     (desk / "levels" / "pack.toml").write_text(text)
     pack = open_pack(desk / "levels")

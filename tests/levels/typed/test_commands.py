@@ -15,6 +15,7 @@ import pytest
 from levels.course.pack import open_pack
 from levels.format.page.page import page_of
 from levels.store.home import Home
+from tests.levels.course.samples import ACCEPT_SOLUTIONS
 from tests.levels.typed.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, LEVEL, NO_DISK, STARTER, TWO_PHASE
 from tests.quick_wins import quick_wins
 from tests.soak import soak
@@ -162,6 +163,8 @@ def test_homework_is_marked_by_weather_and_by_record_and_has_no_solution(play, m
         monkeypatch.setenv("STRATEGIKON_HOME", str(Path(student).absolute()))
         play(f"out/{student}.assignment", "1", *(f"run {each}.txt" for each in files))
         assert run(["export", f"out/{student}.assignment", "-o", f"in/{student}.jsonl"]) == 0
+    Path("decisions.csv").write_text(ACCEPT_SOLUTIONS)
+    options += "--decisions", "decisions.csv"
     assert run(["grade", "in", "--levels", "week", *options, "--format", "csv", "-o", "marks.csv"]) == 0
     with open("marks.csv", encoding="utf-8-sig") as marks:
         rows = list(csv.DictReader(marks))

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.levels.course.samples import ACCEPT_SOLUTIONS
 from tests.levels.typed.samples import text_of
 from tui.cli.entry import run
 
@@ -57,15 +58,16 @@ def test_the_report_has_each_levels_points_and_the_real_mistake(command):
 
 
 @pytest.mark.soak
-def test_export_gives_a_blank_pages_points_and_grade_warns_without_the_pack(command):
+def test_export_gives_a_blank_pages_points_and_grade_asks_for_the_pack(command):
     Path("mine.txt").write_text(text_of("first-page-right-textbook"), "utf-8")
     command("play week --plain --student ada", "2", "run mine.txt", "quit")
     _, exported = command("export week --student ada")
-    _, graded = command("grade week-ada.jsonl --levels week")
+    Path("decisions.csv").write_text(ACCEPT_SOLUTIONS)
+    _, graded = command("grade week-ada.jsonl --levels week --decisions decisions.csv")
     points = graded.partition("Total: ")[2].split()[0]
     assert f"stars, {points} of 10 points" in exported
     assert "Warning" not in graded
-    assert "from the pack week was graded without that pack's points" in command("grade week-ada.jsonl")[1]
+    assert "pass that pack with --levels" in command("grade week-ada.jsonl")[1]
 
 
 @pytest.mark.parametrize(

@@ -112,7 +112,7 @@ def hand_out(students):
     """Run `assign`, and return the files that Moodle gives each participant."""
     write_csv("roster.csv", "id,name,email", [(s.id, s.name, s.email) for s in students])
     assert run(f"assign week {COMMON} --gradebook moodle.csv -o out".split()) == 0
-    return imported_feedback("out/handout/moodle-assignments.zip")
+    return imported_feedback("out/moodle-assignments.zip")
 
 
 def attempts(student, file, variants):
@@ -167,7 +167,7 @@ def test_from_a_roster_of_180_to_marks_and_feedback(tmp_path, monkeypatch, capsy
     first, received = hand_out(CLASS[:170]), hand_out(reversed(CLASS))
     assert (len(first), len(received)) == (170, 180)
     assert first.items() < received.items()
-    mail = {row["email"]: Path(row["attachment"]) for row in read_csv("out/handout/mail-merge.csv")}
+    mail = {row["email"]: Path(row["attachment"]) for row in read_csv("out/mail-merge.csv")}
     for student in CLASS:
         assert mail[student.email].read_bytes() == received[student.participant][f"{student.id}.assignment"]
 

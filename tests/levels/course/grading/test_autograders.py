@@ -299,8 +299,8 @@ def test_classroom_50_rounds_half_points_up_and_says_so(tmp_path):
 )
 def test_the_public_table_has_only_salted_usernames_in_hash_order(tmp_path, homework, text, monkeypatch):
     monkeypatch.undo()  # Hash at the real cost.
-    write_autograder("classroom50", str(tmp_path), homework, roster_from(tmp_path, text), KEY)
-    table = json.loads((tmp_path / "students.json").read_text("utf-8"))
+    write_autograder("classroom50", str(tmp_path / "out"), homework, roster_from(tmp_path, text), KEY)
+    table = json.loads((tmp_path / "out/students.json").read_text("utf-8"))
     salt = bytes.fromhex(table["salt"])
     first, second = sorted(
         hashlib.scrypt(name, salt=salt, n=32768, r=8, p=1, maxmem=2**26, dklen=16).hex()

@@ -61,12 +61,14 @@ def test_exams_with_three_seeds_are_exported_and_graded(
     code, _, err = said(export_levels, ids, str(file), student="ada")
     assert (code, err) == (0, "")
     code, out, err = said(grade, [str(file)], as_json=True)
-    assert (code, err) == (0, "")
+    assert (code, "1 mark withheld" in err) == (1, True), "the lecturer chooses the exam"
     marks = [json.loads(line) for line in out.splitlines()]
     assert {mark["level"]: (mark["points"], mark["verdict"]) for mark in marks} == {
         id: (10 - wrong, "ok") for wrong, id in enumerate(ids)
     }
-    assert {mark["reason"] for mark in marks} == {f"{right} of 10 answers right" for right in (8, 9, 10)}
+    assert {mark["reason"].partition(";")[0] for mark in marks} == {
+        f"{right} of 10 answers right" for right in (8, 9, 10)
+    }
 
 
 def test_the_first_finished_exam_is_submitted_and_counts(

@@ -34,7 +34,7 @@ def test_the_name_never_appears_without_the_id(capsys):
     options = ["grade", "in", "--levels", "week", "--roster", "class.csv", "--decisions", "decisions.csv"]
     assert run([*options, "--html", "report.html", "--feedback", "feedback"]) == 1
     assert run([*options, "--format", "csv", "-o", "marks.csv"]) == 1
-    tables = "marks.csv", "decisions.csv", "out/handout/mail-merge.csv"
+    tables = "marks.csv", "decisions.csv", "out/mail-merge.csv"
     files = "report.html", "feedback/n1.txt", "feedback/n2.txt", *tables
     for text in ("".join(capsys.readouterr()), *(Path(file).read_text("utf-8") for file in files)):
         assert "Kim Lee" in text

@@ -147,7 +147,7 @@ def test_every_star_that_is_claimed_needs_its_records():
     (attempt,) = attempts(
         file([tried(treaty.ALL_TO_ALL, 2), tried(treaty.COUNTS_COPIES, 3)], level=treaty.LEVEL)
     )
-    assert (attempt.verdict, attempt.stars) == ("edited", 2)
+    assert (attempt.stars, attempt.claim.stars) == (2, 3)
 
 
 def test_without_a_win_only_the_best_saved_try_is_searched(searched):
