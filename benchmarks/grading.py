@@ -14,10 +14,10 @@ from pathlib import Path
 from time import perf_counter
 from typing import Any, Final
 
-# The baseline runs this file too, so it imports the checker by its old name.
-from engine.standing_orders.search._enemy.deno_host import cpu_seconds
-
 from benchmarks.report import Figure
+
+# The baseline runs this file too, so it imports the checker by its old name.
+from engine.simulator.deno_host import cpu_seconds
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Marks

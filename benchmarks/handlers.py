@@ -11,13 +11,13 @@ from random import Random
 from time import process_time
 from typing import Final
 
-# The baseline runs this file too, so it imports the checker by its old name.
-from engine.standing_orders.parse.program import program_of
-from engine.standing_orders.run.handler_cache import forget_handler_runs
-from engine.standing_orders.world.reactions import Cause
-from engine.standing_orders.world.transitions import World
-
 from benchmarks.report import Figure
+from engine.checker.world.reactions import Cause
+from engine.checker.world.transitions import World
+
+# The baseline runs this file too, so it imports the checker by its old name.
+from engine.language.program import program_of
+from engine.language.run.handler_cache import forget_handler_runs
 from levels.format.load import loads
 from levels.format.page.page import page_of
 

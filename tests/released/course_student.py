@@ -5,14 +5,17 @@ It uses only what release d6e8fee8 had, so it runs on every release with packs.
 
 import subprocess
 import sys
+from pathlib import Path
 
+import levels
 from levels.stage.solution import batch_along
 
-try:
-    from levels.course.homework import look_at, open_homework
+if Path(levels.__file__).with_name("course").is_dir():
+    from levels.course.homework import open_homework
+    from levels.course.homework import select_homework as look_at
     from levels.game.opening import open_match
     from levels.store.home import Home
-except ModuleNotFoundError:  # The tree of 0.10.0 and before.
+else:  # The tree of 0.10.0 and before.
     from levels.classroom.homework import look_at, open_homework
     from levels.player_data.home import Home
     from levels.session.opening import open_match
