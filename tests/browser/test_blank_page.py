@@ -132,8 +132,7 @@ def test_an_attack_is_played_with_the_enemys_hints(browser: BrowserContext, serv
     tab.press("Enter", "Student ID: ada")
     tab.press("Enter", "How to play")
     tab.press("Enter", "moves 0 of 6")
-    tab.press("h", "Free hint 1")
-    tab.press("h", "Free hint 2")
+    tab.press("h", "Free hint 1 of 1")  # Homework leaves out the one that names a move.
     tab.press("h", "half of the")
     tab.press("y", "The enemy can finish from here")
     tab.press("m", "moves 1 of 6")

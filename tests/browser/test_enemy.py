@@ -21,13 +21,13 @@ import json, shutil
 from itertools import count
 from pathlib import Path
 from engine.simulator.workers import EnemyUnavailableError, Workers, cores
-from tui.web.page import _enemy_host
+from tui.web.page import enemy_host
 
-folder = Path(shutil.copytree(_enemy_host.SCRIPTS, "/tmp/js"))
+folder = Path(shutil.copytree(enemy_host.SCRIPTS, "/tmp/js"))
 (folder / "nested").mkdir()
 (folder / "nested/stand_in.js").write_text({STAND_IN.read_text("utf-8")!r})
 (folder / "worker.js").write_text('export {{ handle }} from "./nested/stand_in.js";')
-_enemy_host.SCRIPTS = folder
+enemy_host.SCRIPTS = folder
 
 def results(jobs, size=2, is_cancelled=lambda: False):
     try:
@@ -75,7 +75,7 @@ def test_jobs_run_in_web_workers_while_keys_work(browser: BrowserContext, course
     error = tab.python("results([{}, {'throws': True}])")
     assert all(part in error for part in ("bug in Strategikon", "RangeError: a bug", "stand_in.js"))
     cores = tab.page.evaluate("navigator.hardwareConcurrency")
-    assert tab.python("json.dumps(_enemy_host.BrowserHost().capacity())") == min(cores, 10)
+    assert tab.python("json.dumps(enemy_host.BrowserHost().capacity())") == min(cores, 10)
 
     endless = "stop = False; results(({'milliseconds': 100} for _ in count()), 1, lambda: stop)"
     tab.worker.evaluate("code => { self.attack = runPython(code); }", endless)
