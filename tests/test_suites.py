@@ -11,7 +11,7 @@ ROOT = Path(__file__).parents[1]
 
 
 def collected(*options):
-    command = [sys.executable, "-m", "pytest", "--collect-only", "-v", *options]
+    command = [sys.executable, "-m", "pytest", "--collect-only", *options]
     listing = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout
     return set(re.findall(r"(?m)^tests/.+", listing))
 
