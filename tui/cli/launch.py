@@ -208,7 +208,7 @@ def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
         level = homework.levels[0]
     else:
         with suppress(NothingToVoteOn):
-            if name in pack.successors and (saved := show_for(pack.level(name), home)).place:
+            if name in pack.successors and (saved := show_for(pack.level(name), home)).is_begun:
                 return saved
         level = _level(name, pack)
     try:
