@@ -40,7 +40,8 @@ def refuse_shared_addresses(roster: Roster) -> None:
     """A mail merge would send one student's assignment to another."""
     first: dict[str, Student] = {}
     problems = {
-        each.row.line: f"{each.label} has the e-mail address of {other.label} in line {other.row.line}"
+        each.row.line: f"{each.label} has the e-mail address of {other.label} in line {other.row.line}: "
+        "give each their own"
         for each in roster.students
         if each.email
         and names_differ(each.identifiers, (other := first.setdefault(each.email, each)).identifiers)
