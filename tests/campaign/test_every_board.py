@@ -140,7 +140,8 @@ def texts(board: Board) -> None:
     # Only the forge, the cases and the board in columns leave their instructions to the story.
     told = board.scene.story if isinstance(board.scene, CaseScene) else ""
     told = board.story if board.header.level == "rule-forge" else told
-    told = told or isinstance(board.scene, ColumnScene)
+    if isinstance(board.scene, ColumnScene):
+        told = board.scene.story or board.story
     assert board.status or told or not board.moves & {"set"}
     assert all(sentence.strip() for sentence in board.describe)
 
