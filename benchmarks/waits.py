@@ -60,8 +60,8 @@ def _picture() -> Figure:
             times.append(perf_counter() - began)
             stop.set()
 
-    with following(page, text, show), suppress(Stopped):
-        rule(page, text, SearchLimits(stop=stop.is_set), full_proof=False)
+    with suppress(Stopped):
+        rule(page, text, following(page, text, show, SearchLimits(stop=stop.is_set)), full_proof=False)
     return Figure("chronicle, the picture of Raft", times[0], 3, "s")
 
 

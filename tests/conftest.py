@@ -13,8 +13,8 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
-from engine.simulator.workers import cores
 from tests import shared_replies
+from tests.quick_wins import quick_wins, with_workers
 from tests.shared_verdicts import shared_verdict
 from tests.soak import is_about, scaled
 
@@ -89,7 +89,7 @@ def _own_data_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
 @pytest.fixture(autouse=True)
 def _one_simulator(request: pytest.FixtureRequest) -> Iterator[None]:
     """Give a search one Deno process, except in the simulator's own tests. Other tests fill the other cores."""
-    with nullcontext() if request.path.parent.name == "simulator" else cores(1):
+    with nullcontext() if request.path.parent.name == "simulator" else with_workers(1):
         yield
 
 
@@ -190,8 +190,6 @@ _SHORT_VERDICTS: dict[str, Any] = {}
 @pytest.fixture
 def short_attacks() -> Iterator[None]:
     """Give the simulator far fewer steps on a blank page. Not for tests of what it finds."""
-    from tests.quick_wins import quick_wins
-
     with quick_wins(_SHORT_VERDICTS):
         yield
 

@@ -1,11 +1,11 @@
 """Spares the long attack in tests that need a win, but are not about whether it is deserved."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from unittest.mock import patch
 
 from engine.simulator import schedule
-from engine.simulator.workers import cores
+from engine.simulator.deno_host import DenoHost
 from levels.typed import rulings
 
 _STEPS = {
@@ -20,6 +20,11 @@ _STEPS = {
 }
 
 
+def with_workers(count: int) -> AbstractContextManager[object]:
+    """A context in which the simulator runs in this many Deno processes."""
+    return patch.object(DenoHost, "capacity", lambda host: count)
+
+
 @contextmanager
 def quick_wins(verdicts: dict | None = None) -> Iterator[None]:
     """Give each strategy of the simulator a few thousand steps. The verdicts are cached only in `verdicts`.
@@ -29,6 +34,6 @@ def quick_wins(verdicts: dict | None = None) -> Iterator[None]:
     with (
         patch.multiple(schedule, **_STEPS),
         patch.object(rulings, "_searched", {} if verdicts is None else verdicts),
-        cores(1),
+        with_workers(1),
     ):
         yield

@@ -77,6 +77,11 @@ def test_there_is_no_import_cycle_even_inside_functions_or_for_types():
     order.prepare()
 
 
+def test_no_context_variable_carries_data_past_the_signatures(sources):
+    modules = ((file, getattr(node, "module", "")) for file, nodes in sources.items() for node in nodes)
+    assert [file for file, module in modules if module == "contextvars"] == []
+
+
 def test_no_module_or_package_is_private(sources):
     assert [file for file in sources if any(map(is_private, file.parts))] == []
 

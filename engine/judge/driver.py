@@ -19,6 +19,7 @@ Every limit counts work, and every choice is seeded, so a verdict is the same on
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
+from functools import partial
 
 from engine.checker.replay.counterexample import Counterexample, trace_of
 from engine.checker.search.calm_runs import abridged, judged_from, with_fewest_clients
@@ -31,13 +32,13 @@ from engine.checker.search.fault_models import (
     outgrows_proofs,
 )
 from engine.checker.search.prover import Finding, GaveUp, Proved, Prover
-from engine.checker.search.verdicts import STATE_FACTOR, Result, Verdict, gc_paused
+from engine.checker.search.verdicts import STATE_FACTOR, Verdict, gc_paused
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.judge.sizes.attack import SizeAttack
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Orders, Setup
-from engine.oracle.question import SearchLimits
+from engine.oracle.question import Result, SearchLimits
 from engine.simulator import schedule
 from engine.simulator.attacker import Attacker
 from engine.simulator.attacker import Weather as Weather
@@ -52,19 +53,17 @@ class Options:
         effort: multiplies the simulator's steps.
         needs_proof: whether the exact search uses all of its limits, even if a proof is out of reach.
         shortens: whether a failing run is made as short as possible.
-        on_result: called with a fault model's number whenever its result changes.
         exact: whether to do without the simulator, which needs JavaScript. It needs `full_proof`.
         full_proof: whether the full exact search follows the small one. `needs_proof` implies it.
-        on_progress: called with the part of the simulator's steps that is done, from 0 to 1, if that is known.
+        reuses_replies: see `Workers`.
     """
 
     effort: int = 1
     needs_proof: bool = False
     shortens: bool = True
-    on_result: Callable[[int, Result], None] | None = None
     exact: bool = False
     full_proof: bool = True
-    on_progress: Callable[[float], None] | None = None
+    reuses_replies: bool = False
 
 
 @gc_paused()
@@ -95,13 +94,24 @@ def _attacker(
 ) -> AbstractContextManager[Attacker]:
     if options.exact:
         return nullcontext(Attacker())
-    planned, report = schedule.steps_of_a_tested_win(weathers, options.effort), options.on_progress
+    planned, report = schedule.steps_of_a_tested_win(weathers, options.effort), limits.on_simulated
 
     def on_steps(steps: int) -> None:
         if report:
             report(min(1, steps / planned))
 
-    return compiled_attacker(weathers[0][0], orders, lambda: limits.stopped, on_steps)
+    return _new_attacker(orders, limits, options)(weathers[0][0], on_steps=on_steps)
+
+
+def _new_attacker(
+    orders: Orders, limits: SearchLimits, options: Options
+) -> Callable[..., AbstractContextManager[CompiledAttacker]]:
+    return partial(
+        compiled_attacker,
+        orders=orders,
+        is_cancelled=lambda: limits.stopped,
+        reuses_replies=options.reuses_replies,
+    )
 
 
 class _CancelledError(Exception):
@@ -194,9 +204,8 @@ class _Driver:
         attacker, numbers = self._attacker, filter(self._has_unproved_runs, range(len(self._results)))
         unproved = [each for each in numbers if not self._weathers[each][0].enemy.twins]
         if unproved and not self._failure and isinstance(attacker, CompiledAttacker):
-            attack = SizeAttack(
-                attacker, self._weathers[unproved[-1]], self._orders, lambda: self._limits.stopped
-            )
+            new_attacker = _new_attacker(self._orders, self._limits, self._options)
+            attack = SizeAttack(attacker, self._weathers[unproved[-1]], self._orders, new_attacker)
             if failure := attack.failure():
                 self._record(unproved[-1], failure)
             else:
@@ -295,8 +304,8 @@ class _Driver:
             del self._results[number:]
         if self._result(number) != result:
             self._results[number : number + 1] = [result]
-            if self._options.on_result:
-                self._options.on_result(number, self._reported(result))
+            if self._limits.on_result:
+                self._limits.on_result(number, self._reported(result))
 
     def _reported(self, result: Result) -> Result:
         return "undecided" if result == "tested" and self._options.exact else result

@@ -26,7 +26,7 @@ def searched_wins(now: Position, is_cancelled: Callable[[], bool] = bool) -> lis
 
 
 def simulated_wins(
-    now: Position, is_cancelled: Callable[[], bool] = bool, max_steps: int = maxsize
+    now: Position, is_cancelled: Callable[[], bool] = bool, max_steps: int = maxsize, workers: int | None = None
 ) -> Iterator[Position]:
     """Lazily yield the winning positions that the simulator reaches within about `max_steps`."""
     world, heal, seen = now.world, [_HEAL] if now.apart else [], set[tuple[Act, ...]]()
@@ -35,7 +35,7 @@ def simulated_wins(
     def should_stop() -> bool:
         return is_cancelled() or attacker.steps >= max_steps
 
-    with compiled_attacker(now.setup, world.orders, should_stop, lambda _: None) as attacker:
+    with compiled_attacker(now.setup, world.orders, should_stop, size=workers) as attacker:
         for plan in islice(attacker.continuations(now.setup, opening, in_flight), _FAILURES):
             if len(plan) <= _MAX_STEPS and (line := tuple(_acts(now, plan))) not in seen:
                 seen.add(line)

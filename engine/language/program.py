@@ -9,7 +9,6 @@ from engine.language.library import FUNCTIONS
 from engine.language.parse.expressions import Words
 from engine.language.parse.old_syntax import EarlierChecker
 from engine.language.parse.outline import STORES, Handler, Outline, outline_of
-from engine.language.parse.portable import any_letters
 from engine.language.parse.sharing.lowering import with_cells
 from engine.language.parse.sharing.nodes import SHARING
 from engine.language.parse.statements import Checker
@@ -115,8 +114,7 @@ def program_of(text: str, setup: Setup, public: Collection[str], *, old_syntax: 
     `public` are the constants that the code may read. `old_syntax` is for code in a level file that only the
     language of 0.5.0 accepts. Raises `CodeError`.
     """
-    with any_letters(old_syntax):
-        outline = outline_of(text, setup.roles, events_of(setup))
+    outline = outline_of(text, setup.roles, events_of(setup), any_letters=old_syntax)
     letters = _letters(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
     warnings = set[tuple[int, str]]()

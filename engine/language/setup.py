@@ -68,9 +68,13 @@ class Block(NamedTuple):
 
 @dataclass(frozen=True)
 class Orders:
-    """A protocol: the lines of each handler that has any."""
+    """A protocol: the lines of each handler that has any.
+
+    A machine of cards calls the `observer` with its setup and the arguments of each `run_block`.
+    """
 
     blocks: frozenset[tuple[Block, tuple[Line, ...]]] = frozenset()
+    observer: Callable[..., None] | None = field(default=None, compare=False, repr=False)
 
     def __getitem__(self, block: Block) -> tuple[Line, ...]:
         return next((lines for each, lines in self.blocks if each == block), ())

@@ -83,6 +83,12 @@ class Run[C]:
             longer.extend(option)
         return longer
 
+    def with_now(self, now: C) -> Run[C]:
+        """The same run, with an equivalent configuration in place of the current one."""
+        copy = self.then()
+        copy.now = now
+        return copy
+
     @property
     def protocol(self) -> Model:
         """The model, for a caller who knows that this is a run of a protocol, and not of a task."""

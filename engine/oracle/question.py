@@ -1,7 +1,7 @@
 """The oracle's interface: questions, search limits and answers."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field, replace
 from fractions import Fraction
 from typing import Final, Literal
 
@@ -14,6 +14,12 @@ from engine.model.transitions import Model
 
 Verdict = Literal["winnable", "impossible", "vacuous", "unknown"]
 Limit = Literal["time", "states", "memory"]
+Result = Literal["proved", "tested", "undecided", "fails"]
+"""The verdict on a typed protocol in one fault model.
+
+"tested" means that the simulator found no failing run, and there is no proof. "undecided" means that the
+exact search found neither, and the simulator did not run.
+"""
 
 MAX_STATES: Final = 60_000
 """The default limit on configurations to search, beyond which the answer is "unknown"."""
@@ -69,12 +75,23 @@ class SearchLimits:
         stop: polled periodically; the answer is "unknown" once it returns True.
         on_progress: called periodically with the number of states visited so far.
         simulation: the limits of a simulation that follows if the search gives up; None for no simulation.
+        helpers: how many other processes may help with a long verdict on a protocol of cards.
+        on_result: called with a fault model's number whenever its result for a typed protocol changes.
+        on_simulated: called with the share of the simulator's steps that is done, from 0 to 1.
     """
 
     states: int = MAX_STATES
     stop: Callable[[], bool] | None = None
     on_progress: Callable[[int], None] | None = None
     simulation: SearchLimits | None = None
+    _: KW_ONLY
+    helpers: int = 0
+    on_result: Callable[[int, Result], None] | None = None
+    on_simulated: Callable[[float], None] | None = None
+
+    def with_states(self, states: int = MAX_STATES) -> SearchLimits:
+        """The same callbacks, for a search whose size the caller must not choose."""
+        return self if states == self.states else replace(self, states=states)
 
     def should_stop(self, states: int) -> bool:
         """Whether to give up after this many states. Cheap enough to call for every state."""

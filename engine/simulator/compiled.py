@@ -51,15 +51,21 @@ def greeting_for(translation: Translation) -> dict[str, Any]:
 
 @contextmanager
 def compiled_attacker(
-    setup: Setup, orders: Orders, is_cancelled: Callable[[], bool], on_steps: Callable[[int], None]
+    setup: Setup,
+    orders: Orders,
+    is_cancelled: Callable[[], bool],
+    on_steps: Callable[[int], None] = lambda _: None,
+    *,
+    size: int | None = None,
+    reuses_replies: bool = False,
 ) -> Iterator[CompiledAttacker]:
     """Provide an attacker for every setup of a level, and stop its workers afterwards.
 
-    `on_steps` gets the total number of steps after each job.
+    `on_steps` gets the total number of steps after each job. See `Workers` for `size` and `reuses_replies`.
     """
     machine = TypedMachine(setup, orders)
     translation = translated(machine)
-    with Workers(greeting_for(translation), is_cancelled) as workers:
+    with Workers(greeting_for(translation), is_cancelled, size, reuses_replies) as workers:
         yield CompiledAttacker(machine, translation, workers, on_steps)
 
 

@@ -42,12 +42,13 @@ def cpu_seconds() -> float:
 class DenoHost:
     """The `Host` that runs each worker as a Deno process. It is used everywhere but in a browser."""
 
-    def __init__(self) -> None:
+    def __init__(self, capacity: int | None = None) -> None:
+        self._capacity = capacity
         self._children: list[_Child] = []
         self._replies = SimpleQueue[Reply]()
 
     def capacity(self) -> int:
-        return workers_for(usable_cores(), usable_memory())
+        return self._capacity or workers_for(usable_cores(), usable_memory())
 
     def start(self) -> int:
         number = len(self._children)

@@ -6,9 +6,8 @@ A job is a pure function of the greeting and itself, so the replies do not depen
 import json
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager
-from contextvars import ContextVar
 from dataclasses import dataclass
+from functools import partial
 from hashlib import sha256
 from typing import Any, Final, Self
 
@@ -20,42 +19,22 @@ POLL_SECONDS: Final = 0.025
 MAX_JOBS_AHEAD: Final = 1_000
 """How many replies may wait for that of an earlier job."""
 RECENT_REPLIES: Final = 1_000
-"""How many replies are cached for `reusing_replies`. A win takes a few hundred jobs."""
+"""How many replies are cached for `reuses_replies`. A win takes a few hundred jobs."""
 
-_cores: ContextVar[int | None] = ContextVar("cores", default=None)
 _new_host: Callable[[], Host] = DenoHost
-_is_reusing: ContextVar[bool] = ContextVar("is_reusing", default=False)
 _recent: deque[tuple[bytes, str]] = deque(maxlen=RECENT_REPLIES)
 """The latest replies in this process, as (digest of the greeting and job, reply)."""
-
-
-@contextmanager
-def cores(count: int) -> Iterator[None]:
-    """Limit each `Workers` that is made in this context to `count` workers."""
-    token = _cores.set(max(1, count))
-    try:
-        yield
-    finally:
-        _cores.reset(token)
-
-
-@contextmanager
-def reusing_replies() -> Iterator[None]:
-    """Answer recently run jobs from a cache within this context, instead of sending them to a worker.
-
-    A verdict with a proof needs most of the jobs that the verdict without one has just run.
-    """
-    token = _is_reusing.set(True)
-    try:
-        yield
-    finally:
-        _is_reusing.reset(token)
 
 
 def register_host(new_host: Callable[[], Host]) -> None:
     """Run all workers from now on in this host, instead of Deno."""
     global _new_host
     _new_host = new_host
+
+
+def use_one_worker() -> None:
+    """Set up a process that is one of a pool, whose other processes fill the other cores."""
+    register_host(partial(DenoHost, capacity=1))
 
 
 @dataclass
@@ -66,15 +45,27 @@ class _Request:
 
 
 class Workers:
-    """A pool whose workers start when there are jobs for them, and end with the `with` block."""
+    """A pool whose workers start when there are jobs for them, and end with the `with` block.
 
-    def __init__(self, greeting: Mapping[str, Any], is_cancelled: Callable[[], bool]) -> None:
+    Args:
+        size: the most workers to start; by default, as many as the host can run.
+        reuses_replies: whether to answer recently run jobs from a cache. A verdict with a proof needs most of
+            the jobs that the verdict without one has just run.
+    """
+
+    def __init__(
+        self,
+        greeting: Mapping[str, Any],
+        is_cancelled: Callable[[], bool],
+        size: int | None = None,
+        reuses_replies: bool = False,
+    ) -> None:
         self._greeting, self._is_cancelled = _encode(greeting), is_cancelled
         self._host = _new_host()
-        self._limit = _cores.get() or self._host.capacity()
+        self._limit = size or self._host.capacity()
         self._unanswered: dict[int, deque[_Request]] = {}
         """The requests of each live worker, oldest first."""
-        self._known = dict(_recent.copy()) if _is_reusing.get() else {}
+        self._known = dict(_recent.copy()) if reuses_replies else {}
 
     def __enter__(self) -> Self:
         return self

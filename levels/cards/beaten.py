@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from engine.checker.search.helpers import helpers
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.trace import Trace, carried_out, plan_of, play
 from engine.checker.world.transitions import World
@@ -30,11 +29,10 @@ class Beaten(NamedTuple):
 
 def beaten_attacks(night: Night, orders: Orders, limits: SearchLimits) -> Iterator[Beaten | None]:
     """An item for each way to weaken a line; None if that opens no short attack, or no new one."""
-    quick, shown = replace(limits, states=_STATES, on_progress=None), set[Line]()
+    quick, shown = replace(limits, states=_STATES, on_progress=None, helpers=0), set[Line]()
     for block, place, weaker in _weakenings(night, orders):
         lines = *orders[block][:place], *filter(None, [weaker]), *orders[block][place + 1 :]
-        with helpers(0):
-            attack = verdict(night.setups, orders | {block: lines}, quick).attack
+        attack = verdict(night.setups, orders | {block: lines}, quick).attack
         trace = _repeated(attack, orders) if attack and attack.tricks else None
         if trace is None or trace.failure or orders[block][place] in shown:
             yield None

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from engine.language.setup import Line, Orders
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.puzzle import NoPuzzleError, puzzle_file, puzzle_par
 from levels.format import campaign
 from levels.format.friend_code import FriendCodeError, OrdersCode
@@ -28,14 +29,14 @@ def is_built_in(level: Level) -> bool:
     return any(each.play_digest == level.play_digest for each in _versions(level.id))
 
 
-def code_of(level: Level, night: Night, orders: Orders) -> OrdersCode:
+def code_of(level: Level, night: Night, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> OrdersCode:
     """Encode breakable orders as a friend code.
 
     Raises `NoPuzzleError`, or `Stopped` if the search is cancelled.
     """
     if not (night.attack_wins or is_built_in(level)):
         raise NoPuzzleError(OWN_LEVEL)
-    puzzle_par(night, orders)
+    puzzle_par(night, orders, limits)
     lines = 0
     for block in reversed(night.open):
         # A line is a digit, and 0 ends its block.
@@ -70,13 +71,13 @@ def level_of(code: OrdersCode) -> Level:
     return level
 
 
-def puzzle_text(code: OrdersCode) -> str:
+def puzzle_text(code: OrdersCode, limits: SearchLimits = DEFAULT_LIMITS) -> str:
     """The level file for a code. Raises `FriendCodeError`, or `Stopped` if the search is cancelled."""
     level = level_of(code)
     night = next((each for each in nights_of(level) if each.number == code.night), None)
     if night is None or (orders := _orders_in(code.lines, night)) is None:
         raise FriendCodeError("this code has orders that no game could have sent")
     try:
-        return toml_text(puzzle_file(level, night, orders, "a friend", "Break my orders"))
+        return toml_text(puzzle_file(level, night, orders, "a friend", "Break my orders", limits))
     except NoPuzzleError as error:
         raise FriendCodeError(f"this code is not a puzzle: {error}") from None

@@ -1,7 +1,6 @@
 """The par of an attack: the fewest tricks with which a player can break some orders on the board."""
 
 from dataclasses import replace
-from functools import partial
 from math import inf
 from typing import Final
 
@@ -11,19 +10,20 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import ANY
-from engine.oracle.question import SearchLimits
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.tricks import trick_towards, tricks
 from levels.format.orders.night import Par
-from levels.stage.job_limits import run_search
+from levels.stage.turns import unless_stopped
 
-_PROOF: Final = SearchLimits(states=8_000)
-"""The limits of the search that proves a par minimal, which is not worth a long wait."""
+_PROOF_STATES: Final = 8_000
+"""The limit of the search that proves a par minimal, which is not worth a long wait."""
 
 
-def par_of(attack: Trace, limit: float = inf) -> Par | None:
+def par_of(attack: Trace, limit: float = inf, limits: SearchLimits = DEFAULT_LIMITS) -> Par | None:
     """The par in the situation of the enemy's attack; None if that cannot be made on the board.
 
-    Counting stops once it exceeds `limit`, since each trick replays the whole run.
+    Counting stops once it exceeds `limit`, since each trick replays the whole run. Raises `Stopped` if `limits`
+    cancel it.
     """
     if (known := _by_hand(attack, limit)) is None:
         return None
@@ -33,7 +33,7 @@ def par_of(attack: Trace, limit: float = inf) -> Par | None:
     # No run with more lies can beat the known one.
     enemy = replace(setup.enemy, lies=min(setup.enemy.lies, known))
     world = World(replace(setup, enemy=enemy, narrow=(), searched=None), attack.world.orders)
-    simplest = run_search(partial(_simplest, world), _PROOF)
+    simplest = unless_stopped(_simplest(world, limits.with_states(_PROOF_STATES)), limits)
     if simplest is None:
         return Par(known, proven=False)
     shorter = _by_hand(simplest, limit)

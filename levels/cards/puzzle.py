@@ -11,6 +11,7 @@ from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Orders
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.par import par_of
 from levels.cards.verdicts import verdicts_of
 from levels.format.level import Level
@@ -35,7 +36,7 @@ def survive_calm(night: Night, orders: Orders) -> bool:
         return False
 
 
-def puzzle_par(night: Night, orders: Orders) -> Par:
+def puzzle_par(night: Night, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Par:
     """Search for an attack on orders, and return its par.
 
     Raises `NoPuzzleError`, or `Stopped` if the search is cancelled.
@@ -44,24 +45,26 @@ def puzzle_par(night: Night, orders: Orders) -> Par:
         raise NoPuzzleError("tonight's orders are already a puzzle")
     if not survive_calm(night, orders):
         raise NoPuzzleError("these orders fail even if nobody interferes")
-    return attack_par(night, orders)
+    return attack_par(night, orders, limits=limits)
 
 
-def attack_par(night: Night, orders: Orders, limit: float = inf) -> Par:
+def attack_par(night: Night, orders: Orders, limit: float = inf, limits: SearchLimits = DEFAULT_LIMITS) -> Par:
     """The par of an attack on orders that are known to work without faults. For `limit`, see `par_of`."""
-    verdict = verdicts_of(night)(orders)
+    verdict = verdicts_of(night).within(limits)(orders)
     if verdict.holds:
         raise NoPuzzleError("these orders hold, so there is no attack to find")
     if verdict.attack is None:
         raise NoPuzzleError("the search cannot tell whether these orders can be broken")
-    if (par := par_of(verdict.attack, limit)) is None:
+    if (par := par_of(verdict.attack, limit, limits)) is None:
         raise NoPuzzleError("the known attack on these orders cannot be made by hand")
     return par
 
 
-def puzzle_file(level: Level, night: Night, orders: Orders, origin: str, title: str) -> dict[str, Any]:
+def puzzle_file(
+    level: Level, night: Night, orders: Orders, origin: str, title: str, limits: SearchLimits = DEFAULT_LIMITS
+) -> dict[str, Any]:
     """The content of the level file. `origin` says where the orders come from. Raises as `puzzle_par` does."""
-    par, data = puzzle_par(night, orders), level.data
+    par, data = puzzle_par(night, orders, limits), level.data
     given = {
         str(block): [f"{card}: {night.cards[card].settings[at]}".removesuffix(": ") for card, at in lines]
         for block, lines in sorted(orders.blocks)

@@ -5,7 +5,7 @@ Only that copy sees what the store says. The original level, which `check` and g
 
 import json
 from dataclasses import dataclass, fields, replace
-from functools import lru_cache, partial
+from functools import lru_cache
 
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
@@ -16,7 +16,6 @@ from levels.format.level import Level, Stage
 from levels.format.orders.night import Night
 from levels.format.orders.stages import NightTask, stage_of
 from levels.format.verdict_store import VerdictStore
-from levels.stage.job_limits import run_search
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -34,7 +33,7 @@ class _StoredNight(Night):
             return stored
         # A search with a lower limit must give the same result whatever has been searched before.
         search = verdicts_of(self.original) if limits.states == DEFAULT_LIMITS.states else self.original.verdict
-        verdict = run_search(partial(search, orders), limits)
+        verdict = search(orders, limits)
         if not limits.stopped:
             self.store.put(key, to_data(verdict, self.setups))
         return verdict

@@ -1,16 +1,14 @@
 """A night with a fixed world: that world's run, and what the victim sees in it and in the player's attack."""
 
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import NamedTuple
 
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.trace import Trace
 from engine.language.setup import START, TIMER, Letter, Orders
 from engine.language.values import text_of
-from engine.oracle.question import DEFAULT_LIMITS
 from levels.cards.journeys import reactions_of
 from levels.format.orders.night import Night
-from levels.stage.job_limits import run_search
 from levels.stage.views import difference
 
 
@@ -28,7 +26,7 @@ def fixed_run(night: Night, orders: Orders) -> Trace | None:
     """None if the night has no fixed world, or no run fails its goal."""
     if night.world is None:
         return None
-    return run_search(partial(verdict, night.world.setups, orders), DEFAULT_LIMITS).attack
+    return verdict(night.world.setups, orders).attack
 
 
 def view(night: Night, trace: Trace) -> list[Event]:

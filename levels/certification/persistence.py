@@ -17,7 +17,6 @@ from levels.game.level_game import LevelGame
 from levels.game.play import play
 from levels.game.position import Position
 from levels.game.stars import stars
-from levels.stage.job_limits import job_limits
 from levels.stage.task import Task
 from levels.stage.turns import Stopped
 from levels.tasks.orders import CLAIM, Action, StandingOrders, label_of
@@ -173,8 +172,7 @@ class CardGuesser:
             return self._start
         if self._limits.stopped:
             raise Stopped
-        with job_limits(self._limits):
-            actions = self._attack() if self._night.attack_wins else self._repair(self._draw(remembers))
+        actions = self._attack() if self._night.attack_wins else self._repair(self._draw(remembers))
         end = reduce(self._after, actions, self._start)
         if self._task.may_claim(end.run.now):
             return self._after(end, CLAIM)
@@ -205,7 +203,7 @@ class CardGuesser:
 
     def _repair(self, wanted: Orders) -> list[Action]:
         self._tried.add(wanted)
-        if not (self._night.impossible or self._task.verdicts(wanted).holds):
+        if not (self._night.impossible or self._task.verdicts.within(self._limits)(wanted).holds):
             return []
         orders, made = self._start.run.now.orders, list[Action]()
         while edit := edit_towards(self._night, orders, wanted):

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.course.assignment import submission_name
 from levels.course.attack_marks import has_attack, parts_text, progress_text
 from levels.course.grading import graded
@@ -113,7 +114,9 @@ class Attempt:
         return b"\n".join([header, *moves, b""])
 
 
-def write_submission(pack: Pack, home: Home, output: str | None = None) -> ExportResult:
+def write_submission(
+    pack: Pack, home: Home, output: str | None = None, limits: SearchLimits = DEFAULT_LIMITS
+) -> ExportResult:
     """Write the student's best attempt at each level of a pack to one file, whether or not it won.
 
     With a pack of format 2, the file has the other attempts too, except at an exam.
@@ -126,9 +129,10 @@ def write_submission(pack: Pack, home: Home, output: str | None = None) -> Expor
     Raises:
         NothingPlayed: there is nothing to submit.
         NotWritten: the file cannot be written, or exists already.
+        Stopped: `limits` cancelled the replay of the attempts.
     """
     plays = home.plays()
-    replayed = {level.id: _attempts(level, plays, home) for level in pack.levels}
+    replayed = {level.id: _attempts(level, plays, home, limits) for level in pack.levels}
     attempts = {level.id: _best(level, replayed[level.id]) for level in pack.levels}
     marks = {id: _mark(pack, every) for id, every in replayed.items() if every}
     started = [each for id, (_, sources) in marks.items() for each in _to_export(pack, replayed[id], sources)]
@@ -271,11 +275,13 @@ def best_attempt(level: Level, plays: Mapping[Path, GameSummary], home: Home | N
 
     For an exam, the first completed attempt counts, because it reveals the answers. `home` caches the verdicts.
     """
-    return _best(level, _attempts(level, plays, home))
+    return _best(level, _attempts(level, plays, home, DEFAULT_LIMITS))
 
 
-def _attempts(level: Level, plays: Mapping[Path, GameSummary], home: Home | None) -> list[Attempt]:
-    return [attempt for file in _files(level, plays) if (attempt := _attempt(file, level, home))]
+def _attempts(
+    level: Level, plays: Mapping[Path, GameSummary], home: Home | None, limits: SearchLimits
+) -> list[Attempt]:
+    return [attempt for file in _files(level, plays) if (attempt := _attempt(file, level, home, limits))]
 
 
 def _files(level: Level, plays: Mapping[Path, GameSummary]) -> list[Path]:
@@ -287,12 +293,12 @@ def _best(level: Level, attempts: Sequence[Attempt]) -> Attempt | None:
     return first or max(reversed(attempts), key=_rank, default=None)
 
 
-def _attempt(file: Path, level: Level, home: Home | None) -> Attempt | None:
+def _attempt(file: Path, level: Level, home: Home | None, limits: SearchLimits) -> Attempt | None:
     """Replay a game; None if it is unreadable or belongs to another version of the level."""
     try:
         transcript = read_transcript(file)
         verdicts, results = (home.verdicts, saved_runs(level, transcript.moves)) if home else (None, None)
-        replayed = replay(transcript, level.as_homework(), verdicts=verdicts, results=results)
+        replayed = replay(transcript, level.as_homework(), verdicts=verdicts, results=results, limits=limits)
     except Refused, TranscriptError:
         return None
     began, seconds = transcript.header.began, transcript.times[-1] if transcript.times else None

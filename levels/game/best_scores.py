@@ -12,8 +12,7 @@ from levels.game.move_rules import Refused
 from levels.game.opening import level_for_transcript, replay
 from levels.game.position import Position
 from levels.game.saved_runs import Results
-from levels.stage.job_limits import job_limits
-from levels.stage.known_results import KnownResult
+from levels.stage.task import KnownResult
 from levels.stage.turns import Stopped
 from levels.store.progress import GameSummary
 from levels.store.transcript import Transcript, TranscriptError, read_transcript
@@ -44,12 +43,11 @@ def best_scores(
     winners: list[Ruling] = []
     attacks: list[dict[str, int]] = []
     try:
-        with job_limits(limits):
-            for version, transcript in won:
-                results = _without_failures(version, transcript)
-                now = replay(transcript, level, verdicts=store, results=results).session.run.now
-                winners += now.winners
-                attacks += [{"decisions": len(now.attack.best)}] if now.attack.best else []
+        for version, transcript in won:
+            results = _without_failures(version, transcript)
+            now = replay(transcript, level, verdicts=store, results=results, limits=limits).session.run.now
+            winners += now.winners
+            attacks += [{"decisions": len(now.attack.best)}] if now.attack.best else []
     except Stopped:
         starred = (scores for game in won for scores in _starred_scores(*game))
         return Best(_lowest(starred), "unchecked", "unchecked")

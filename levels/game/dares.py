@@ -1,5 +1,6 @@
 """Dares a friend to break the orders on the board, or a typed protocol."""
 
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.orders_code import code_of, is_built_in
 from levels.cards.puzzle import NoPuzzleError, survive_calm
 from levels.format.level import Level
@@ -7,7 +8,7 @@ from levels.game.fooled import FriendMessage
 from levels.game.move_rules import Refused
 from levels.game.position import Position
 from levels.tasks.orders import StandingOrders
-from levels.typed.attack.dare import ruling_on, why_no_dare
+from levels.typed.attack.dare import why_no_dare
 from levels.typed.attack.dare_code import dare_code
 from levels.typed.rulings import Ruling
 
@@ -21,13 +22,13 @@ def may_dare(position: Position) -> bool:
     return is_broken and survive_calm(task.night, now.orders) and is_built_in(level)
 
 
-def dare(position: Position) -> FriendMessage:
+def dare(position: Position, limits: SearchLimits = DEFAULT_LIMITS) -> FriendMessage:
     """Searches, unless the verdict is known. Raises `Refused` with the reason, or `Stopped`."""
     level, task = position.level, position.turns.model
     assert level is not None
     assert isinstance(task, StandingOrders)
     try:
-        code = code_of(level, task.night, position.run.now.orders)
+        code = code_of(level, task.night, position.run.now.orders, limits)
     except NoPuzzleError as error:
         raise Refused(f"You cannot dare a friend: {error}.") from None
     return FriendMessage(
@@ -40,10 +41,10 @@ def may_dare_with(level: Level, ruling: Ruling) -> bool:
     return not why_no_dare(ruling) and is_built_in(level)
 
 
-def dare_with(level: Level, text: str, ruling: Ruling | None = None) -> FriendMessage:
-    """Like `dare`, for a protocol on a page. If the text's `ruling` is given, its failing run is used."""
+def dare_with(level: Level, ruling: Ruling) -> FriendMessage:
+    """Like `dare`, for a protocol on a page, whose `ruling` has the failing run."""
     try:
-        line = dare_code(level, ruling or ruling_on(level, text)).line
+        line = dare_code(level, ruling).line
     except NoPuzzleError as error:
         raise Refused(f"You cannot dare a friend: {error}.") from None
     return FriendMessage(

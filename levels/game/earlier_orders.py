@@ -13,7 +13,6 @@ from levels.game.move_rules import Refused
 from levels.game.opening import level_for_transcript, with_verdicts
 from levels.game.saved_runs import replay_move, saved_runs
 from levels.game.session import LevelSession
-from levels.stage.job_limits import job_limits
 from levels.store.home import Home
 from levels.store.transcript import TranscriptError, read_transcript
 from levels.tasks.orders import StandingOrders
@@ -31,18 +30,17 @@ def won_orders(level: Level, home: Home, limits: SearchLimits = DEFAULT_LIMITS) 
     except TranscriptError as error:
         raise Refused(str(error)) from None
     form, lines = with_verdicts(level_for_transcript(transcript.header, level), home.verdicts), list[str]()
-    with job_limits(limits):
-        session = LevelSession(form, transcript.header.seed, limits=limits)
-        results = saved_runs(form, transcript.moves)
-        for at, move in enumerate(transcript.moves):
-            replay_move(session, at, move, results)
-            task, is_won = session.playing.model, session.status in ("won", "between")
-            if (
-                is_won
-                and isinstance(task, StandingOrders)
-                and not (task.night.impossible or task.night.attack_wins)
-            ):
-                lines = list(_lines(task.night, session.run.now.orders))
+    session = LevelSession(form, transcript.header.seed, limits=limits)
+    results = saved_runs(form, transcript.moves)
+    for at, move in enumerate(transcript.moves):
+        replay_move(session, at, move, results, limits)
+        task, is_won = session.playing.model, session.status in ("won", "between")
+        if (
+            is_won
+            and isinstance(task, StandingOrders)
+            and not (task.night.impossible or task.night.attack_wins)
+        ):
+            lines = list(_lines(task.night, session.run.now.orders))
     if level.is_page:
         if not (winners := session.run.now.winners):
             raise Refused(f"Your protocol no longer wins “{level.title}”. Win that level again first.")

@@ -6,6 +6,7 @@ the whole level, which begins with the moves that won those nights.
 
 from contextlib import suppress
 
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.campaign import Pack
 from levels.format.level import Level
 from levels.game.move_rules import Refused
@@ -30,7 +31,9 @@ def encore_nights(pack: Pack, played: Level) -> int:
     return len(pack.level(played.id).stages) - len(played.stages) if is_first_part else 0
 
 
-def skip_to_encore(session: LevelSession, pack: Pack, home: Home) -> None:
+def skip_to_encore(
+    session: LevelSession, pack: Pack, home: Home, limits: SearchLimits = DEFAULT_LIMITS
+) -> None:
     """In a new game of a whole level, repeat the moves that won it, if the player has a win of this version."""
     level = session.level
     if (path := home.progress().best(level.id)) is None:
@@ -38,7 +41,7 @@ def skip_to_encore(session: LevelSession, pack: Pack, home: Home) -> None:
     with suppress(TranscriptError, Refused):
         transcript = read_transcript(path)
         for move in transcript.moves if transcript.header.digest == level.play_digest else ():
-            session.move(move)
+            session.move(move, limits)
             if len(session.spent_by_stage) == pack.nights_to_win(level.id):
                 session.next_stage()
                 return

@@ -15,6 +15,7 @@ from engine.oracle.epistemic.possible_traitors import (
     max_traitors,
     received_orders,
 )
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.grammar import join_names, upper
 from levels.format.friend_code import NONCE_RANGE, FriendCodeError, Letters, OrdersCode, Reply, fits, paths
@@ -154,7 +155,7 @@ def letters_of(run: Run[Any], general: int, number: int) -> Letters:
     return Letters(generals, depth, general, max_traitors(run), machine.defaults[general], order, number)
 
 
-def open_sent(name: str, home: Home) -> Level | tuple[str, ...] | None:
+def open_sent(name: str, home: Home, limits: SearchLimits = DEFAULT_LIMITS) -> Level | tuple[str, ...] | None:
     """Open a friend code, given directly or in a file. `home` stores the games that were sent.
 
     Returns a level for a challenge, lines of text for a reply, or None if `name` is not a code. Raises
@@ -169,7 +170,7 @@ def open_sent(name: str, home: Home) -> Level | tuple[str, ...] | None:
         if isinstance(found, OrdersCode):
             from levels.typed.protocol_code import puzzle_text
 
-            return loads(puzzle_text(found))
+            return loads(puzzle_text(found, limits))
         return loads(letters_text(found))
     except LevelErrors as wrong:
         raise FriendCodeError(wrong.errors[0].message) from None

@@ -114,6 +114,7 @@ class LevelOracle:
             back=mistake.title if mistake else "",
             claimable=playable.stage.claim is not None,
             returns=chance is not None and position.may_go_back,
+            limits=limits,
         )
 
     def shortest(self, position: Position, limits: SearchLimits) -> "MinimizedRun | None":

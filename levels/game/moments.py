@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from engine.model.run import Run
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.game.move_rules import Refused
 from levels.game.position import Position
 from levels.game.session import Record, Session
@@ -45,7 +46,9 @@ class ReplayStep:
     claim: Position | None = None
 
 
-def replay_steps(session: Session, moves: Sequence[Record]) -> tuple[ReplayStep, ...]:
+def replay_steps(
+    session: Session, moves: Sequence[Record], limits: SearchLimits = DEFAULT_LIMITS
+) -> tuple[ReplayStep, ...]:
     """Replay a saved game in a new session, and return its steps.
 
     The replay stops before an illegal move, and the last step says so.
@@ -64,7 +67,7 @@ def replay_steps(session: Session, moves: Sequence[Record]) -> tuple[ReplayStep,
             found.append(now("the draft", dispatched=False))
         before, stage, asked = session.run, session.stage, session.step.position.prediction
         try:
-            session.move(move)
+            session.move(move, limits)
         except Refused as refused:
             why = f"Move {number} of the file cannot be made: {refused}"
             found[-1] = replace(found[-1], said=f"{found[-1].said} {why}".strip())

@@ -22,7 +22,6 @@ from levels.game.position import Position, Step
 from levels.game.saved_runs import Results, overturned_win, replay_move, save_run, saved_runs
 from levels.game.session import LevelSession, Session
 from levels.game.stars import Score
-from levels.stage.job_limits import job_limits
 from levels.stage.turns import Stopped
 from levels.store.home import Home
 from levels.store.recorder import Busy, Recorder
@@ -135,12 +134,13 @@ def resume(
     try:
         form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
         if transcript.header.pack and any(stage.rules_in_doubt for stage in form.stages):
-            form = form.with_stage_rules(_replay_as_played(transcript, form, LevelCache)[1].stage_rules)
-        form = with_verdicts(form, home.verdicts)
-        with job_limits(limits):
-            session = recording_session(
-                lambda record: LevelSession(form, seed, chapter, record, limits), recorder, transcript.moves
+            form = form.with_stage_rules(
+                _replay_as_played(transcript, form, LevelCache, limits=limits)[1].stage_rules
             )
+        form = with_verdicts(form, home.verdicts)
+        session = recording_session(
+            lambda record: LevelSession(form, seed, chapter, record, limits), recorder, transcript.moves, limits
+        )
     except Refused, Stopped:
         recorder.close()
         raise
@@ -153,7 +153,10 @@ def resume(
 
 
 def recording_session[C: Session](
-    make: Callable[[Write], C], recorder: Recorder, moves: Sequence[Record] = ()
+    make: Callable[[Write], C],
+    recorder: Recorder,
+    moves: Sequence[Record] = (),
+    limits: SearchLimits = DEFAULT_LIMITS,
 ) -> C:
     """Create a session with `make(on_move)`, replay `moves`, and record all further ones.
 
@@ -174,7 +177,7 @@ def recording_session[C: Session](
     level = session.step.position.level
     results = saved_runs(level, moves) if level and moves else None
     for at, move in enumerate(moves):
-        replay_move(session, at, move, results)
+        replay_move(session, at, move, results, limits)
     replaying = False
     # Loading is finished, so the caller's `limits` no longer applies.
     session.set_default_limits(DEFAULT_LIMITS)
@@ -278,15 +281,16 @@ def replay(
     rough: bool = False,
     watch: Watch | None = None,
     results: Results | None = None,
+    limits: SearchLimits = DEFAULT_LIMITS,
 ) -> Replayed:
     """Replay a transcript, or raise `Refused` as `level_for_transcript` does.
 
     To replay many in sequence, pass a `SharedLevelCache` as `cache`. See `with_verdicts` for `verdicts`.
     `rough` gives the same result sooner, with longer runs for failing protocols. `watch` sees each position.
-    `results` replaces the searches for the tries that it knows.
+    `results` replaces the searches for the tries that it knows. Raises `Stopped` if `limits` cancel it.
     """
     form = with_verdicts(level_for_transcript(transcript.header, level), verdicts, rough)
-    return _replay_as_played(transcript, form, cache, watch, results)[0]
+    return _replay_as_played(transcript, form, cache, watch, results, limits)[0]
 
 
 def _replay_as_played(
@@ -295,6 +299,7 @@ def _replay_as_played(
     cache: Callable[[Level, int], LevelCache],
     watch: Watch | None = None,
     results: Results | None = None,
+    limits: SearchLimits = DEFAULT_LIMITS,
 ) -> tuple[Replayed, Level]:
     """Replay a transcript under the rules that fit it, and return the level with those rules.
 
@@ -302,14 +307,16 @@ def _replay_as_played(
     a certain kind of reference. So if the replay fails in such a stage, the other version is tried.
     """
     seed = transcript.header.seed
-    found = replay_session(transcript, LevelSession(level, seed, cache=cache(level, seed)), watch, results)
+    found = replay_session(
+        transcript, LevelSession(level, seed, cache=cache(level, seed)), watch, results, limits
+    )
     while found.line and transcript.header.rules == LEVEL_RULES:
         stage, rules = found.session.step.position.stage, list(level.stage_rules)
         if not level.stages[stage].rules_in_doubt:
             break
         rules[stage] = 3 if rules[stage] == 4 else 4
         other = level.with_stage_rules(rules)
-        again = replay_session(transcript, LevelSession(other, seed, cache=cache(other, seed)))
+        again = replay_session(transcript, LevelSession(other, seed, cache=cache(other, seed)), limits=limits)
         if 0 < again.line <= found.line:
             break
         found, level = again, other
@@ -317,7 +324,11 @@ def _replay_as_played(
 
 
 def replay_session(
-    transcript: Transcript, session: Session, watch: Watch | None = None, results: Results | None = None
+    transcript: Transcript,
+    session: Session,
+    watch: Watch | None = None,
+    results: Results | None = None,
+    limits: SearchLimits = DEFAULT_LIMITS,
 ) -> Replayed:
     """Replay a transcript in a new session, and compare the results."""
     line, why, whole = 0, "", True
@@ -327,7 +338,7 @@ def replay_session(
         if move["move"] == "retry" and session.status == "won":
             wins.append((_end_of(session)["stars"], session.step, tuple(scores)))
         try:
-            replay_move(session, number - 2, move, results)
+            replay_move(session, number - 2, move, results, limits)
         except Refused as refused:
             whole = False
             if not line:

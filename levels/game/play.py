@@ -12,20 +12,25 @@ from levels.game.level_cache import LevelCache
 from levels.game.level_game import LevelGame
 from levels.game.move_rules import Refused
 from levels.game.position import Position, Step
-from levels.stage.job_limits import job_limits
 from levels.stage.letters import possible_forgeries
+from levels.stage.task import KnownResult
 from levels.stage.turns import Stopped
 
 
 def start(
     level: Level, seed: int = 0, limits: SearchLimits = DEFAULT_LIMITS, cache: LevelCache | None = None
 ) -> Position:
-    """The first position of a level. Games of the same level and seed can share `cache`, a cache."""
+    """The first position of a level. Games of the same level and seed can share a `cache`."""
     return LevelGame(level, seed, cache).start(limits=limits)
 
 
 def play(
-    position: Position, move: moves.Move, limits: SearchLimits = DEFAULT_LIMITS, *, answers: bool = True
+    position: Position,
+    move: moves.Move,
+    limits: SearchLimits = DEFAULT_LIMITS,
+    *,
+    answers: bool = True,
+    known: KnownResult | None = None,
 ) -> Step:
     """Make a move or answer a query. This changes nothing but caches, and can run in any thread.
 
@@ -34,6 +39,7 @@ def play(
             must replay with the same result everywhere.
         answers: False skips work that is only for display, such as the text of a hint, which then
             always counts as help.
+        known: for `Dispatch`, the result of the try, which is then not searched for.
 
     Raises:
         Refused: the move is not possible. The message is for the player.
@@ -41,16 +47,14 @@ def play(
     """
     if limits.stopped:
         raise Stopped
-    if limits.states != DEFAULT_LIMITS.states:
-        limits = replace(limits, states=DEFAULT_LIMITS.states)
+    limits = limits.with_states()
     # A move that shares its kind with another, such as Goto, has conditions of its own.
     if move.kind and move.kind == move.name:
         run_moves.require_move(position, move.kind)
-    with job_limits(limits):
-        viewed = position.viewing and position.viewing.apply(position, move, limits)
-        step = Step(viewed) if viewed else _apply(position, move, limits, answers)
+    viewed = position.viewing and position.viewing.apply(position, move, limits)
+    step = Step(viewed) if viewed else _apply(position, move, limits, answers, known)
     if answers:
-        run_moves.judge_plan(step.position, limits, sent=False)
+        run_moves.judge_plan(step.position, step.position.run, limits, sent=False)
     return step
 
 
@@ -88,14 +92,16 @@ def recorded_move(record: Mapping[str, Any], kinds: Container[str | None]) -> mo
     return move
 
 
-def _apply(position: Position, move: moves.Move, limits: SearchLimits, answers: bool) -> Step:
+def _apply(
+    position: Position, move: moves.Move, limits: SearchLimits, answers: bool, known: KnownResult | None
+) -> Step:
     match move:
         case moves.Draft(place, label):
             return run_moves.draft(position, place, label)
         case moves.Write(text):
             return run_moves.write(position, text)
         case moves.Dispatch():
-            after = run_moves.dispatch(position, limits)
+            after = run_moves.dispatch(position, limits, known)
         case moves.DeliverOld():
             after = run_moves.deliver_old(position, limits)
         case moves.Forge(place):

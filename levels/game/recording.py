@@ -175,8 +175,14 @@ class RecordedPlay(Session):
     unrated = Shorthand(lambda now: now.unrated)
     oracle_on = Shorthand(lambda now: now.oracle_on)
 
-    def load_recording(self, played: Session, records: Sequence[Record], quiet: bool = False) -> None:
-        moments = replay_steps(played, records)
+    def load_recording(
+        self,
+        played: Session,
+        records: Sequence[Record],
+        quiet: bool = False,
+        limits: SearchLimits = DEFAULT_LIMITS,
+    ) -> None:
+        moments = replay_steps(played, records, limits)
         played.set_default_limits(DEFAULT_LIMITS)
         Session.__init__(self, position=view_recording(played.step.position, moments, quiet))
 
@@ -199,5 +205,11 @@ class RecordedPlay(Session):
 class RecordedLevel(RecordedPlay, LevelSession):
     """A saved game of a level. It is replayed in `played`, a new session. See `Recording` for `quiet`."""
 
-    def __init__(self, played: LevelSession, moves: Sequence[Record], quiet: bool = False) -> None:
-        self.load_recording(played, moves, quiet)
+    def __init__(
+        self,
+        played: LevelSession,
+        moves: Sequence[Record],
+        quiet: bool = False,
+        limits: SearchLimits = DEFAULT_LIMITS,
+    ) -> None:
+        self.load_recording(played, moves, quiet, limits)

@@ -7,7 +7,6 @@ from levels.game.move_rules import Refused
 from levels.game.opening import level_for_transcript, with_verdicts
 from levels.game.recording import RecordedLevel
 from levels.game.session import LevelSession
-from levels.stage.job_limits import job_limits
 from levels.store.home import Home
 from levels.store.transcript import Transcript, TranscriptError, read_transcript
 
@@ -28,9 +27,8 @@ def open_replay(
     """
     form, seed = level_for_transcript(transcript.header, level), transcript.header.seed
     form = with_verdicts(form, home.verdicts if home else None)
-    with job_limits(limits):
-        session = LevelSession(form, seed, chapter, limits=limits, cache=LevelCache(form, seed))
-        return RecordedLevel(session, transcript.moves, quiet)
+    session = LevelSession(form, seed, chapter, limits=limits, cache=LevelCache(form, seed))
+    return RecordedLevel(session, transcript.moves, quiet, limits)
 
 
 def open_last_replay(

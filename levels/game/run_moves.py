@@ -18,7 +18,7 @@ from levels.stage import letters
 from levels.stage.entry import Entry
 from levels.stage.preview import is_armed
 from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
-from levels.stage.task import Task
+from levels.stage.task import KnownResult, Task
 from levels.stage.tree import Tree
 from levels.stage.turns import Stopped
 
@@ -119,25 +119,27 @@ def forge(position: Position, place: int) -> Position:
     return _with_draft(position, place, model.machine.label(None), f"the seal of {seal}, broken", feedback)
 
 
-def judge_plan(position: Position, limits: SearchLimits, sent: bool) -> None:
+def judge_plan(position: Position, run: Run[Any], limits: SearchLimits, sent: bool) -> None:
     """Run a task's slow judge now, where it can be cancelled. The task caches the result."""
     task = position.turns.model
-    if not isinstance(task, Task) or position.run.over:
+    if not isinstance(task, Task) or run.over:
         return
-    if judge := task.pending_judgement(position.run.now, position.drafts, sent):
+    if judge := task.pending_judgement(run.now, position.drafts, sent):
         judge(limits)
         if limits.stopped:
             raise Stopped
 
 
-def dispatch(position: Position, limits: SearchLimits) -> Position:
+def dispatch(position: Position, limits: SearchLimits, known: KnownResult | None = None) -> Position:
     if obstacle := position.obstacle:
         raise Refused(obstacle)
-    judge_plan(position, limits, sent=True)
-    game, turns = position.game, position.turns
+    game, turns, run = position.game, position.turns, position.run
+    if known and isinstance(turns.model, Task):
+        run = run.with_now(turns.model.with_result(run.now, known))
+    judge_plan(position, run, limits, sent=True)
     title, sealed = dispatch_title(position, position.drafts), turns.model.reveals(position.run.now)
     with turns.limited(limits):
-        run = game.skip_decided(position, turns.dispatch(position.run, dict(position.drafts)))
+        run = game.skip_decided(position, turns.dispatch(run, dict(position.drafts)))
     if not position.tried and any(choice.subject.kind != "seat" for choice in position.batch):
         position = position.updated(changed=True, tried=True)
     after = game.after_dispatch(advance(position, run, title, sealed))

@@ -3,11 +3,12 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
+from engine.oracle.question import SearchLimits
 from levels.format.level import Level
 from levels.game.moves import Write
 from levels.game.position import Position
 from levels.game.session import Session
-from levels.stage.known_results import KnownResult, assuming
+from levels.stage.task import KnownResult
 from levels.store.recorder import Recorder
 from levels.store.transcript import move_error
 
@@ -51,10 +52,11 @@ def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | No
     return results
 
 
-def replay_move(session: Session, at: int, move: Mapping[str, Any], results: Results | None) -> None:
+def replay_move(
+    session: Session, at: int, move: Mapping[str, Any], results: Results | None, limits: SearchLimits
+) -> None:
     """Play the move with this index in a transcript."""
-    with assuming(results(at, session.step.position) if results else None):
-        session.move(move)
+    session.move(move, limits, results(at, session.step.position) if results else None)
 
 
 def overturned_win(session: Session, moves: Sequence[Mapping[str, Any]]) -> "Ruling | None":

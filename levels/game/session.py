@@ -18,6 +18,7 @@ from levels.game.position import Position, Step
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
+from levels.stage.task import KnownResult
 
 if TYPE_CHECKING:
     from levels.typed.rulings import Ruling
@@ -65,12 +66,18 @@ class Session:
 
     def play(self, move: Move, limits: SearchLimits = DEFAULT_LIMITS) -> Step:
         """Play a move from the current position, and commit it."""
-        return self._play(move, limits, answers=True)
+        with self._lock:
+            self.commit(step := self.compute_step(move, limits))
+        return step
 
-    def move(self, record: Record) -> None:
-        """Play a line of a transcript."""
-        if move := recorded_move(in_current_wording(record, self.step.position), self.step.position.game.kinds):
-            self._play(move, DEFAULT_LIMITS, answers=False)
+    def move(
+        self, record: Record, limits: SearchLimits = DEFAULT_LIMITS, known: KnownResult | None = None
+    ) -> None:
+        """Play a line of a transcript. See `play` for the other arguments."""
+        position = self.step.position
+        if move := recorded_move(in_current_wording(record, position), position.game.kinds):
+            with self._lock:
+                self.commit(play(position, move, limits, answers=False, known=known))
         self._show_cached()
 
     def compute_step(self, move: Move, limits: SearchLimits = DEFAULT_LIMITS, *, answers: bool = True) -> Step:
@@ -216,11 +223,6 @@ class Session:
         debrief = self.step.debrief or self.compute_step(moves.AskDebrief(), answers=False).debrief
         assert debrief is not None
         return debrief
-
-    def _play(self, move: Move, limits: SearchLimits, answers: bool) -> Step:
-        with self._lock:
-            self.commit(step := self.compute_step(move, limits, answers=answers))
-        return step
 
     def _make(self, move: Move, answers: bool = False) -> Step:
         with self._lock:

@@ -7,9 +7,9 @@ moves, undo, transcripts, replay and grading work for both.
 
 import json
 from abc import abstractmethod
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, ClassVar, Final, Literal, Self
+from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 
 from engine.model.configuration import Choice
 from engine.model.run import Run
@@ -129,6 +129,13 @@ class Standing:
     records: int
     at_par: bool | None = field(default=None, kw_only=True)
     """Whether a winner has reached par; None if there is no par."""
+
+
+class KnownResult(NamedTuple):
+    """The verdict on some orders, or the ruling on the text of a protocol. It saves a dispatch the search."""
+
+    subject: Hashable
+    result: Any
 
 
 class ClaimTask(TaskTables):
@@ -299,7 +306,18 @@ class Task[C](Transitions[C]):
         """
         return None
 
+    def with_result(self, now: C, known: KnownResult) -> C:
+        """The configuration from which the next dispatch uses this result, if it is about the same try.
+
+        The result must not enter a cache that other games share, since a replay may have made it up.
+        """
+        return now
+
     # The oracle.
+
+    def limited(self, limits: SearchLimits) -> Self:
+        """This task, or a copy whose hints use the callbacks of `limits`, and raise `Stopped` if cancelled."""
+        return self
 
     def solve(self, turns: Turns, start: Run[Any], limits: SearchLimits) -> Solution:
         """The oracle's answer after `start`. Unless overridden, this searches for the lowest cost."""

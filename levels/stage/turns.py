@@ -35,6 +35,13 @@ class Stopped(Exception):
     """A search was stopped before it had an answer."""
 
 
+def unless_stopped[T](found: T, limits: SearchLimits) -> T:
+    """The result of a search. Raises `Stopped` if it was cancelled, since it may then be incomplete."""
+    if limits.stopped:
+        raise Stopped
+    return found
+
+
 class RandomAgent(Agent):
     """A random agent whose choices depend only on the seed and the length of the run.
 

@@ -5,12 +5,13 @@ Each edit is a move, and so is each trick if the night begins with the player as
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from copy import copy
+from dataclasses import dataclass, field, replace
 from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 
 from engine.checker.search.calm_runs import board_run
-from engine.checker.search.verdicts import STATE_FACTOR
+from engine.checker.search.verdicts import STATE_FACTOR, Verdict
 from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
@@ -44,8 +45,8 @@ from levels.key_text import KeyText
 from levels.phrases import amount
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import TIERS, Hint, Judgement, PendingJudgement, Task, Tier
-from levels.stage.turns import Turns
+from levels.stage.task import TIERS, Hint, Judgement, KnownResult, PendingJudgement, Task, Tier
+from levels.stage.turns import Stopped, Turns
 
 RUN: Final = "run"
 """The first option: the enemy searches every run. An attacking player gives up with it, and sees how.
@@ -83,6 +84,9 @@ class OrdersState:
     the level's code that it ran into. `failed` has the goals that the player has seen fail tonight, and
     `beaten` the orders that have failed, in a level that has a claim. `repelled` is whether the player has
     sent an attack against orders that hold, and `_attacks` has the moves of those attacks.
+
+    `grew` says why the last search gave up, if it can tell. `known` is the verdict that the next run uses in
+    place of a search.
     """
 
     phase: Phase
@@ -94,6 +98,8 @@ class OrdersState:
     beaten: frozenset[Orders] = frozenset()
     repelled: bool = False
     _attacks: frozenset[tuple[Move, ...]] = frozenset()
+    grew: str = field(default="", compare=False)
+    known: Verdict | None = field(default=None, compare=False)
 
 
 class StandingOrders(Task[OrdersState]):
@@ -110,6 +116,7 @@ class StandingOrders(Task[OrdersState]):
     def __init__(self, night: Night, inherited: Orders, *, shortening: bool = False) -> None:
         self.night, self.inherited, self.shortening = night, inherited, shortening
         self.verdicts: Verdicts = verdicts_of(night)
+        self._verdict: Callable[[Orders], Verdict] = self.verdicts
         self.actions = lru_cache(maxsize=8)(self._actions)
         self._explain = lru_cache(maxsize=8)(partial(explain, night))
 
@@ -164,7 +171,8 @@ class StandingOrders(Task[OrdersState]):
         return (Choice(Owner("commander"), Subject("spinner", text="your move", brief=""), options, 0),)
 
     def advance(self, configuration: OrdersState, option: int) -> tuple[OrdersState, tuple[Entry, ...]]:
-        now, action = configuration, self.actions(configuration)[option]
+        now, known = configuration, configuration.known
+        now, action = replace(now, known=None) if known else now, self.actions(now)[option]
         if now.phase == "won":
             raise IndexError("the night is over")
         if isinstance(action, Edit):
@@ -172,7 +180,7 @@ class StandingOrders(Task[OrdersState]):
         if isinstance(action, Claim):
             return OrdersState("won", self.night.opening(self.inherited), now.trace), ()
         try:
-            return self._after_trick(now, action) if action else self._after_search(now), ()
+            return self._after_trick(now, action) if action else self._after_search(now, known), ()
         except CodeError as error:
             return replace(now, news="unknown", error=str(error)), ()
 
@@ -190,10 +198,10 @@ class StandingOrders(Task[OrdersState]):
             return OrdersState("won", now.orders, trace)
         return self._failed(now, trace, "broken")
 
-    def _after_search(self, now: OrdersState) -> OrdersState:
+    def _after_search(self, now: OrdersState, known: Verdict | None) -> OrdersState:
         if now.phase == "attacking" and now.trace and now.trace.failure:
             return self._after_attack(now, now.trace)
-        verdict, night = self.verdicts(now.orders), self.night
+        verdict, night = known or self.verdicts(now.orders), self.night
         if night.futile and now.trace and verdict.holds:
             if _is_untouched(now.trace):
                 return replace(now, news="untouched")
@@ -201,7 +209,9 @@ class StandingOrders(Task[OrdersState]):
         if verdict.holds:
             return OrdersState("won", now.orders, now.trace, "unbreakable" if now.phase == "invited" else "")
         if verdict.attack is None:
-            return replace(now, phase="writing", news="unknown", error=str(verdict.error or ""))
+            return replace(
+                now, phase="writing", news="unknown", error=str(verdict.error or ""), grew=verdict.grew
+            )
         if (now.phase == "invited" or night.attack_wins) and not (
             calm := board_run(verdict.attack.world)
         ).failure:
@@ -269,7 +279,11 @@ class StandingOrders(Task[OrdersState]):
         self, now: OrdersState, drafts: Mapping[int, str], sent: bool
     ) -> PendingJudgement | None:
         """The search, which `play` runs first so that it can be cancelled. `advance` finds it in the cache."""
-        return partial(self.verdicts, now.orders) if sent and drafts.get(0, RUN) == RUN else None
+        is_run = sent and drafts.get(0, RUN) == RUN
+        return partial(self.verdicts, now.orders) if is_run and not now.known else None
+
+    def with_result(self, now: OrdersState, known: KnownResult) -> OrdersState:
+        return replace(now, known=known.result) if known.subject == now.orders else now
 
     # The goal.
 
@@ -316,8 +330,8 @@ class StandingOrders(Task[OrdersState]):
             return "That is no betrayal: you have not changed anything yet."
         if now.news == "untouched":
             return "You have not interfered yet, so there is nothing to take back."
-        if now.news == "unknown" and (grew := self.verdicts(now.orders).grew):
-            return f"Undecided, which is not a win: {grew}."
+        if now.news == "unknown" and now.grew:
+            return f"Undecided, which is not a win: {now.grew}."
         if now.news == "unknown":
             return f"No verdict: the search gave up at {MAX_STATES * STATE_FACTOR:,} states. Try fewer lines."
         if now.trace is None or now.news != "refuted":
@@ -326,11 +340,16 @@ class StandingOrders(Task[OrdersState]):
 
     # The oracle.
 
+    def limited(self, limits: SearchLimits) -> Self:
+        task = copy(self)
+        task._verdict = self.verdicts.within(limits)
+        return task
+
     def _best(self, now: OrdersState) -> Action:
         """The next move towards the enemy's simplest attack, or towards the author's solution."""
         if self._attack_works(now):
             return None
-        if now.phase == "attacking" and now.trace and (attack := self.verdicts(now.orders).attack):
+        if now.phase == "attacking" and now.trace and (attack := self._verdict(now.orders).attack):
             box = box_towards(self.night, attack, now.trace)
             return box.switch.trick if box else trick_towards(attack, now.trace)
         if self.may_claim(now):
@@ -353,12 +372,12 @@ class StandingOrders(Task[OrdersState]):
 
     def _fails_anew(self, now: OrdersState, orders: Orders) -> bool:
         """Whether running these orders brings the end of an impossible night nearer."""
-        attack = self.verdicts(orders).attack
+        attack = self._verdict(orders).attack
         return bool(attack and attack.failure and attack.failure.goal in self.still_to_fail(now))
 
     def _is_stuck(self, now: OrdersState) -> bool:
         """Whether running the orders that `_best` has led to brings the win no nearer."""
-        verdict = self.verdicts(now.orders)
+        verdict = self._verdict(now.orders)
         if verdict.attack and giveaway(self.night, verdict.attack):
             return True
         if self.night.futile and now.news == "untouched":
@@ -368,6 +387,12 @@ class StandingOrders(Task[OrdersState]):
         return not (verdict.attack and (self.is_exhausted(now) or self._fails_anew(now, now.orders)))
 
     def solve(self, turns: Turns, start: Run[Any], limits: SearchLimits) -> Solution:
+        try:
+            return self.limited(limits)._solve(start, limits)
+        except Stopped:
+            return Solution("unknown", "none", None, limits.reason(0), 0)
+
+    def _solve(self, start: Run[Any], limits: SearchLimits) -> Solution:
         run, states = start, 0
         while not run.over:
             if len(run.picks) - len(start.picks) > _MAX_MOVES:
@@ -436,7 +461,7 @@ class StandingOrders(Task[OrdersState]):
             claim = "no attack can work" if self.night.futile else "no orders can hold"
             text = KeyText(f"If you think that {claim}, say so. {{Press}} {{no-orders}}.")
             return Hint(tier, text, place=0, label=CLAIM.label, free=True)
-        attack = self.verdicts(now.orders).attack
+        attack = self._verdict(now.orders).attack
         if now.phase == "attacking" and now.trace and attack:
             return self._attack_hint(now.trace, attack, tier)
         if self.night.futile and now.trace:
@@ -471,7 +496,7 @@ class StandingOrders(Task[OrdersState]):
     def _knows_a_way(self, now: OrdersState) -> bool:
         """False in homework without move hints, whose files have no solutions, until the orders would win."""
         aim = replace(now, orders=self._aim(now))
-        return self._wins(now.orders) or not (self.verdicts(aim.orders).attack and self._is_stuck(aim))
+        return self._wins(now.orders) or not (self._verdict(aim.orders).attack and self._is_stuck(aim))
 
     def _hint_from_failure(self, attack: Trace | None, tier: Tier) -> Hint:
         """A hint that needs no solution. A run shows all of it for free, except the assumption."""
@@ -489,7 +514,7 @@ class StandingOrders(Task[OrdersState]):
         return Hint(tier, "Step through the run, and find the first step that you did not intend.", free=True)
 
     def _wins(self, orders: Orders) -> bool:
-        return bool(self.verdicts(orders).holds)
+        return bool(self._verdict(orders).holds)
 
     def _attack_hint(self, trace: Trace, attack: Trace, tier: Tier) -> Hint:
         found, box = explain(self.night, attack), box_towards(self.night, attack, trace)

@@ -20,10 +20,18 @@ from levels.format.level import Stage, StageTables
 from levels.format.page.page import Page, PageTask
 from levels.format.verdict_store import VerdictStore
 from levels.phrases import count
-from levels.stage.known_results import known_result
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
-from levels.stage.task import AttackStanding, Hint, Judgement, PendingJudgement, Standing, Task, Tier
+from levels.stage.task import (
+    AttackStanding,
+    Hint,
+    Judgement,
+    KnownResult,
+    PendingJudgement,
+    Standing,
+    Task,
+    Tier,
+)
 from levels.stage.turns import Turns
 from levels.typed.attack.progress import AttackReplay, Progress, attack_text, is_attack
 from levels.typed.attack.rematch import with_own_attack
@@ -45,7 +53,8 @@ _EDIT: Final = "Just edit the protocol, and run it again. Trying is free."
 class PageState:
     """`last` is the result of the last run. `passed` is the most weathers that any text has earned.
 
-    `winners` are the different protocols that have won, oldest first.
+    `winners` are the different protocols that have won, oldest first. `known` is the ruling that the next run
+    uses in place of a search.
     """
 
     text: str
@@ -53,6 +62,7 @@ class PageState:
     passed: int = 0
     winners: tuple[Ruling, ...] = ()
     attack: Progress = field(default_factory=Progress)
+    known: Ruling | None = None
 
     @property
     def records(self) -> frozenset[str]:
@@ -91,9 +101,6 @@ class BlankPage(Task[PageState]):
 
     def ruling(self, text: str, limits: SearchLimits = DEFAULT_LIMITS) -> Ruling:
         """The last ruling is cached, so that `advance` finds the result of `pending_judgement`."""
-        known: Ruling | None = known_result(text)
-        if known:
-            return known
         if self._last is None or self._last.text != text:
             self._last = rule(self.page, text, limits, self._store, self._rough, full_proof=False)
         return self._last
@@ -114,16 +121,19 @@ class BlankPage(Task[PageState]):
 
     def advance(self, configuration: PageState, option: int) -> tuple[PageState, tuple[Entry, ...]]:
         self.check_option(now := configuration, option)
-        ruling, winners = with_own_attack(self.ruling(now.text), now.attack.best), now.winners
+        ruling, winners = with_own_attack(now.known or self.ruling(now.text), now.attack.best), now.winners
         if ruling.verdict.holds:
             key = self._program_key(ruling.program)
             winners = (*(each for each in winners if self._program_key(each.program) != key), ruling)
-        return replace(now, last=ruling, passed=max(now.passed, ruling.earned), winners=winners), ()
+        return replace(now, last=ruling, passed=max(now.passed, ruling.earned), winners=winners, known=None), ()
 
     def pending_judgement(
         self, now: PageState, drafts: Mapping[int, str], sent: bool
     ) -> PendingJudgement | None:
-        return partial(self.ruling, now.text) if sent else None
+        return partial(self.ruling, now.text) if sent and not now.known else None
+
+    def with_result(self, now: PageState, known: KnownResult) -> PageState:
+        return replace(now, known=known.result) if known.subject == now.text else now
 
     # The goal.
 

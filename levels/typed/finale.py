@@ -1,7 +1,6 @@
 """Builds the runs of the finale, which shows after a win what the winning protocol cannot survive."""
 
 from collections.abc import Iterable, Iterator
-from functools import partial
 
 from engine.checker.search.calm_runs import calm_run
 from engine.checker.search.rounds.forgery import situations
@@ -14,7 +13,6 @@ from engine.language.run.typed_machine import IN_PROTOCOL
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import full_stop
 from levels.explain.story import DEATH, Story
-from levels.stage.job_limits import run_search
 from levels.typed.rulings import Ruling
 
 
@@ -25,7 +23,7 @@ def finale_run(ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS) -> Trace |
         return None
     if not setups[0].rounds:
         return calm_run(World(program.within(setups[0]), program.orders))
-    return run_search(partial(verdict_in_rounds, situations(program, setups), program.orders), limits).attack
+    return verdict_in_rounds(situations(program, setups), program.orders, limits).attack
 
 
 def finale_mistake(error: CodeError) -> str:

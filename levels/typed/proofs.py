@@ -13,7 +13,8 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
-from engine.checker.search.verdicts import Result, Verdict
+from engine.checker.search.verdicts import Verdict
+from engine.oracle.question import Result
 from levels.format.level import Level
 from levels.format.page.page import ProofRule, page_of, with_page
 

@@ -8,6 +8,7 @@ from typing import Any, Final
 from engine.checker.search.calm_runs import board_run
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Setup
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.puzzle import NoPuzzleError, attack_par, puzzle_head
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
@@ -59,7 +60,9 @@ def why_no_puzzle(ruling: Ruling) -> str:
     return ""
 
 
-def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[str, Any]:
+def typed_puzzle_file(
+    level: Level, text: str, origin: str, title: str, limits: SearchLimits = DEFAULT_LIMITS
+) -> dict[str, Any]:
     """The content of a level file whose task is to break this protocol.
 
     `origin` says where the protocol comes from. The puzzle has the weather, inputs and traitors of the enemy's
@@ -68,8 +71,8 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
     page, text = page_of(level), shared_text(text)
     page = replace(_without_edge_cases(page), old_syntax=needs_old_syntax(text, page.scored, page.public))
     # The exact search goes first, so that a code gives the same puzzle with and without Deno.
-    if not (ruling := rule(page, text, exact=True)).verdict.attack:
-        ruling = rule(page, text)
+    if not (ruling := rule(page, text, limits, exact=True)).verdict.attack:
+        ruling = rule(page, text, limits)
     if not (ruling.verdict.attack or ruling.is_final):
         why = "only the simulator may break this protocol, and it cannot run"
         raise NoPuzzleError(f"{why}. {ruling.no_simulator.rstrip('.')}")
@@ -94,7 +97,7 @@ def typed_puzzle_file(level: Level, text: str, origin: str, title: str) -> dict[
     if "records" in file:
         file["records"] = {key: each for key, each in file["records"].items() if key != "par"}
     [night] = nights_of(loads(toml_text(file)))
-    if (par := attack_par(night, night.solution, MAX_PAR)).tricks > MAX_PAR:
+    if (par := attack_par(night, night.solution, MAX_PAR, limits)).tricks > MAX_PAR:
         raise NoPuzzleError(f"the known attack takes more than the {MAX_PAR} tricks that a puzzle may take")
     return {**file, "night": [{**table, "par": par.tricks, "proven": par.proven}]}
 

@@ -3,9 +3,8 @@
 import ast
 import hashlib
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
-from contextvars import ContextVar
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import chain, groupby
@@ -26,7 +25,7 @@ from engine.checker.search.costs import (
 from engine.checker.search.fault_models import outgrows_proofs
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data, to_data
-from engine.checker.search.verdicts import Result, Verdict
+from engine.checker.search.verdicts import Verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.judge.driver import Options, check
@@ -37,7 +36,7 @@ from engine.language.run.interpreter import Record, evaluate
 from engine.language.run.typed_machine import IN_PROTOCOL
 from engine.language.setup import Setup, Simulation
 from engine.language.values import brief
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 from engine.simulator.host import EnemyUnavailableError
 from levels.cards.text.file import OrdersText, read_text, text_of
 from levels.explain.story import Story
@@ -46,7 +45,6 @@ from levels.format.io.sanitize import clean
 from levels.format.page.page import Page, Weather
 from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore
-from levels.stage.job_limits import run_search
 from levels.stage.turns import Stopped
 from levels.typed.attack.hidden_flaws import hidden_flaw
 from levels.typed.judging.line_ranks import with_lines, with_ranks
@@ -65,9 +63,6 @@ _COMMENT: Final = re.compile(
 
 _searched: dict[str, Any] = {}
 """The results of this process's own searches, as data."""
-
-_LISTENER: Final[ContextVar[Options | None]] = ContextVar("listener", default=None)
-"""Options that have only the callbacks."""
 
 ASKED_FOR_EXACT: Final = "To use the simulator too, omit --slower-enemy. It needs Deno: `pip install deno`."
 
@@ -246,16 +241,6 @@ def fingerprint(program: Program) -> str:
     return hashlib.sha256(repr((kept, dumps)).encode()).hexdigest()
 
 
-@contextmanager
-def reporting(on_result: Callable[[int, Result], None], on_progress: Callable[[float], None]) -> Iterator[None]:
-    """Report every search within this block and thread, even from inside a move. See `Options`."""
-    token = _LISTENER.set(Options(on_result=on_result, on_progress=on_progress))
-    try:
-        yield
-    finally:
-        _LISTENER.reset(token)
-
-
 def rule(
     page: Page,
     text: str,
@@ -266,6 +251,7 @@ def rule(
     *,
     full_proof: bool = True,
     exact: bool = False,
+    reuses_replies: bool = False,
 ) -> Ruling:
     """Judge a protocol: parse it, search each of the page's fault models for a failing run, and score a win.
 
@@ -273,13 +259,13 @@ def rule(
     cached in memory, and in the `store` if there is one. If `rough`, a failing run need not be short.
 
     Stars and marks do without the `full_proof`, unless the page needs proofs. If `exact`, or if the simulator
-    cannot run, only the exact search does.
+    cannot run, only the exact search does. See `Workers` for `reuses_replies`.
 
     Raises `Stopped` if cancelled, with the number of the weather if a search was in one. A longer attack raises
     `EnemyUnavailableError` without the simulator.
     """
     needs_proof, no_simulator = page.proofs != "optional", ASKED_FOR_EXACT
-    options = replace(_LISTENER.get() or Options(), effort=effort, needs_proof=needs_proof, shortens=not rough)
+    options = Options(effort, needs_proof, shortens=not rough, reuses_replies=reuses_replies)
     try:
         if not exact:
             try:
@@ -365,6 +351,7 @@ def rule_file(
     full_proof: bool = True,
     store: VerdictStore | None = None,
     exact: bool = False,
+    reuses_replies: bool = False,
 ) -> Ruling:
     """Read a protocol from a file, and judge it with `rule`.
 
@@ -372,7 +359,16 @@ def rule_file(
     """
     text = read_text(file)
     code = tidied("\n".join(text.lines))
-    ruling = rule(page, code, limits, store, effort=effort, full_proof=full_proof, exact=exact)
+    ruling = rule(
+        page,
+        code,
+        limits,
+        store,
+        effort=effort,
+        full_proof=full_proof,
+        exact=exact,
+        reuses_replies=reuses_replies,
+    )
     if error := ruling.error:
         errors = [
             replace(each, message="\n".join(with_block(mistake)) or each.message)
@@ -398,9 +394,6 @@ def _judged(
     setups = [each for own in weathers for each in own]
     key = _cache_key(page, program, setups[0].simulation, limits, options)
 
-    def search(limits: SearchLimits) -> tuple[int, Verdict]:
-        return check(weathers, program.orders, limits, options)
-
     def parsed(data: Any) -> tuple[int, Verdict] | None:
         found = from_data(with_lines(data, program), setups, program.orders)
         is_valid = found and data.get("passed") in range(len(weathers) + 1) and not found.error
@@ -411,7 +404,7 @@ def _judged(
     if not (result := parsed(_searched.get(key))):
         if limits.stopped:
             raise Stopped
-        result = run_search(search, limits)
+        result = check(weathers, program.orders, limits, options)
         if limits.stopped:
             raise Stopped(*(result[1].undecided if result[1].holds is None else ()))
         if len(_searched) >= MAX_CACHED:

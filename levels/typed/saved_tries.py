@@ -11,8 +11,9 @@ from typing import Any, Final
 from engine.checker.search.calm_runs import judged_from
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data, to_data
-from engine.checker.search.verdicts import Result, Verdict
+from engine.checker.search.verdicts import Verdict
 from engine.checker.world.trace import Trace, calm_move
+from engine.oracle.question import Result
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.format.io.sanitize import clean

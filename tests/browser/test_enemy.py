@@ -20,7 +20,7 @@ USE_STAND_IN = f"""
 import json, shutil
 from itertools import count
 from pathlib import Path
-from engine.simulator.workers import EnemyUnavailableError, Workers, cores
+from engine.simulator.workers import EnemyUnavailableError, Workers
 from tui.web.page import enemy_host
 
 folder = Path(shutil.copytree(enemy_host.SCRIPTS, "/tmp/js"))
@@ -31,7 +31,7 @@ enemy_host.SCRIPTS = folder
 
 def results(jobs, size=2, is_cancelled=lambda: False):
     try:
-        with cores(size), Workers({{"text": "é😀"}}, is_cancelled) as workers:
+        with Workers({{"text": "é😀"}}, is_cancelled, size) as workers:
             return json.dumps(list(workers.results(jobs)))
     except EnemyUnavailableError as error:
         return json.dumps(str(error))

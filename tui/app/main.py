@@ -207,7 +207,6 @@ class StrategikonApp(Preferences, OrderedInput):
 
     def _open(self, level: "Level", is_encore: bool = False) -> None:
         from levels.game.encore import skip_to_encore
-        from levels.stage.job_limits import job_limits
         from tui.app.screens.generals.briefing import BriefingScreen
         from tui.app.screens.loading import load_game
 
@@ -218,8 +217,7 @@ class StrategikonApp(Preferences, OrderedInput):
                 level, seed=self.seed, student=self.student, home=self.home, chapter=chapter, limits=limits
             )
             if is_encore:
-                with job_limits(limits):
-                    skip_to_encore(session, self.pack, self.home)
+                skip_to_encore(session, self.pack, self.home, limits)
             return session
 
         # Setting up a task, such as an exam or a plan, may need the oracle.

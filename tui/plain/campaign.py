@@ -22,7 +22,6 @@ from levels.game.move_rules import Refused
 from levels.game.session import Session
 from levels.game.today import result_of, today
 from levels.phrases import format_sentence
-from levels.stage.job_limits import job_limits
 from levels.store.home import Home
 from levels.store.progress import SELECTED, Progress, Unfinished, marks_of, on_path
 from levels.store.recorder import Busy
@@ -217,8 +216,7 @@ def campaign(
 def _marked_progress(game: PlainGame, home: Home) -> Progress:
     from levels.course.own_marks import marked_progress
 
-    with job_limits(DEFAULT_LIMITS if game.scripted else game.progress_limits(MARKING)):
-        return marked_progress(home)
+    return marked_progress(home, DEFAULT_LIMITS if game.scripted else game.progress_limits(MARKING))
 
 
 def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, answer: str) -> bool:

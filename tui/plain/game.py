@@ -1,9 +1,10 @@
 """Plays a game in plain mode: numbers select choices, and words are commands."""
 
+from dataclasses import replace
 from functools import partial
 from typing import TextIO
 
-from engine.oracle.question import SearchLimits
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Prediction
 from levels.game import moves, par
 from levels.game.fooled import friend_message
@@ -223,7 +224,9 @@ class PlainGame(Narrator):
         self.say(f"Stage {session.stage + 1}.")
         self._print_stage(session)
 
-    def progress_limits(self, notice: str = "Thinking …") -> SearchLimits:
+    def progress_limits(
+        self, notice: str = "Thinking …", limits: SearchLimits = DEFAULT_LIMITS
+    ) -> SearchLimits:
         """Limits that print a notice once a search is slow, and then its progress."""
         announced = False
 
@@ -235,17 +238,19 @@ class PlainGame(Narrator):
             elif states and not states % PROGRESS_STATES and not self.scripted:
                 self._notify(f"{states:,} positions …")
 
-        return SearchLimits(on_progress=on_progress)
+        return replace(limits, on_progress=on_progress)
 
-    def _play_move(self, session: Session, move: moves.Move) -> Step:
+    def _play_move(self, session: Session, move: moves.Move, limits: SearchLimits = DEFAULT_LIMITS) -> Step:
         """Play a move or query. Ctrl+C cancels a run of standing orders, or a hint about them."""
         has_enemy = session.level and (session.level.has_nights or session.level.is_page)
         searches = has_enemy and isinstance(move, moves.Dispatch | moves.Hint)
         if self.scripted or not searches:
-            step = session.play(move, self.progress_limits())
+            step = session.play(move, self.progress_limits(limits=limits))
         else:
             try:
-                step = session.compute_step(move, self.progress_limits("Thinking … Ctrl+C stops the search."))
+                step = session.compute_step(
+                    move, self.progress_limits("Thinking … Ctrl+C stops the search.", limits)
+                )
             except KeyboardInterrupt:
                 self.line()
                 raise self._refused("The search was stopped.") from None

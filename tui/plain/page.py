@@ -51,10 +51,10 @@ _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": sli
 
 
 class PlainPage:
-    """`play_move` plays a move in the game. Without a `home` there is no draft, so `run` needs a file."""
+    """`play_move` takes a move and optional limits. Without a `home`, `run` needs a file."""
 
     def __init__(
-        self, console: Console, session: Session, home: Home | None, play_move: Callable[[moves.Move], Step]
+        self, console: Console, session: Session, home: Home | None, play_move: Callable[..., Step]
     ) -> None:
         assert session.level is not None
         self._console, self._session, self._play, self._level = console, session, play_move, session.level
@@ -184,8 +184,7 @@ class PlainPage:
         self._play(moves.Write("\n".join(source.lines)))
         self._print_rematch()
         previous = self._last_result
-        with following(self._page, self._session.run.now.text, say_score):
-            self._play(moves.Dispatch())
+        self._play(moves.Dispatch(), following(self._page, self._session.run.now.text, say_score))
         ruling = as_typed(self._session.run.now.last, source)
         if (edit := last_edit(previous, ruling)) and edit.text:
             self._console.say(edit.text)
@@ -286,7 +285,7 @@ class PlainPage:
 
     def _dare(self) -> None:
         assert self._failure is not None
-        line = dare_with(self._level, self._failure.text, self._failure).line
+        line = dare_with(self._level, self._failure).line
         self._console.say("Can a friend find the run that breaks your protocol? Send them this line:")
         self._console.line(line)
 

@@ -6,10 +6,9 @@ A helper only saves time. If it cannot be started, or does not answer, the calle
 import pickle
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor, wait
-from contextlib import contextmanager, suppress
-from contextvars import ContextVar
+from contextlib import suppress
 from queue import SimpleQueue
 from typing import Any, Final
 
@@ -23,33 +22,17 @@ while True:
     sys.stdout.buffer.flush()
 """
 
-_COUNT: Final = ContextVar("helpers", default=0)
-
-
-@contextmanager
-def helpers(count: int) -> Iterator[None]:
-    """Within this block and thread, a long verdict may start this many processes."""
-    token = _COUNT.set(count)
-    try:
-        yield
-    finally:
-        _COUNT.reset(token)
-
-
-def has_helpers() -> bool:
-    return _COUNT.get() > 1
-
 
 class Helpers:
-    """Calls `work`, which is pickled, with each of the `jobs`. They are begun in their order."""
+    """Calls `work`, which is pickled, with each of the `jobs` in order, in up to `count` processes."""
 
-    def __init__(self, work: Callable[[int], Any], jobs: Sequence[int]) -> None:
+    def __init__(self, work: Callable[[int], Any], jobs: Sequence[int], count: int) -> None:
         self._processes: list[subprocess.Popen[bytes]] = []
         self._idle: SimpleQueue[subprocess.Popen[bytes]] = SimpleQueue()
         self._greeting = pickle.dumps(sys.path) + pickle.dumps(work)
         self._greeted = set[int]()
         with suppress(OSError):
-            for _ in range(min(_COUNT.get(), len(jobs))):
+            for _ in range(min(count, len(jobs))):
                 pipe, command = subprocess.PIPE, (sys.executable, "-P", "-c", _PROGRAM)
                 process = subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=subprocess.DEVNULL)
                 self._processes.append(process)

@@ -7,7 +7,7 @@ from typing import Any, Final, get_args
 from engine.checker.search.calm_runs import FewClients, with_clients
 from engine.checker.search.edge_cases import EdgeSetup, edge_weather
 from engine.checker.search.reach import Reach
-from engine.checker.search.verdicts import Result, Verdict
+from engine.checker.search.verdicts import Verdict
 from engine.checker.world.state import Failure, Move
 from engine.checker.world.trace import IDLE, Ending, Trace
 from engine.checker.world.transitions import World
@@ -17,6 +17,7 @@ from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import Seal
 from engine.language.setup import Letter, Narrow, Orders, Setup
 from engine.language.values import FrozenDict, items_of
+from engine.oracle.question import Result
 
 _TYPES: Final[Mapping[str, Any]] = {
     "list": tuple,

@@ -5,10 +5,10 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import Final, Literal
+from typing import Final
 
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
-from engine.checker.search.helpers import Helpers, has_helpers
+from engine.checker.search.helpers import Helpers
 from engine.checker.search.random_runs import random_attack
 from engine.checker.search.reach import Reach
 from engine.checker.search.rounds.tallies import TallySearch, only_tallies
@@ -18,20 +18,13 @@ from engine.checker.world.trace import Trace, lifted
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Narrow, Orders, Setup
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 
 STATE_FACTOR: Final = 5
 """The factor on a limit in states, since the checker's states are smaller and quicker than the oracle's."""
 
 _WORTH_HELP: Final = 1_000
 """After this many states without an attack, the other searches are likely to be worth starting helpers."""
-
-Result = Literal["proved", "tested", "undecided", "fails"]
-"""The verdict on one fault model.
-
-"tested" means that the simulator found no failing run, and there is no proof. "undecided" means that the
-exact search found neither, and the simulator did not run.
-"""
 
 
 @dataclass(frozen=True)
@@ -129,7 +122,8 @@ class _Searches:
     def first_attack(self) -> Trace | None:
         """The attack of the first job that finds one. Helpers change only how soon it is found."""
         for at, job in enumerate(self.jobs):
-            if self.states > _WORTH_HELP and self.jobs[at + 1 :] and not self.stopped and has_helpers():
+            is_long = self.states > _WORTH_HELP and self.jobs[at + 1 :] and not self.stopped
+            if is_long and self._limits.helpers > 1:
                 return self._with_help(range(at, len(self.jobs)))
             if attack := job():
                 return attack
@@ -141,7 +135,7 @@ class _Searches:
         work = partial(_search_alone, self._setups, self._orders, limits.states)
         # The longest search goes first, or else the other helpers would finish long before it.
         longest = sum(len(each.narrow) for each in self._setups) + _largest(self._setups)
-        with closing(Helpers(work, sorted(jobs, key=lambda each: each != longest))) as helpers:
+        with closing(Helpers(work, sorted(jobs, key=lambda each: each != longest), limits.helpers)) as helpers:
             for at in jobs:
                 # Only a multiple of 16 is reported as progress.
                 states = helpers.answer(at, lambda: self.stopped or limits.should_stop(self.states // 16 * 16))

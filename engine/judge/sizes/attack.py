@@ -10,6 +10,7 @@ A failure of a copy refutes nothing. If it cannot be stretched, the verdict only
 """
 
 from collections.abc import Callable
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Final
 
@@ -21,7 +22,7 @@ from engine.judge.sizes.numbers import resized, sizes_in
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Enemy, Orders, Setup
 from engine.simulator.attacker import Weather
-from engine.simulator.compiled import CompiledAttacker, compiled_attacker
+from engine.simulator.compiled import CompiledAttacker
 
 SHARE: Final = 0.12
 """The steps for all of a protocol's sizes, as a share of those that its other attacks have taken."""
@@ -30,15 +31,18 @@ MAX_SIZES: Final = 4
 SMALL: Final = 3
 """The number in a small copy."""
 
+type NewAttacker = Callable[[Setup], AbstractContextManager[CompiledAttacker]]
+"""Starts an attacker for the protocol in another setup."""
+
 
 class SizeAttack:
     """Attacks the sizes of a protocol that has survived all other attacks in this fault model."""
 
     def __init__(
-        self, attacker: CompiledAttacker, weather: Weather, orders: Orders, is_cancelled: Callable[[], bool]
+        self, attacker: CompiledAttacker, weather: Weather, orders: Orders, new_attacker: NewAttacker
     ) -> None:
         self._attacker, self._weather, self._orders = attacker, weather, orders
-        self._is_cancelled = is_cancelled
+        self._new_attacker = new_attacker
         self.needed: list[int] = []
         """The sizes with which no failure was found, although the protocol fails with `SMALL` instead."""
 
@@ -69,7 +73,7 @@ class SizeAttack:
         """The copy's confirmed failure, with the real protocol's setup, and the steps that were taken."""
         copies = resized(self._weather, size, SMALL)
         try:
-            with compiled_attacker(copies[0], self._orders, self._is_cancelled, lambda _: None) as attacker:
+            with self._new_attacker(copies[0]) as attacker:
                 found = attacker.glance(copies) or attacker.test_briefly(copies, steps)
                 found = found and attacker.in_setup(found, found.setup)
         except CodeError:  # A variable's first value cannot be computed with the small number.

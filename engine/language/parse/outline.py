@@ -54,19 +54,24 @@ class Outline:
     constants: dict[str, ast.expr] = field(default_factory=dict)
 
 
-def outline_of(text: str, roles: Collection[str], events: Collection[str]) -> Outline:
+def outline_of(
+    text: str, roles: Collection[str], events: Collection[str], any_letters: bool = False
+) -> Outline:
     """Parses a protocol's text into its variables, handlers, helpers and constants, with unchecked bodies.
 
-    `text` is indented with spaces. `events` are those other than messages. Raises `CodeError`.
+    `text` is indented with spaces. `events` are those other than messages. See `portable.parse` for
+    `any_letters`. Raises `CodeError`.
     """
     if len(text) > MAX_CHARACTERS:
         raise CodeError(f"a protocol may have at most {MAX_CHARACTERS:,} characters: shorten it")
     lines, outline = dedent(straightened(text)).split("\n"), Outline()
     example = f"“{next(iter(roles))}, on start():”"
     headings = {at: found for at, line in enumerate(lines, 1) if (found := HEADING.fullmatch(line))}
-    for node in (nodes := _parsed(lines, roles, example)):
+    for node in (nodes := _parsed(lines, roles, example, any_letters)):
         match node:
             case ast.If(body=body) if node.lineno in headings:
+                if not any_letters:
+                    _check_heading_letters(headings[node.lineno], node)
                 _add_section(outline, node, headings[node.lineno], body, roles, events)
                 if node.orelse:
                     refuse(node.orelse[0], "the “else” before this is at the left margin: indent it")
@@ -120,10 +125,10 @@ def _check_unused(outline: Outline, nodes: Iterable[ast.AST], example: str, even
             raise CodeError(message, handler.line)
 
 
-def _parsed(lines: list[str], roles: Collection[str], example: str) -> list[ast.stmt]:
+def _parsed(lines: list[str], roles: Collection[str], example: str, any_letters: bool) -> list[ast.stmt]:
     """Parses a protocol's lines as Python, with each heading replaced by an `if`."""
     try:
-        return parse_python("\n".join(_as_python(lines)))
+        return parse_python("\n".join(_as_python(lines)), any_letters=any_letters)
     except CodeError as error:
         message, line = str(error), lines[error.line - 1]
         if line.startswith(" ") and HEADING.fullmatch(line.strip().removesuffix(":") + ":"):
@@ -149,6 +154,13 @@ def _is_code(line: str) -> bool:
     return line.lstrip()[:1] not in ("", "#")
 
 
+def _check_heading_letters(heading: re.Match[str], node: ast.stmt) -> None:
+    try:
+        portable.check_letters(f"{heading['event']}{heading['fields']}", node.lineno)
+    except portable.Unreadable as error:
+        refuse(node, str(error))
+
+
 def _add_section(
     outline: Outline,
     node: ast.stmt,
@@ -158,10 +170,6 @@ def _add_section(
     events: Collection[str],
 ) -> None:
     role, event = heading["role"], heading["event"]
-    try:
-        portable.check_letters(f"{event}{heading['fields']}", node.lineno)
-    except portable.Unreadable as error:
-        refuse(node, str(error))
     if role in (None, "def") and len(roles) > 1:
         refuse(node, f"say whose this is: begin the heading with {' or '.join(f'“{each},”' for each in roles)}")
     role = next(iter(roles)) if role in (None, "def") else role

@@ -7,9 +7,7 @@ Python's own parser never sees an f-string: each is replaced by a marker, and pa
 import ast
 import hashlib
 import re
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Callable
 from itertools import groupby
 from typing import Final, NoReturn
 from unicodedata import category, ucd_3_2_0
@@ -27,7 +25,6 @@ _TOKEN: Final = re.compile(rf"#.*|{_OPENING}|!=|[][(){{}}!:]|[^ -~\s]")
 _TEXT: Final = re.compile(r"\\N\{[^{}\n]*\}|\\[^{}]|.", re.DOTALL)
 _CONVERSION: Final = re.compile(r"!([rsa])\s*")
 _UNPRINTABLE: Final = ("Cc", "Cf", "Co", "Cs", "Zl", "Zp", "Zs")
-_ANY_LETTERS: Final = ContextVar("any_letters", default=False)
 
 
 class Unreadable(Exception):
@@ -38,9 +35,12 @@ class Unreadable(Exception):
         self.line = line
 
 
-def parse(source: str) -> list[ast.stmt]:
-    """Parses Python source into statements. Raises `SyntaxError` or `Unreadable`."""
-    return _Source(source).parse()
+def parse(source: str, any_letters: bool = False) -> list[ast.stmt]:
+    """Parses Python source into statements. Raises `SyntaxError` or `Unreadable`.
+
+    With `any_letters`, names may have any letter that this Python knows, as they could before 0.6.0.
+    """
+    return _Source(source, any_letters).parse()
 
 
 def columns_in(source: str) -> Callable[[int, int], int]:
@@ -65,28 +65,18 @@ def is_printable(text: str) -> bool:
     return text.isprintable() or all(each == " " or category(each) not in _UNPRINTABLE for each in text)
 
 
-@contextmanager
-def any_letters(is_allowed: bool) -> Iterator[None]:
-    """A context in which, if `is_allowed`, names may have any letter this Python knows, as before 0.6.0."""
-    token = _ANY_LETTERS.set(is_allowed)
-    try:
-        yield
-    finally:
-        _ANY_LETTERS.reset(token)
-
-
 def check_letters(name: str, line: int) -> None:
     """Raises `Unreadable` unless every version of Python agrees on whether this can be a name."""
     for each in name:
-        if ucd_3_2_0.category(each) == "Cn" and not _ANY_LETTERS.get():
+        if ucd_3_2_0.category(each) == "Cn":
             raise Unreadable(f"“{each}” can only be in a string or a comment: use another character", line)
 
 
 class _Source:
     """A parser for source text that begins in line `first`, inside `depth` f-strings."""
 
-    def __init__(self, text: str, first: int = 1, depth: int = 0) -> None:
-        self._text, self._first, self._depth = text, first, depth
+    def __init__(self, text: str, any_letters: bool = False, first: int = 1, depth: int = 0) -> None:
+        self._text, self._any_letters, self._first, self._depth = text, any_letters, first, depth
         self._at = 0
         self.marked, self.marker_ends = "", [(0, 0)]
         """The text that Python has parsed, and where each marker ends, there and in the source."""
@@ -119,7 +109,7 @@ class _Source:
         """The next comment, opening quote, bracket or other character that matters here."""
         if token := _TOKEN.search(self._text, self._at):
             self._at = token.end()
-            if not token[0][0].isascii():
+            if not (token[0][0].isascii() or self._any_letters):
                 check_letters(token[0], self._line)
         return token
 
@@ -171,7 +161,7 @@ class _Source:
         shows_code = code.rstrip().endswith("=")
         if not (expression := code.rstrip().removesuffix("=") if shows_code else code).strip():
             self._refuse("the braces in this f-string are empty: put a value between them")
-        [statement] = _Source(f"({expression})", line, self._depth).parse()
+        [statement] = _Source(f"({expression})", self._any_letters, line, self._depth).parse()
         assert isinstance(statement, ast.Expr)  # The brackets in it are balanced.
         self._depth -= 1
         letter = ord(conversion[1]) if conversion else ord("r") if shows_code and not form else -1

@@ -267,11 +267,13 @@ def _parse(source: str, limit: int = MAX_LENGTH) -> list[ast.stmt]:
     return parse_python(source, CardSynonyms())
 
 
-def parse_python(source: str, rewrite: ast.NodeTransformer | None = None) -> list[ast.stmt]:
+def parse_python(
+    source: str, rewrite: ast.NodeTransformer | None = None, any_letters: bool = False
+) -> list[ast.stmt]:
     """Parses Python source into unchecked statements. A syntax error becomes a `CodeError` with advice."""
     try:
         with warnings.catch_warnings(action="ignore"):
-            body = portable.parse(source)
+            body = portable.parse(source, any_letters)
         return list(map(rewrite.visit, body)) if rewrite else body
     except SyntaxError as error:
         lines = source.split("\n")

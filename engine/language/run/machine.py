@@ -4,9 +4,7 @@
 a whole block, as in any other `Machine`.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, partial
 from graphlib import CycleError, TopologicalSorter
 from typing import Any, Final, NamedTuple
@@ -98,7 +96,7 @@ class OrdersMachine(Machine):
 
         `given` has the round, and a message's sender and fields.
         """
-        if observer := OBSERVER.get():
+        if observer := self.orders.observer:
             observer(self.setup, process, state, event, given)
         if event in self._roles[process].ignores and event in self.ignored(process, state):
             return ()
@@ -262,21 +260,3 @@ class OrdersInRounds(OrdersMachine):
 
 def machine_of(setup: Setup, orders: Orders) -> OrdersMachine:
     return (OrdersInRounds if setup.rounds else OrdersMachine)(setup, orders)
-
-
-# Lets a caller see which blocks a search runs, and on what.
-
-Observer = Callable[[Setup, int, tuple[Any, ...], str, Mapping[str, Any]], None]
-"""Takes a machine's setup, and the arguments of its `run_block`."""
-
-OBSERVER: Final = ContextVar[Observer | None]("observer", default=None)
-
-
-@contextmanager
-def observing(observer: Observer) -> Iterator[None]:
-    """Report every block that a machine of cards runs in this context."""
-    token = OBSERVER.set(observer)
-    try:
-        yield
-    finally:
-        OBSERVER.reset(token)

@@ -1,7 +1,6 @@
 """Chooses the runs that illustrate a win."""
 
 from dataclasses import replace
-from functools import partial
 from itertools import pairwise
 from typing import Final
 
@@ -15,7 +14,6 @@ from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.portraits import portraits
 from levels.cards.tricks import possible_part, powers_used, tricks
 from levels.format.orders.night import Night
-from levels.stage.job_limits import run_search
 
 _QUICK: Final = SearchLimits(states=200)
 _SHOWS: Final = SearchLimits(states=10_000)
@@ -36,7 +34,7 @@ def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
 
     def simplest(goal: Goal) -> Trace | None:
         setups = [replace(each, goals=(goal,), prompt=False) for each in night.setups]
-        return run_search(partial(verdict, setups, orders), _SHOWS).attack
+        return verdict(setups, orders, _SHOWS).attack
 
     return tuple(filter(None, map(simplest, night.shows)))
 

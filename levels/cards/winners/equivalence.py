@@ -3,12 +3,13 @@
 import ast
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import cache, lru_cache
 from itertools import compress, islice
 from typing import Any
 
 from engine.language.parse.syntax import Code, CodeError
-from engine.language.run.machine import OrdersMachine, Variables, observing
+from engine.language.run.machine import OrdersMachine, Variables
 from engine.language.setup import DAWN, RESTART, TIMER, Block, Line, Orders, Setup
 from engine.model.events import Command, Send
 
@@ -102,8 +103,7 @@ class Trial[T]:
             key = _circumstances(setup, process, event), *cause[1:]
             causes[Block([*setup.cast.values()][process], event)].setdefault(key, (setup, cause))
 
-        with observing(record):
-            self.result = test(orders)
+        self.result = test(replace(orders, observer=record))
         self.orders = orders
         self._causes = {block: list(causes[block].values()) for block in blocks}
         self._reacts_alike, self._effects = cache(self._compare), effects

@@ -5,7 +5,7 @@ Every limit counts work, so the same protocol and seed give the same flaws on ev
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 from itertools import chain
 from random import Random
@@ -13,13 +13,13 @@ from typing import Final, NamedTuple
 
 from engine.checker.search.fault_models import includes
 from engine.checker.search.rounds.forgery import situations
-from engine.checker.search.verdicts import Result, Verdict
+from engine.checker.search.verdicts import Verdict
 from engine.checker.world.trace import Trace
 from engine.judge.driver import Options, check
 from engine.language.mutants import removals_of
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import ERROR, Orders
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 from engine.simulator.schedule import steps_of_a_tested_win
 from levels.cards.puzzle import survive_calm
 from levels.explain.story import Story
@@ -141,11 +141,12 @@ def _within(
 ) -> Verdict:
     """Stop a search after so many of its `planned` steps, unless it is only shortening a failing run."""
     progress, results = [0.0], list[Result]()
-    options = Options(
-        full_proof=False, on_progress=progress.append, on_result=lambda _, each: results.append(each)
+    limits = SearchLimits(
+        stop=lambda: progress[-1] * planned > steps and "fails" not in results,
+        on_result=lambda _, each: results.append(each),
+        on_simulated=progress.append,
     )
-    limits = replace(DEFAULT_LIMITS, stop=lambda: progress[-1] * planned > steps and "fails" not in results)
-    return search(limits, options)[1]
+    return search(limits, Options(full_proof=False))[1]
 
 
 def _card_removals(night: Night, orders: Orders) -> Iterator[Removal]:

@@ -13,6 +13,7 @@ from engine.model.configuration import Choice, Subject
 from engine.model.machine import Machine
 from engine.model.run import Run
 from engine.model.transitions import Model
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.oracle.search import EXHAUSTIVE_SEARCH
 from engine.util.grammar import upper
 from levels.format.nudges import is_nudge
@@ -36,6 +37,7 @@ class HintContext:
         back: the name of the step that lost the goal; "" if there is none, or it is not known.
         claimable: whether the player can claim that the goal is impossible.
         returns: whether undo leads back to a position that can be won. If not, the stage must be restarted.
+        limits: cancel a task's own searches for the hint.
     """
 
     playing: PlayableStage
@@ -46,6 +48,7 @@ class HintContext:
     back: str
     claimable: bool
     returns: bool = True
+    limits: SearchLimits = DEFAULT_LIMITS
 
 
 def is_lost(playing: PlayableStage, run: Run[Any], now: Solution, first: Solution) -> bool:
@@ -63,7 +66,7 @@ def hint(asked: HintContext, tier: Tier) -> Hint:
     if isinstance(task := asked.playing.model, Task):
         if is_lost(asked.playing, asked.run, asked.now, asked.first):
             return _lost(asked, tier)
-        found = task.hint(asked.run, asked.drafts, tier)
+        found = task.limited(asked.limits).hint(asked.run, asked.drafts, tier)
         drafted = tier == 3 and task.shows_drafts and asked.drafts.get(found.place) == found.label
         return replace(found, text=_send(found.text)) if drafted else found
     match asked.now.verdict:

@@ -13,7 +13,7 @@ from engine.checker.world.state import State
 from engine.judge.hand_attacks import rests_of, simulated_wins
 from engine.language.parse.syntax import CodeError
 from engine.language.program import calls_in
-from engine.simulator.workers import EnemyUnavailableError, cores
+from engine.simulator.workers import EnemyUnavailableError
 from engine.util.grammar import join_names, quantity
 from levels.format.page.attack import Target
 from levels.typed.attack.hints import Attack
@@ -132,9 +132,8 @@ class Lookout:
                 return _Outlook(False, "whatever you do, your moves run out before a promise breaks")
         if not self.simulates:
             return _Outlook(False)
-        with cores(1):
-            allow(_REPLAY_STEPS)
-            return _Outlook(any(map(wins, simulated_wins(now, is_cancelled, _SIMULATED_STEPS))))
+        allow(_REPLAY_STEPS)
+        return _Outlook(any(map(wins, simulated_wins(now, is_cancelled, _SIMULATED_STEPS, workers=1))))
 
 
 def _follows(made: Attack, lines: Sequence[Attack]) -> bool:

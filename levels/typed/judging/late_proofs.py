@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from engine.checker.search.fault_models import is_calm
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.simulator.workers import reusing_replies
 from levels.format.verdict_store import VerdictStore
 from levels.stage.turns import Stopped
 from levels.typed.rulings import Ruling, final, rule
@@ -29,8 +28,7 @@ def with_proof(
 
     Raises `Stopped` or `EnemyUnavailableError`.
     """
-    with reusing_replies():
-        found = final(rule(ruling.page, ruling.text, limits, store, effort=ruling.effort))
+    found = final(rule(ruling.page, ruling.text, limits, store, effort=ruling.effort, reuses_replies=True))
     return replace(found, follows_win=bool(ruling.verdict.holds))
 
 

@@ -77,7 +77,7 @@ def test_letters_that_keep_their_order_are_searched_for_both():
 
 @pytest.fixture
 def eager():
-    with patch.object(verdicts, "_WORTH_HELP", -1), _helpers.helpers(2):
+    with patch.object(verdicts, "_WORTH_HELP", -1):
         yield
 
 
@@ -85,16 +85,15 @@ def eager():
 def test_helpers_give_the_same_verdict(design, eager):
     orders = FIRST.wrong.get(design, FIRST.solution)
     with patch.object(subprocess, "Popen", wraps=subprocess.Popen) as started:
-        helped = FIRST.verdict(orders)
+        helped = FIRST.verdict(orders, SearchLimits(helpers=2))
     assert started.call_count == 2
-    with _helpers.helpers(0):
-        assert summary(helped) == summary(FIRST.verdict(orders))
+    assert summary(helped) == summary(FIRST.verdict(orders))
 
 
 @pytest.mark.parametrize("fault", [("_PROGRAM", "raise SystemExit"), ("sys.executable", "/no/such/python")])
 def test_a_verdict_needs_no_helper_that_works(fault, eager):
     with patch(f"{_helpers.__name__}.{fault[0]}", fault[1]):
-        assert FIRST.verdict(FIRST.wrong["no second look"]).holds is False
+        assert FIRST.verdict(FIRST.wrong["no second look"], SearchLimits(helpers=2)).holds is False
 
 
 def test_stopping_a_search_ends_its_helpers(eager):
@@ -105,5 +104,5 @@ def test_stopping_a_search_ends_its_helpers(eager):
         return processes[-1]
 
     with patch.object(subprocess, "Popen", record):
-        assert LAST.verdict(LAST.solution, SearchLimits(stop=lambda: bool(processes))).holds is None
+        assert LAST.verdict(LAST.solution, SearchLimits(stop=lambda: bool(processes), helpers=2)).holds is None
     assert [each.poll() is not None for each in processes] == [True, True]

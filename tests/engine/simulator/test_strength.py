@@ -9,7 +9,6 @@ import pytest
 from engine.checker.search.verdict_data import to_data
 from engine.judge.driver import Options, check
 from engine.oracle.question import DEFAULT_LIMITS
-from engine.simulator.workers import cores
 from levels.format.campaign import page_topics, shipped
 from levels.format.load import load
 from levels.format.page.page import page_of
@@ -21,7 +20,7 @@ from tests.levels.typed.doorbell import COUNTS_RINGS, doorbell
 from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
-from tests.quick_wins import quick_wins
+from tests.quick_wins import quick_wins, with_workers
 from tests.soak import exhaustive, soak, soak_except, times_scale
 from tui.view.debugger.results import narrator_of
 
@@ -81,7 +80,7 @@ def test_a_verdict_is_the_same_with_any_number_of_cores(name, monkeypatch):
     weathers, orders = weathers_of(page_for(name), tidied(text_of(name)))
 
     def verdict(count):
-        with quick_wins() if "-right-" in name else nullcontext(), cores(count):
+        with quick_wins() if "-right-" in name else nullcontext(), with_workers(count):
             found = check(weathers, orders, DEFAULT_LIMITS, Options(full_proof=False))[1]
         return to_data(found, [each for own in weathers for each in own])
 

@@ -11,7 +11,7 @@ import pytest
 
 from engine.simulator import deno_host
 from engine.simulator.host import WORKER_BYTES, workers_for
-from engine.simulator.workers import EnemyUnavailableError, Workers, cores, reusing_replies
+from engine.simulator.workers import EnemyUnavailableError, Workers
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("scripts")]
 FOREVER = {"milliseconds": 10**9}
@@ -25,9 +25,8 @@ def children(monkeypatch):
     return started
 
 
-def pool(size=2, greeting=(), is_cancelled=lambda: False):
-    with cores(size):
-        return Workers(dict(greeting), is_cancelled)
+def pool(size=2, greeting=(), is_cancelled=lambda: False, reuses_replies=False):
+    return Workers(dict(greeting), is_cancelled, size, reuses_replies)
 
 
 def evaluate(code):
@@ -45,14 +44,13 @@ def test_replies_are_in_order_and_a_slow_job_does_not_hold_up_the_other_worker(c
 
 
 def test_a_reply_is_reused_only_on_request_and_for_the_same_greeting_and_job():
-    def worker_ids(numbers, greeting="first"):
-        with pool(1, {"text": greeting}) as workers:
+    def worker_ids(numbers, greeting="first", reuses=False):
+        with pool(1, {"text": greeting}, reuses_replies=reuses) as workers:
             return [reply["id"] for reply in workers.results({"number": each} for each in numbers)]
 
     (first,) = worker_ids([1])
-    with reusing_replies():
-        assert [each == first for each in worker_ids([0, 1, 2])] == [False, True, False]
-        assert worker_ids([1], "second") != [first]
+    assert [each == first for each in worker_ids([0, 1, 2], reuses=True)] == [False, True, False]
+    assert worker_ids([1], "second", reuses=True) != [first]
     assert worker_ids([1]) != [first]
 
 

@@ -56,7 +56,7 @@ def test_a_page_names_the_protocol_and_the_weather_that_ran_out(monkeypatch: pyt
 
     def check(weathers, orders, limits, options):
         searches.append(results := [])
-        return real(weathers, orders, limits, replace(options, on_result=lambda *each: results.append(each)))
+        return real(weathers, orders, replace(limits, on_result=lambda *each: results.append(each)), options)
 
     # The time runs out once the second search, the first after the starter's, is past its first weather.
     monkeypatch.setattr("levels.certification.limits.cpu_seconds", lambda: 9 * any(searches[1:]))

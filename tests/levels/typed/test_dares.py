@@ -52,13 +52,13 @@ def test_wrong_protocols_become_dares(id_, count):
 
 
 def test_a_code_is_the_same_whatever_the_comments_and_passes_check():
-    line = dare_with(LEVEL, STARTER).line
-    assert dare_with(LEVEL, f"# By Ada\n{STARTER}").line == line
+    line = dare_with(LEVEL, ruling_on(LEVEL, STARTER)).line
+    assert dare_with(LEVEL, ruling_on(LEVEL, f"# By Ada\n{STARTER}")).line == line
     assert not list(problems_of(page_of(open_sent(line, None))))
 
 
 def test_a_longer_attack_makes_a_dare_too():
-    checked_target(dare_with(LEVEL, STARTER, replace(ruling_on(LEVEL, STARTER), effort=10)).line)
+    checked_target(dare_with(LEVEL, replace(ruling_on(LEVEL, STARTER), effort=10)).line)
 
 
 @pytest.mark.parametrize("id_", ["town-crier", soak("same-page"), soak("nine-towns")])
@@ -81,7 +81,7 @@ def test_a_dare_can_have_an_input_that_the_enemy_made_up(id_):
 )
 def test_a_refusal_has_its_reason(text, why):
     with pytest.raises(Refused, match=why):
-        dare_with(LEVEL, text)
+        dare_with(LEVEL, ruling_on(LEVEL, text))
 
 
 def test_the_longest_code_is_read():
@@ -114,11 +114,11 @@ def test_a_forged_code_is_refused(fields):
 def test_an_attack_by_twins_is_played_with_any_lies():
     level = shipped().level("senate")
     text = next(each.text for each in page_of(level).file.protocol if each.fails == "Two faces")
-    assert checked_target(dare_with(level, text).line).table.weather == "Treason"
+    assert checked_target(dare_with(level, ruling_on(level, text)).line).table.weather == "Treason"
 
 
 def test_a_script_wins_a_dare(monkeypatch, capsys):
-    line = dare_with(LEVEL, STARTER).line
+    line = dare_with(LEVEL, ruling_on(LEVEL, STARTER)).line
     solution = "\n".join(map(str, page_of(open_sent(line, None)).target.solution))
     for _ in range(2):  # The first game must leave nothing to resume.
         monkeypatch.setattr("sys.stdin", StringIO(f"{solution}\nquit\n"))

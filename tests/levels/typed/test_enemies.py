@@ -203,7 +203,7 @@ def test_challenge_prints_one_json_object_with_the_full_proof(enemies, capsys):
     ("text", "code", "verdict"), [(STARTER, 1, "fails"), (RIGHT, 0, "proved"), (COUNTS_RINGS, 2, "undecided")]
 )
 def test_the_exact_search_never_gives_a_tested_win(text, code, verdict, options, monkeypatch, capsys):
-    def missing(*_):
+    def missing(*_, **__):
         raise EnemyUnavailableError("Run `pip install deno`.")
 
     monkeypatch.setattr(driver, "compiled_attacker", missing)

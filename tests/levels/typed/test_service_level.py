@@ -166,7 +166,7 @@ def test_check_refuses_goals_that_lazy_servers_meet(changes, lazy):
 def test_a_service_has_a_dare():
     starter = tidied(PAGE.file.page.starter)
     assert may_dare_with(LEVEL, rule(PAGE, starter))
-    assert dare_with(LEVEL, starter).line.startswith("BREAKIT-")
+    assert dare_with(LEVEL, rule(PAGE, starter)).line.startswith("BREAKIT-")
 
 
 # Homework.

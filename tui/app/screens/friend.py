@@ -108,7 +108,7 @@ class FromFriend(Dialog[Any]):
         event.stop()
         line, wait = event.value.strip(), Wait("Checking the code", "input", has_count=False)
         self._worker.start(
-            lambda _: open_sent(line, self._home) if line else None, self._open, wait, self._fail
+            lambda limits: open_sent(line, self._home, limits) if line else None, self._open, wait, self._fail
         )
 
     def _fail(self, error: Exception) -> None:

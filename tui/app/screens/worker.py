@@ -4,7 +4,7 @@ import asyncio
 import gc
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Future
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from time import monotonic
@@ -15,12 +15,12 @@ from textual.screen import Screen
 from textual.worker import get_current_worker
 
 from engine.oracle.question import MAX_STATES, SearchLimits
+from engine.util.resources import usable_cores
 from levels.game.move_rules import Refused
 from levels.game.moves import Move
 from levels.game.play import play
 from levels.game.position import Position, Step
 from levels.game.session import Session
-from levels.stage.job_limits import job_limits
 from tui.app.input.keymap import BY_ID
 from tui.app.input.order import OrderedInput
 from tui.app.notices import Notices
@@ -160,7 +160,6 @@ class Worker:
         more: Sequence[Move] = (),
         follow_up: Callable[[Position], Move | None] | None = None,
         prepare: Callable[[Board], None] | None = None,
-        within: AbstractContextManager[object] | None = None,
     ) -> None:
         """Play a move in the thread and commit its step to the session. A cancelled move changes nothing.
 
@@ -170,7 +169,6 @@ class Worker:
             more: additional moves. If any is refused, none is made.
             follow_up: returns a second move that belongs to the same key press, if there is one.
             prepare: called in the thread with the new board.
-            within: entered in the thread while the moves are made.
         """
         position, large = session.step.position, session.slow_board
         steps: list[Step] = []
@@ -178,7 +176,7 @@ class Worker:
 
         def work(limits: SearchLimits) -> Refused | None:
             refused = None
-            with gc_paused() if large and wait.blocks != "nothing" else nullcontext(), within or nullcontext():
+            with gc_paused() if large and wait.blocks != "nothing" else nullcontext():
                 played.extend(move(limits) if callable(move) else (move, *more))
                 if not played:
                     return None
@@ -337,11 +335,10 @@ class Worker:
             if job.wait.meanwhile:
                 job.wait.meanwhile(limits)
 
-        limits = SearchLimits(stop=stop, on_progress=throttled(report))
+        helpers = min(usable_cores(), _MOST_HELPERS) if job.wait.meanwhile and not IN_BROWSER else 0
+        limits = SearchLimits(stop=stop, on_progress=throttled(report), helpers=helpers)
         try:
-            with job_limits(limits), _all_cores() if job.wait.meanwhile else nullcontext():
-                result = work(limits)
-            job.outcome.set_result(partial(then, result))
+            job.outcome.set_result(partial(then, work(limits)))
         except Exception as error:
             job.outcome.set_result(partial(failed, error))
         self._screen.call_later(self._finish, job)
@@ -406,13 +403,6 @@ class Worker:
                 self.after_current_job(action)
         if not self.busy and self._screen in app.screen_stack:
             self._on_idle()
-
-
-def _all_cores() -> AbstractContextManager[object]:
-    from engine.checker.search.helpers import helpers
-    from engine.util.resources import usable_cores
-
-    return helpers(0 if IN_BROWSER else min(usable_cores(), _MOST_HELPERS))
 
 
 def throttled(tell: Callable[[int], object]) -> Callable[[int], None]:

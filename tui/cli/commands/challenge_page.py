@@ -7,7 +7,7 @@ from pathlib import Path
 from textwrap import fill
 from typing import Any, Final, TextIO
 
-from engine.simulator.workers import reusing_replies
+from engine.oracle.question import SearchLimits
 from levels.cards.text.file import read_text
 from levels.cards.text.writing import command_for, create
 from levels.format.io.errors import file_error
@@ -84,15 +84,18 @@ def check_file(
     page, is_printed = page_of(level), False
     store = _SavedRuns(Home.default().verdicts, is_read=bool(why))
     try:
-        with _ticking(page, tidied("\n".join(read_text(file).lines)), err):
+        with _ticking(page, tidied("\n".join(read_text(file).lines)), err) as limits:
             full_proof = as_json or effort > 1
-            ruling = rule_file(page, file, effort=effort, full_proof=full_proof, store=store, exact=exact)
+            ruling = rule_file(
+                page, file, limits, effort=effort, full_proof=full_proof, store=store, exact=exact
+            )
         if awaits_proof(ruling):
             if is_printed := bool(ruling.verdict.holds) and not why:
                 _print_report(ruling, out)
                 print(f"\n{PROVING}", file=out, flush=True)
-            with _ticking(page, ruling.text, err), reusing_replies():
-                ruling = replace(rule_file(page, file, store=store), follows_win=is_printed)
+            with _ticking(page, ruling.text, err) as limits:
+                ruling = rule_file(page, file, limits, store=store, reuses_replies=True)
+            ruling = replace(ruling, follows_win=is_printed)
     except ErrorInRun as stopped:
         with _following_links():
             if as_json:
@@ -134,16 +137,16 @@ def _following_links() -> Iterator[None]:
 
 
 @contextmanager
-def _ticking(page: Page, text: str, err: TextIO) -> Iterator[None]:
-    """On a terminal, shows how far the attack is in one line, and erases it at the end."""
+def _ticking(page: Page, text: str, err: TextIO) -> Iterator[SearchLimits]:
+    """Provide limits that show an attack's progress in one line of a terminal, and erase it at the end."""
 
     def tick(progress: Progress) -> None:
         labels = {at: proved_label(page) if each == "proved" else each for at, each in progress.results.items()}
         results = (f"{page.weathers[at].title}: {each}." for at, each in sorted(labels.items()))
         show_progress(" ".join(filter(None, (progress.percent, progress.score, *results, "Working..."))))
 
-    with status("Working...", err), following(page, text, tick):
-        yield
+    with status("Working...", err):
+        yield following(page, text, tick)
 
 
 def _print_report(ruling: Ruling, out: TextIO, why: Sequence[int] = ()) -> None:

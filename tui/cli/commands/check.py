@@ -2,7 +2,7 @@
 
 import gc
 import os
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
 from functools import partial
@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TextIO
 
 from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
-from engine.simulator.workers import cores
+from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.certification.borrowed import in_copy, with_solutions
 from levels.certification.certificate import Certificate, Finding, warnings_of
@@ -87,19 +87,15 @@ def check_paths(
     )
     if len(files) < MIN_PARALLEL_FILES:
         return max([_print_output(check_one(file), out, err) for file in counted(files, "files")], default=0)
-    on_one_core = partial(_on_one_core, check_one)
     workers = min(len(files), processes_that_fit(JUDGE_BYTES), _MAX_WORKERS)
-    # Searches allocate many objects but few cycles, so the workers collect garbage less often.
-    with ProcessPoolExecutor(
-        workers, get_context(START_METHOD), initializer=partial(gc.set_threshold, 100_000)
-    ) as pool:
-        results = pool.map(on_one_core, files)
+    with ProcessPoolExecutor(workers, get_context(START_METHOD), initializer=_set_up_worker) as pool:
+        results = pool.map(check_one, files)
         return max(_print_output(next(results), out, err) for _ in counted(files, "files"))
 
 
-def _on_one_core(check_one: Callable[[str], tuple[int, str, str]], file: str) -> tuple[int, str, str]:
-    with cores(1):
-        return check_one(file)
+def _set_up_worker() -> None:
+    use_one_worker()
+    gc.set_threshold(100_000)  # Searches allocate many objects, but few cycles.
 
 
 def _print_output(checked: tuple[int, str, str], out: TextIO, err: TextIO) -> int:

@@ -12,7 +12,7 @@ from random import Random
 from typing import Any, Final, TextIO
 
 from engine.simulator.host import JUDGE_BYTES
-from engine.simulator.workers import cores
+from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.course.course_key import make_key, read_key
 from levels.course.grading.graded import Attempt, Graded, Winner
@@ -175,7 +175,7 @@ def _pools(homework: Homework, wanted: Sequence[Examined], saved: _Saved) -> Ite
     missing = [each for each in wanted if saved.get(_key(each)) is None]
     if missing:
         with ProcessPoolExecutor(
-            min(len(missing), processes_that_fit(JUDGE_BYTES)), get_context(START_METHOD)
+            min(len(missing), processes_that_fit(JUDGE_BYTES)), get_context(START_METHOD), use_one_worker
         ) as workers:
             jobs = {workers.submit(_search, homework, each, saved.random(_key(each))): each for each in missing}
             show_count(0, len(jobs), "protocols")
@@ -189,8 +189,7 @@ def _pools(homework: Homework, wanted: Sequence[Examined], saved: _Saved) -> Ite
 
 
 def _search(homework: Homework, examined: Examined, random: Random) -> Pool:
-    with cores(1):
-        return pool_of(protocol_of(homework, *examined), random)
+    return pool_of(protocol_of(homework, *examined), random)
 
 
 def _record(sheet: Sheet) -> dict[str, Any]:

@@ -1,14 +1,13 @@
 """Describes how far an attack on a blank page has got."""
 
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from engine.checker.search.verdicts import Result
+from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 from levels.format.page.page import Page
 from levels.typed.briefing import bounds
 from levels.typed.judging.if_won import if_won
-from levels.typed.rulings import Ruling, reporting
+from levels.typed.rulings import Ruling
 from tui.view.debugger.results import amounts
 
 
@@ -43,9 +42,10 @@ class Progress:
         return f"{min(99, int(100 * self.part))}%" if self.part else ""
 
 
-@contextmanager
-def following(page: Page | None, text: str, show: Callable[[Progress], None]) -> Iterator[None]:
-    """Call `show` with the progress of any search of `text` that this thread runs inside the block."""
+def following(
+    page: Page | None, text: str, show: Callable[[Progress], None], limits: SearchLimits = DEFAULT_LIMITS
+) -> SearchLimits:
+    """The limits, with callbacks that pass the progress of a search of `text` to `show`."""
     now = Progress()
 
     def update(progress: Progress) -> None:
@@ -58,5 +58,4 @@ def following(page: Page | None, text: str, show: Callable[[Progress], None]) ->
         ruling = now.if_won if now.results or page is None else if_won(page, text)
         update(replace(now, results={**results, number: result}, if_won=None if result == "fails" else ruling))
 
-    with reporting(on_result, lambda part: update(replace(now, part=part))):
-        yield
+    return replace(limits, on_result=on_result, on_simulated=lambda part: update(replace(now, part=part)))

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from engine.checker.search.costs import ServiceCost, sends_after_end
-from engine.checker.search.verdicts import Result
+from engine.oracle.question import Result
 from engine.util.grammar import full_stop, join_names, quantity, upper
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story

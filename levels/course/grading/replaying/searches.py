@@ -22,8 +22,7 @@ from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.game.position import Position
 from levels.game.stars import Score, stars
-from levels.stage.known_results import KnownResult
-from levels.stage.task import Standing
+from levels.stage.task import KnownResult, Standing
 from levels.store.transcript import Move
 from levels.tasks.orders import RUN, StandingOrders
 from levels.typed.judging.par import reaches_par

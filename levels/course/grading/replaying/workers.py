@@ -26,7 +26,7 @@ from typing import Any, Final
 from engine.language.run.handler_cache import forget_handler_runs
 from engine.simulator.deno_host import cpu_seconds
 from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
-from engine.simulator.workers import cores as enemy_cores
+from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.course.grading.graded import Graded
 from levels.course.grading.ownership.submissions import Submission
@@ -370,6 +370,7 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
     guard = _WorkerGuard(pipe)
     _limit_memory()
     # Searches leave many objects that live until the submission is done. Scanning them often is wasted.
+    use_one_worker()
     gc.freeze()
     gc.set_threshold(_YOUNG_OBJECTS, 1, 1)
     grader.verdicts, grader.guard, grader.untimed = _ParentStore(pipe), guard, guard.untimed
@@ -382,8 +383,7 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
             return
         guard.begin(job)
         try:
-            with enemy_cores(1):
-                graded = grader.grade(job.submission)
+            graded = grader.grade(job.submission)
             answer: Graded | _Failure = replace(graded, _enemy_error=guard.enemy_error)
         except MemoryError:
             answer = _Failure(_NEEDS_MEMORY)

@@ -11,7 +11,6 @@ from textual.worker import get_current_worker
 from engine.oracle.question import SearchLimits
 from levels.course.export import NothingPlayed, NotWritten, write_submission
 from levels.course.pack import Pack
-from levels.stage.job_limits import job_limits
 from levels.stage.turns import Stopped
 from levels.store.home import Home
 from tui.app.look.rich_text import prose
@@ -51,8 +50,8 @@ class HandInScreen(Notice):
             self.post_message(self.Written([f"{_REPLAYING} {states:,} positions"]))
 
         try:
-            with job_limits(SearchLimits(stop=stop, on_progress=throttled(report))):
-                written = write_submission(self._pack, self._home)
+            limits = SearchLimits(stop=stop, on_progress=throttled(report))
+            written = write_submission(self._pack, self._home, limits=limits)
             told, folder = written.told, "your downloads." if IN_BROWSER else written.file.absolute().parent
             if IN_BROWSER and not self._home.student:
                 told = f"{written.file} has no student ID. Click Student ID, then save your submission again."

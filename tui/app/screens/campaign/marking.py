@@ -7,7 +7,6 @@ from textual.widget import Widget
 from textual.worker import Worker, get_current_worker
 
 from engine.oracle.question import SearchLimits
-from levels.stage.job_limits import job_limits
 from levels.stage.turns import Stopped
 from levels.store.home import Home
 from levels.store.progress import Progress
@@ -24,7 +23,7 @@ def start_marking(owner: Widget, home: Home, show: Callable[[Progress], None]) -
             yield_to_ui()
             return job.is_cancelled
 
-        with suppress(Stopped), job_limits(SearchLimits(stop=stop)):
-            owner.call_later(show, marked_progress(home))
+        with suppress(Stopped):
+            owner.call_later(show, marked_progress(home, SearchLimits(stop=stop)))
 
     return run_job(owner, work, group="session")

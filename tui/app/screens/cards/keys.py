@@ -154,7 +154,7 @@ class CardsEditor(OrdersMode):
             self._go_live()
         elif id == "dare":
             position = screen.session.step.position
-            self._controls.worker.start(lambda _: dare(position), self._share, self.wait, self._explain)
+            self._controls.worker.start(partial(dare, position), self._share, self.wait, self._explain)
         elif id not in _OWN:
             return False
         elif refusal := self._refusal(id):

@@ -12,14 +12,12 @@ from textual.events import Click
 from textual.style import Style
 from textual.widgets import Static
 
-from engine.checker.search.verdicts import Result
-from engine.oracle.question import SearchLimits
+from engine.oracle.question import Result, SearchLimits
 from engine.util.grammar import upper
 from levels.explain.edits import Edit
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.game.session import Session
-from levels.stage.job_limits import job_limits
 from levels.store.progress import OwnMark
 from levels.typed.briefing import Section, sections
 from levels.typed.judging.par import par_of
@@ -232,8 +230,7 @@ class Victory(Reading[Next]):
         level, home = self._session.level, self.game.home
 
         def find_mark(limits: SearchLimits) -> OwnMark | None:
-            with job_limits(limits):
-                return attack_mark(level, home) if level else None
+            return attack_mark(level, home, limits) if level else None
 
         if self._is_marking:
             self._show_text()

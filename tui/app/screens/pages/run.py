@@ -405,7 +405,7 @@ class FailureScreen(RunScreen):
 
     def do_dare_protocol(self) -> None:
         self._worker.start(
-            lambda _: dare_with(self._level, self._ruling.text, self._ruling),
+            lambda _: dare_with(self._level, self._ruling),
             lambda message: self.app.push_screen(ToFriend(message)),
             Wait("Making the puzzle", has_count=False),
             self._refused,

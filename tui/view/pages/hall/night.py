@@ -7,6 +7,7 @@ from textwrap import wrap
 
 from engine.checker.world.trace import Trace
 from engine.language.setup import Block, Orders
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import upper
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
@@ -51,7 +52,9 @@ class NightPages:
     def is_computed(self) -> bool:
         return self._ending is not None
 
-    def compute(self) -> None:
+    def compute(self, limits: SearchLimits = DEFAULT_LIMITS) -> None:
+        """Raises `Stopped` if `limits` cancel it."""
+        self._verdict = verdicts_of(self._night).within(limits)
         asked, attacks = self._asked, f"{upper(self._night.words.enemy)} attacks"
         pages = [*self._fixed_world(), *self._failure(self._opening, attacks)]
         if asked and self.ballot:
@@ -78,7 +81,7 @@ class NightPages:
         """In a night that no orders survive, a design for each goal that the first orders do not fail."""
         night, designs = self._night, dict[str, Orders]()
         for orders in (self._opening, *night.wrong.values()) if night.impossible else ():
-            if (attack := verdicts_of(night)(orders).attack) and attack.failure:
+            if (attack := self._verdict(orders).attack) and attack.failure:
                 designs.setdefault(attack.failure.goal, orders)
         return [each for goal, each in designs.items() if goal in night.impossible and each != self._opening]
 
@@ -92,7 +95,7 @@ class NightPages:
                 yield HallSlide("answer", big="They hold", lines=(self.verdict,))
         elif self._other_failures():
             yield from self._changes(self._opening, "Back to the first orders", self._other_failures()[-1])
-        attack = verdicts_of(night)(self._opening).attack
+        attack = self._verdict(self._opening).attack
         for trace in victory_runs(night, night.solution, attack):
             if trace is not attack:
                 yield self._run(trace, "A run of these orders", won=True)
@@ -136,7 +139,7 @@ class NightPages:
 
     def _failure(self, orders: Orders, head: str) -> Iterator[HallSlide]:
         """The simplest run that fails, and then its cause. Nothing if there is no such run."""
-        if attack := verdicts_of(self._night)(orders).attack:
+        if attack := self._verdict(orders).attack:
             found = explain(self._night, attack)
             yield self._run(attack, head)
             yield HallSlide(

@@ -239,7 +239,7 @@ class Show(Presentation):
         if number is None:
             return
         if number in self._nights:
-            self._nights[number].compute()
+            self._nights[number].compute(limits)
             return
         ballot, results, playing = self._ballots[number], self._results[number], self._cache.make(number)
         for option in ballot.options[len(results.outcomes) :] if ballot is not None else ():

@@ -14,7 +14,7 @@ from levels.format.page.page import Page
 from levels.game import moves
 from levels.game.play import play
 from levels.game.position import Position, Step
-from levels.stage.known_results import KnownResult, assuming
+from levels.stage.task import KnownResult
 from levels.tasks.page import BlankPage
 from levels.typed.notes.inputs import proved_label
 from levels.typed.reruns.last_edit import last_edit
@@ -72,9 +72,8 @@ class EnemySearch:
 
         def search(limits: SearchLimits) -> tuple[Position, Step, Step, Edit | None]:
             ruling = task.ruling(text, limits)
-            with assuming(KnownResult(text, ruling)):
-                written = play(before := self._screen.session.step.position, moves.Write(typed), limits)
-                run = play(written.position, moves.Dispatch(), limits)
+            written = play(before := self._screen.session.step.position, moves.Write(typed), limits)
+            run = play(written.position, moves.Dispatch(), limits, known=KnownResult(text, ruling))
             return before, written, run, last_edit(previous, ruling)
 
         def done(found: tuple[Position, Step, Step, Edit | None]) -> None:
@@ -112,8 +111,7 @@ class EnemySearch:
         progress.on_report = partial(self._show_contender, progress)
 
         def work(limits: SearchLimits) -> T:
-            with progress.ticking(self._page):
-                return search(limits)
+            return search(progress.reporting(self._page, limits))
 
         def ended(result: T) -> None:
             self._close_contender()

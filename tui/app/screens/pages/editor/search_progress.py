@@ -1,12 +1,11 @@
 """The progress bar of the checker's search."""
 
 from collections.abc import Callable, Mapping
-from contextlib import AbstractContextManager
 from typing import Final
 
 from textual.widget import Widget
 
-from engine.checker.search.verdicts import Result
+from engine.oracle.question import Result, SearchLimits
 from levels.format.page.page import Page
 from tui.app.screens.pages.storm import Show, recorded
 from tui.app.screens.worker import Wait
@@ -32,15 +31,15 @@ class SearchProgress:
         self.show: Show | None = None
         """In a browser, the contender's run. Only one job runs there at a time, so the search records it."""
 
-    def ticking(self, page: Page | None = None) -> AbstractContextManager[None]:
-        """A context in which a search reports its progress here, from any thread. The score needs `page`."""
+    def reporting(self, page: Page, limits: SearchLimits) -> SearchLimits:
+        """The limits, with callbacks by which a search reports its progress here, from any thread."""
 
         def post(progress: Progress) -> None:
             if IN_BROWSER and progress.contender and self.show is None:
                 self.show = recorded(progress.contender)
             self._views[0].call_later(self._show, progress)
 
-        return following(page, self.text, post)
+        return following(page, self.text, post, limits)
 
     def _show(self, progress: Progress) -> None:
         self._progress, self.results = progress, progress.results
