@@ -7,9 +7,11 @@ from typing import get_args
 import click
 import pytest
 
+from engine.protocols import PROTOCOLS
 from levels.format.task_tables import task_forms
 from tests.docs.pages import GUIDES, REFERENCE, text
 from tools.reference import BLOCK, BLOCKS, files, interface, regenerated
+from tools.reference.markdown import Printed
 from tui.app.input.keymap import Scope
 from tui.cli.parser import commands
 
@@ -31,10 +33,25 @@ def test_a_stale_table_is_noticed():
 def test_every_table_and_screen_is_described_once():
     assert {name for name, *_ in MARKERS} == set(BLOCKS)
     assert set(interface.SCREENS) == set(get_args(Scope))
-    described = Counter(arguments[0] for name, *arguments in MARKERS if name == "table")
+    tables = [arguments for name, *arguments in MARKERS if name == "table"]
+    described = Counter(first for first, *_ in tables)
+    described.update(each.partition("=")[2] for arguments in tables for each in arguments if "=" in each)
     described.update(task.tables.__name__ for task in task_forms().values())
     # These have only nested tables, or keys that depend on the protocol or on the kind of task.
     assert described == Counter(set(files.models()) - {"StagedFile", "Scenario", "TaskTables"})
+
+
+def test_a_repeated_row_becomes_a_link():
+    printed = Printed()
+    assert "| `a` | one |" in printed.grid("first", ("key", "meaning"), [("`a`", "one"), ("`b`", "two")])
+    second = printed.grid("second", ("key", "meaning"), [("`a`", "one"), ("`b`", "other")])
+    assert second == "| key | meaning |\n|---|---|\n| `b` | other |\n\nSee [first](#first) for `a`."
+
+
+def test_each_protocol_names_all_of_its_keys():
+    sections = dict(re.findall(r"### (\S+)\n(.*?)(?=\n### |\Z)", files.protocols(), re.DOTALL))
+    for protocol in PROTOCOLS.values():
+        assert set(protocol.names) <= set(re.findall(r"`(\w+)", sections[protocol.id])), protocol.id
 
 
 def test_every_key_has_a_description_or_a_section():

@@ -24,7 +24,7 @@ from levels.format.scenario_file import read_scenario
 from levels.format.task_tables import plugins, task_forms
 from levels.game.moves import Move
 from levels.war_room.bugs import BUGS
-from tools.reference.markdown import grid, names, paragraphs
+from tools.reference.markdown import Printed, grid, names, paragraphs
 from tools.reference.source import ROOT, summary
 
 Schema = Mapping[str, Any]
@@ -32,6 +32,8 @@ HEADS = ("key", "value", "meaning")
 MAX_CHOICES = 12
 """Longer lists of values, such as the names of all properties, are left to the text."""
 _TYPES = {"integer": "number", "string": "text", "boolean": "true or false", "array": "list", "object": "table"}
+_UNTYPED = {"time_zone": "text", "late_penalty": "number or text", "due": "date, or date and time"}
+"""The keys that have a validator of their own, and so no type in the schema."""
 
 
 def models() -> dict[str, type[Table]]:
@@ -49,19 +51,31 @@ def models() -> dict[str, type[Table]]:
     return found
 
 
-def table(name: str, *without: str) -> str:
-    """The keys of a table, except those that it shares with the tables named in `without`."""
-    schema, *others = (models()[each].model_json_schema() for each in (name, *without))
-    shared = {key for other in others for key in other["properties"]}
-    return grid(HEADS, (row for key, row in _rows(schema) if key not in shared))
+def table(name: str, *others: str) -> str:
+    """The keys of a table.
+
+    Among `others`, `KEY=CLASS` adds the keys of a nested table, as `KEY.name`. A plain class is a table that
+    is described elsewhere, and the keys shared with it are left out.
+    """
+    nested = [each.split("=") for each in others if "=" in each]
+    shared = {key for each in others if "=" not in each for key in _schema(each)["properties"]}
+    rows = [row for key, row in _rows(_schema(name)) if key not in shared]
+    rows += [row for key, model in nested for _, row in _rows(_schema(model), f"{key}.")]
+    return grid(HEADS, rows)
 
 
-def _rows(schema: Schema) -> Iterator[tuple[str, tuple[str, str, str]]]:
+def _schema(name: str) -> Schema:
+    return models()[name].model_json_schema()
+
+
+def _rows(schema: Schema, prefix: str = "") -> Iterator[tuple[str, tuple[str, str, str]]]:
     for key, field in schema["properties"].items():
         # A nested table without a description has a section of its own.
         if "description" in field:
-            value = _value(field, key in schema.get("required", ()), field.get("default"))
-            yield key, (f"`{key}`", value, field["description"])
+            is_untyped = {} in field.get("anyOf", ())
+            required, default = key in schema.get("required", ()), field.get("default")
+            value = _UNTYPED[key] if is_untyped else _value(field, required, default)
+            yield key, (f"`{prefix}{key}`", value, field["description"])
 
 
 def _value(field: Schema, required: bool, default: object) -> str:
@@ -118,34 +132,49 @@ def network() -> str:
 def protocols() -> str:
     """The keys that many protocols share, and then each protocol with its own."""
     uses = Counter(parameter for protocol in PROTOCOLS.values() for parameter in protocol.parameters)
-    commonest = {parameter.name: parameter for parameter, count in reversed(uses.most_common()) if count > 5}
+    commonest = {
+        parameter.name: parameter
+        for parameter, count in reversed(uses.most_common())
+        if count > 3 and _fixed(parameter) is None
+    }
     shared = sorted(commonest.values(), key=lambda parameter: parameter.name)
-    own = (_protocol(protocol, shared) for protocol in PROTOCOLS.values())
+    printed = Printed()
+    own = (_protocol(protocol, shared, printed) for protocol in PROTOCOLS.values())
     return paragraphs("### Shared keys", _parameters(shared), *own)
 
 
-def _protocol(protocol: Protocol, shared: list[Parameter]) -> str:
+def _fixed(parameter: Parameter) -> object:
+    """The only value that a key can have, or None if there is a choice."""
+    if parameter.kind == "number" and parameter.least == parameter.most:
+        return parameter.least
+    return parameter.only
+
+
+def _protocol(protocol: Protocol, shared: list[Parameter], printed: Printed) -> str:
     common = [parameter.name for parameter in protocol.parameters if parameter in shared]
     own = [parameter for parameter in protocol.parameters if parameter not in shared]
-    fixed = [f"{each.name} = {json.dumps(each.only)}" for each in own if each.only is not None]
+    fixed = [f"{each.name} = {json.dumps(_fixed(each))}" for each in own if _fixed(each) is not None]
     example = read_scenario(ROOT / f"levels/war_room/scenarios/{protocol.id}.toml").scenario.machine
+    rows = _parameter_rows(parameter for parameter in own if _fixed(parameter) is None)
     return paragraphs(
         f"### {protocol.id}",
         protocol.sentence + (f" Source: {protocol.source}." if protocol.source else ""),
         f"Example processes: {', '.join(example.names)}.",
         f"Properties: {names(protocol.promises)}. Shared keys: {names(common) or 'none'}.",
         f"Fixed: {names(fixed)}." if fixed else "",
-        _parameters(parameter for parameter in own if parameter.only is None),
+        printed.grid(protocol.id, HEADS, rows),
     )
 
 
 def _parameters(parameters: Iterable[Parameter]) -> str:
-    rows = []
+    return grid(HEADS, _parameter_rows(parameters))
+
+
+def _parameter_rows(parameters: Iterable[Parameter]) -> Iterator[tuple[str, str, str]]:
     for outer in parameters:
         for key, parameter in ((outer.name, outer), *((f"{outer.name}.{c.name}", c) for c in outer.columns)):
             field = parameter_schema(parameter)
-            rows.append((f"`{key}`", _value(field, parameter.required, parameter.absent), field["description"]))
-    return grid(HEADS, rows)
+            yield f"`{key}`", _value(field, parameter.required, parameter.absent), field["description"]
 
 
 def moves() -> str:

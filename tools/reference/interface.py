@@ -6,7 +6,7 @@ from inspect import cleandoc
 import click
 
 from levels.key_text import DEFAULT_KEYS
-from tools.reference.markdown import grid, names, paragraphs, unwrapped
+from tools.reference.markdown import Printed, grid, names, paragraphs, unwrapped
 from tui.app.input.keymap import COMMANDS, Scope, shown
 from tui.cli import parser
 
@@ -32,16 +32,18 @@ def commands() -> str:
     root = click.Context(parser.commands, info_name="strategikon")
     others = sorted(parser.commands.commands.items())
     contexts = [root, *(click.Context(command, root, name) for name, command in others)]
-    return paragraphs(*map(_command, contexts))
+    printed = Printed()
+    return paragraphs(*(_command(context, printed) for context in contexts))
 
 
-def _command(context: click.Context) -> str:
+def _command(context: click.Context, printed: Printed) -> str:
     command = context.command
     usage = " ".join([context.command_path, *command.collect_usage_pieces(context)])
     description = map(unwrapped, cleandoc(command.help or "").split("\n\n"))
     flags = (parameter for parameter in command.params if isinstance(parameter, click.Option))
     records = filter(None, (flag.get_help_record(context) for flag in flags))
-    options = grid(("option", "meaning"), ((f"`{option}`", text) for option, text in records))
+    rows = ((f"`{option}`", text) for option, text in records)
+    options = printed.grid(str(context.info_name), ("option", "meaning"), rows)
     return paragraphs(f"### {context.info_name}", f"    {usage}", *description, options)
 
 
