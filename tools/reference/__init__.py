@@ -14,6 +14,7 @@ FOLDER = Path(__file__).parents[2] / "docs" / "reference"
 BLOCK = re.compile(r"(<!-- generated: ([^>]+) -->\n).*?(<!-- end -->)", re.DOTALL)
 BLOCKS: dict[str, Callable[..., str]] = {
     "commands": interface.commands,
+    "json": interface.json_output,
     "keys": interface.keys,
     "placeholders": interface.placeholders,
     "table": files.table,

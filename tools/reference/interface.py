@@ -10,6 +10,8 @@ from tools.reference.markdown import Printed, grid, names, paragraphs, unwrapped
 from tui.app.input.keymap import COMMANDS, Scope, shown
 from tui.cli import parser
 
+JSON = "--json"
+"""Most commands have this option, so it has one table for all of them."""
 SCREENS: dict[Scope, str] = {
     "everywhere": "Everywhere",
     "campaign": "The campaign",
@@ -42,9 +44,19 @@ def _command(context: click.Context, printed: Printed) -> str:
     description = map(unwrapped, cleandoc(command.help or "").split("\n\n"))
     flags = (parameter for parameter in command.params if isinstance(parameter, click.Option))
     records = filter(None, (flag.get_help_record(context) for flag in flags))
-    rows = ((f"`{option}`", text) for option, text in records)
+    rows = ((f"`{option}`", text) for option, text in records if option != JSON)
     options = printed.grid(str(context.info_name), ("option", "meaning"), rows)
     return paragraphs(f"### {context.info_name}", f"    {usage}", *description, options)
+
+
+def json_output() -> str:
+    """The commands that have `--json`, grouped by what it prints."""
+    groups: dict[str, list[str]] = {}
+    for name, command in sorted(parser.commands.commands.items()):
+        for flag in command.params:
+            if isinstance(flag, click.Option) and JSON in flag.opts:
+                groups.setdefault(flag.help or "", []).append(name)
+    return grid(("command", f"`{JSON}`"), ((names(group), text) for text, group in groups.items()))
 
 
 def keys() -> str:
