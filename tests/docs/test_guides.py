@@ -134,9 +134,9 @@ def test_the_examples_for_other_topics_are_blank_pages():
     assert all(shipped().level(id).is_page for id in ids)
 
 
-def test_the_changelog_names_this_version():
+def test_the_changelog_has_a_section_for_this_version():
     version = tomli.loads(text("pyproject.toml"))["project"]["version"]
-    assert f"This is version {version}." in text("docs/changelog.md")
+    assert f"\n## {version}\n" in text("docs/changelog.md")
     assert f"\n| {version} |" in text("docs/reference/files.md")
 
 
