@@ -9,8 +9,9 @@ from engine.checker.by_hand.decisions import Decision
 from engine.checker.by_hand.lines import shortest_win
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import follow
-from engine.checker.replay.plans import Plan, plan_of
+from engine.checker.replay.paths import path_of_acts
 from engine.checker.world.acts import Act
+from engine.checker.world.path import RunPath
 from engine.simulator.compiled import compiled_attacker
 
 _FAILURES: Final = 6
@@ -30,7 +31,7 @@ def simulated_wins(
 ) -> Iterator[Position]:
     """Lazily yield the winning positions that the simulator reaches within about `max_steps`."""
     world, heal, seen = now.world, [_HEAL] if now.apart else [], set[tuple[Act, ...]]()
-    opening, in_flight = plan_of(world, now.run.acts), list(map(world.envelope, now.in_flight))
+    opening, in_flight = path_of_acts(world, now.run.acts), list(map(world.envelope, now.in_flight))
 
     def should_stop() -> bool:
         return is_cancelled() or attacker.steps >= max_steps
@@ -43,8 +44,8 @@ def simulated_wins(
                     yield win
 
 
-def _acts(now: Position, plan: Plan) -> Iterator[Act]:
-    for _, process, event, crash, _ in plan:
+def _acts(now: Position, plan: RunPath) -> Iterator[Act]:
+    for process, event, crash, *_ in plan:
         yield Act(process, event if isinstance(event, str) else now.world.envelope_number(event), crash)
 
 

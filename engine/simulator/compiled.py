@@ -6,9 +6,8 @@ from functools import cache
 from itertools import count
 from typing import Any, Final
 
-from engine.checker.replay.counterexample import ConfirmedPlan, Counterexample, replayed, simulated_world
+from engine.checker.replay.counterexample import ConfirmedPath, Counterexample, replayed, simulated_world
 from engine.checker.replay.harassment import MAX_WAITS
-from engine.checker.replay.plans import Plan, PlannedStep
 from engine.checker.replay.recovery import SERVICE_HURRY, TIMEOUTS_PER_STEP
 from engine.checker.replay.run import LONG_RUN
 from engine.checker.search.asynchronous.progress import (
@@ -20,6 +19,7 @@ from engine.checker.search.asynchronous.progress import (
 from engine.checker.search.reach import Reach
 from engine.checker.world.calm import WATCHED_STEPS
 from engine.checker.world.goals import MAX_MOMENTS, MAX_TIMERS
+from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import Orders, Setup
@@ -27,7 +27,7 @@ from engine.simulator import schedule
 from engine.simulator.attacker import Attacker, Weather
 from engine.simulator.schedule import Job
 from engine.simulator.translation.program import Translation, translated
-from engine.simulator.wire import plan_data, plan_from, setup_data
+from engine.simulator.wire import path_data, path_from, setup_data
 from engine.simulator.workers import EnemyUnavailableError, Workers
 
 RULES: Final = {
@@ -119,16 +119,18 @@ class CompiledAttacker(Attacker):
             (found for _, found in self._failures(schedule.brief(weather, steps), is_longer=True)), None
         )
 
-    def stretched(self, setup: Setup, plan: Plan, size: int, small: int, steps: int) -> Counterexample | None:
+    def stretched(
+        self, setup: Setup, plan: RunPath, size: int, small: int, steps: int
+    ) -> Counterexample | None:
         """A failing run, made from a plan that breaks a copy of the protocol with `small` for `size`."""
-        stretches = {"plan": plan_data(plan), "size": size, "small": small}
+        stretches = {"plan": path_data(plan), "size": size, "small": small}
         failures = self._failures(schedule.stretching(setup, steps), stretches=stretches)
         return next((found for _, found in failures), None)
 
-    def continuations(self, setup: Setup, steps: Plan, in_flight: Sequence[Envelope]) -> Iterator[Plan]:
+    def continuations(self, setup: Setup, steps: RunPath, in_flight: Sequence[Envelope]) -> Iterator[RunPath]:
         """Short plans that fail if they follow these steps. The caller must let the `World` confirm them."""
-        messages = [PlannedStep(0, each.receiver, each, None) for each in in_flight]
-        opening = {"steps": plan_data(steps), "inFlight": plan_data(messages)}
+        messages = [PathStep(each.receiver, each) for each in in_flight]
+        opening = {"steps": path_data(steps), "inFlight": path_data(messages)}
         for _, found in self._failures(schedule.continuations(setup), opening=opening):
             yield (self._shrunk(found, setup, opening=opening) or found).plan
 
@@ -165,7 +167,7 @@ class CompiledAttacker(Attacker):
                 self._unreached.pop(block, None)
             self._on_steps(self.steps)
             if reply["plan"] is not None:
-                yield job, Counterexample(job.setup, plan_from(reply["plan"], self._machine))
+                yield job, Counterexample(job.setup, path_from(reply["plan"], self._machine))
 
     def shortened(self, found: Counterexample) -> Counterexample:
         if confirmed := self.in_setup(found, found.setup) or self._confirmed(found):
@@ -177,10 +179,10 @@ class CompiledAttacker(Attacker):
         return self._confirmed(shorter) if shorter else None
 
     def _shrunk(self, found: Counterexample, setup: Setup, **more: object) -> Counterexample | None:
-        job = {"task": "shorten", "setup": self._setup_data(setup), "plan": plan_data(found.plan), **more}
+        job = {"task": "shorten", "setup": self._setup_data(setup), "plan": path_data(found.plan), **more}
         plan = next((reply["plan"] for reply in self._workers.results([job])), None)
-        return None if plan is None else Counterexample(setup, plan_from(plan, self._machine))
+        return None if plan is None else Counterexample(setup, path_from(plan, self._machine))
 
     def _confirmed(self, found: Counterexample) -> Counterexample | None:
         run, outcome = replayed(simulated_world(found.setup, self._machine.orders), found.plan)
-        return Counterexample(found.setup, ConfirmedPlan(found.plan, run, outcome)) if outcome else None
+        return Counterexample(found.setup, ConfirmedPath(found.plan, run, outcome)) if outcome else None

@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 from typing import Any, Final
 
-from engine.checker.replay.plans import Plan, PlannedStep, allows_bursts
+from engine.checker.replay.paths import allows_bursts
 from engine.checker.replay.playbook import parse_play
+from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope
 from engine.language.run.booleans import unboxed
 from engine.language.run.counters import crash_limit, repeat_limit
@@ -98,25 +99,25 @@ def _service_data(service: Service) -> dict[str, Any]:
     }
 
 
-def plan_data(plan: Plan) -> list[Any]:
+def path_data(plan: RunPath) -> list[Any]:
     """Encode a plan as JSON data.
 
     In JavaScript every event has a sender and a message, so an event that has only a name is encoded as a
     message from its process to itself.
     """
     steps = []
-    for id_, process, event, crash, origin in plan:
+    for process, event, crash, id_, origin, *_ in plan:
         own = Letter(event, (None,) if event == TIMER else ()) if isinstance(event, str) else event.letter
         sender = process if isinstance(event, str) else event.sender
         steps.append([id_, sender, process, *_letters([own]), crash, origin])
     return steps
 
 
-def plan_from(data: Iterable[Any], machine: TypedMachine) -> Plan:
-    plan, setup = Plan(), machine.setup
+def path_from(data: Iterable[Any], machine: TypedMachine) -> RunPath:
+    plan, setup = RunPath(), machine.setup
     for id_, sender, process, letter, crash, origin in data:
         kind, *values = decoded(letter)
         is_envelope = kind in setup.letters or sender != process or (kind == TIMER and setup.service)
         event = Envelope(sender, process, Letter(kind, machine.stored(tuple(values)))) if is_envelope else kind
-        plan.append(PlannedStep(id_, process, event, crash, origin and tuple(origin)))
+        plan.append(PathStep(process, event, crash, id_, origin and tuple(origin)))
     return plan

@@ -8,12 +8,13 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from engine.checker.search.calm_runs import board_run
+from engine.checker.world.path import move_of, path_of, step_of
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from levels.cards.journeys import Journey
 from levels.cards.later_tricks import sequel
-from levels.cards.replay import move_for, replayed, wish_of, wishes_of
+from levels.cards.replay import replayed
 from levels.cards.tricks import Trick, trick_towards
 
 _MOST_TRICKS: Final = 100
@@ -48,21 +49,21 @@ def with_step_moved(trace: Trace, at: int, to: int) -> tuple[Trace, int | None]:
 
     All other steps keep their order, as far as they are still possible. The index is None if this one is not.
     """
-    wishes = wishes_of(trace)
-    wishes.insert(to, wishes.pop(at)._replace(round=None))
-    run, steps = replayed(trace.world, wishes)
+    path = path_of(trace)
+    path.insert(to, path.pop(at)._replace(round=None))
+    run, steps = replayed(trace.world, path)
     return run, steps.get(to)
 
 
 def with_tick(trace: Trace, tick: Trick) -> Trace:
     """The run in which the clock advances once more, before the step `tick.at`."""
-    wishes = wishes_of(trace)
-    wishes.insert(tick.at, wish_of(trace.world, trace.states[tick.at], tick.move))
-    return replayed(trace.world, wishes)[0]
+    path = path_of(trace)
+    path.insert(tick.at, step_of(trace.world, trace.states[tick.at], tick.move))
+    return replayed(trace.world, path)[0]
 
 
 def without_steps(trace: Trace, steps: Sequence[int]) -> Trace:
-    return replayed(trace.world, (each for at, each in enumerate(wishes_of(trace)) if at not in steps))[0]
+    return replayed(trace.world, (each for at, each in enumerate(path_of(trace)) if at not in steps))[0]
 
 
 def with_lie_first(trace: Trace, at: int) -> tuple[Trace, int] | None:
@@ -70,9 +71,9 @@ def with_lie_first(trace: Trace, at: int) -> tuple[Trace, int] | None:
 
     The letters that its reader sends then arrive in their turn, so they can win a race.
     """
-    world, wishes = trace.world, wishes_of(trace)
-    to = next(step for step, each in enumerate(wishes) if each.kind != "event")
-    lie = move_for(world, trace.states[to], wishes[at], world.moves(trace.states[to]))
+    world, path = trace.world, path_of(trace)
+    to = next(step for step, each in enumerate(path) if each.move != "event")
+    lie = move_of(world, trace.states[to], path[at], world.moves(trace.states[to]))
     if lie is None or to == at:
         return None
     return with_lie(with_lie_replaced(trace, at, None), Trick(to, lie)), to

@@ -8,7 +8,8 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import Trace, carried_out, plan_of, play
+from engine.checker.world.path import moves_along, path_of
+from engine.checker.world.trace import Trace, play
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Block, Line, Orders
@@ -51,15 +52,8 @@ def _weakenings(night: Night, orders: Orders) -> Iterator[tuple[Block, int, Line
 def _repeated(attack: Trace, orders: Orders) -> Trace | None:
     """None unless all of the attack's tricks can be made against these orders too."""
     world = World(attack.world.setup, orders)
-    # Each world numbers the letters in its own way. With a clock, a number also has the time of sending.
-    plan, old = [], attack.world
-    for step, state, move in zip(plan_of(attack), attack.states, attack.moves, strict=False):
-        has_letter = old.letters_for(state, move) and not world.setup.clock
-        plan.append(
-            step._replace(subject=world.envelope_number(old.envelope(step.subject))) if has_letter else step
-        )
     try:
-        trace = play(world, carried_out(world, plan))
+        trace = play(world, moves_along(world, path_of(attack)))
     except CodeError:
         return None
     return trace if trace.tricks >= attack.tricks else None

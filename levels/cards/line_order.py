@@ -8,13 +8,14 @@ from itertools import combinations, permutations
 from typing import Final, NamedTuple
 
 from engine.checker.search.calm_runs import board_run
+from engine.checker.world.path import PathStep, path_of
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Block, Line, Orders
 from engine.oracle.question import SearchLimits
 from levels.cards.journeys import reactions_of
-from levels.cards.replay import Wish, replayed, wishes_of
+from levels.cards.replay import replayed
 from levels.format.orders.night import Night
 
 _ALL_ORDERS: Final = 4
@@ -91,12 +92,12 @@ def _survives(world: World, attack: Trace, lines: int) -> bool:
     """A crash does not keep its line, since the lines have moved. It is tried after each of them."""
     # The letters that the attack leaves on the road must wait until it is over.
     waiting = map(attack.world.envelope, attack.states[-1].road)
-    wishes = [*wishes_of(attack), *(Wish("deliver", e, e.receiver, None, None, False) for e in waiting)]
+    path = [*path_of(attack), *(PathStep(e.receiver, e, move="deliver", is_fault=False) for e in waiting)]
 
-    def crashing(wish: Wish, after: int) -> Wish:
-        return wish if wish.crash is None else wish._replace(crash=after)
+    def crashing(step: PathStep, after: int) -> PathStep:
+        return step if step.crash is None else step._replace(crash=after)
 
-    points = range(lines + 1) if any(each.crash is not None for each in wishes) else ()
-    tries = wishes, *([crashing(each, after) for each in wishes] for after in points)
+    points = range(lines + 1) if any(each.crash is not None for each in path) else ()
+    tries = path, *([crashing(each, after) for each in path] for after in points)
     runs = (replayed(world, each)[0] for each in tries)
     return all(each.failure is None and each.ending != "cut" for each in runs)

@@ -1,10 +1,10 @@
 """Names the moment of a trick, both by its step and by what Messages shows there."""
 
+from engine.checker.world.path import path_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from engine.util.grammar import upper
 from levels.cards.journeys import journeys_of, reactions_of
-from levels.cards.replay import wishes_of
 from levels.format.orders.night import Night
 
 
@@ -22,7 +22,7 @@ def order_to_reach(night: Night, attack: Trace, trace: Trace) -> str:
     machine = trace.world.machine
 
     def letters(run: Trace) -> list[Envelope]:
-        return [e.subject for e in wishes_of(run) if isinstance(e.subject, Envelope) and e.actor is not None]
+        return [e.event for e in path_of(run) if isinstance(e.event, Envelope) and e.actor is not None]
 
     left = letters(trace)
     for wanted in letters(attack):

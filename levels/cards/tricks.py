@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from engine.checker.search.calm_runs import board_run
 from engine.checker.world.state import ON_ROAD, Cut, Move, State
-from engine.checker.world.trace import Trace, calm_move, planned
+from engine.checker.world.trace import Trace, calm_move, numbered_move
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Block, Enemy, Orders
@@ -200,10 +200,10 @@ def tricks(trace: Trace) -> Iterator[Trick]:
 def _focused(world: World, state: State) -> list[Move]:
     """All moves, beginning with those that the night is about: its narrow enemy's, or else the plain ones."""
     narrow = world.narrow
-    first = {planned(narrow, state, move): at for at, move in enumerate(narrow.moves(state))}
+    first = {numbered_move(narrow, state, move): at for at, move in enumerate(narrow.moves(state))}
 
     def rank(move: Move) -> tuple[bool, int]:
-        return _is_subtle(world, state, move), first.get(planned(world, state, move), len(first))
+        return _is_subtle(world, state, move), first.get(numbered_move(world, state, move), len(first))
 
     return sorted(world.moves(state), key=rank)
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from engine.checker.replay.harassment import MAX_WAITS
-from engine.checker.replay.plans import MAX_WAITING, allows_bursts
+from engine.checker.replay.paths import MAX_WAITING, allows_bursts
 from engine.checker.replay.recovery import SERVICE_HURRY
 from engine.checker.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
 from engine.checker.search.costs import TIMEOUT_HOURS

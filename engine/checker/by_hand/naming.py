@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.by_hand.literals import message_text
 from engine.checker.by_hand.position import Position
-from engine.checker.replay.plans import new_request
+from engine.checker.replay.paths import new_request
 from engine.checker.world.acts import Act
 from engine.language.setup import DONE, Letter
 from engine.language.values import brief

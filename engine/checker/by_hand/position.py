@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.replay.counterexample import Counterexample, simulated_world, trace_of
-from engine.checker.replay.plans import plan_of
+from engine.checker.replay.paths import path_of_acts
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun
 from engine.checker.world.acts import Act
 from engine.checker.world.state import State
@@ -87,7 +87,7 @@ class Position:
     def trace(self) -> Trace:
         """The failing run of a broken position, as the referee replays it."""
         last = self.previous if self.previous and self.decision and self.decision.verb == "calm" else self
-        return trace_of(Counterexample(self.setup, plan_of(self.world, last.run.acts)), self.world.orders)
+        return trace_of(Counterexample(self.setup, path_of_acts(self.world, last.run.acts)), self.world.orders)
 
     # The network.
 

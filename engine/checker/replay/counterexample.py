@@ -8,14 +8,15 @@ from sys import maxsize
 from typing import NamedTuple
 
 from engine.checker.replay.harassment import harassed
-from engine.checker.replay.plans import Plan, PlannedStep, follow
+from engine.checker.replay.paths import follow
 from engine.checker.replay.recovery import Recovery, calm_rest, possible_deaths
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd
 from engine.checker.search.asynchronous.progress import PATIENCE
 from engine.checker.search.calm_runs import abridged
 from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
+from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Move
-from engine.checker.world.trace import Trace, carried_out, play
+from engine.checker.world.trace import Trace, play, possible_moves
 from engine.checker.world.transitions import World
 from engine.language.setup import Letter, Orders, Setup
 
@@ -24,7 +25,7 @@ class Counterexample(NamedTuple):
     """A plan that fails in a setup: at once, or when the faults stop after its last step."""
 
     setup: Setup
-    plan: Plan
+    plan: RunPath
 
 
 def simulated_world(setup: Setup, orders: Orders) -> World:
@@ -35,14 +36,14 @@ def simulated_world(setup: Setup, orders: Orders) -> World:
     return world
 
 
-def with_deaths(world: World, plan: Plan) -> Plan | None:
+def with_deaths(world: World, plan: RunPath) -> RunPath | None:
     """Extend a plan with the permanent crashes that make it fail, or return None if none do.
 
     A run that gets stuck or breaks a goal is preferred to an endless one.
     """
     endless = None
     for dead in possible_deaths(world):
-        longer = [*plan, *(PlannedStep(-1 - process, process, DEATH, None) for process in sorted(dead))]
+        longer = [*plan, *(PathStep(process, DEATH, id=-1 - process) for process in sorted(dead))]
         outcome = replayed(world, longer)[1]
         if outcome > RunEnd.ENDLESS:
             return longer
@@ -131,7 +132,7 @@ def _trace_in_rounds(world: World, acts: list[Act]) -> Trace:
         else:
             moves.append(Move("deliver", event))
     _invent(world, lies)
-    return play(world, carried_out(world, moves))
+    return play(world, possible_moves(world, moves))
 
 
 def _invent(world: World, lies: list[Letter]) -> None:
@@ -141,20 +142,20 @@ def _invent(world: World, lies: list[Letter]) -> None:
 # Follows a plan in the `World`, and says how it ends.
 
 
-class ConfirmedPlan(Plan):
+class ConfirmedPath(RunPath):
     """A failing plan that keeps its replay, since a stall takes thousands of steps to confirm."""
 
-    def __init__(self, plan: Plan, run: ReplayedRun, outcome: RunEnd) -> None:
+    def __init__(self, plan: RunPath, run: ReplayedRun, outcome: RunEnd) -> None:
         super().__init__(plan)
         self.run, self.outcome = run, outcome
 
 
-def replayed_once(world: World, plan: Plan) -> tuple[ReplayedRun, RunEnd]:
-    """The run of a plan, and how it ends. A `ConfirmedPlan` returns its saved run, in that run's own world."""
-    return (plan.run, plan.outcome) if isinstance(plan, ConfirmedPlan) else replayed(world, plan)
+def replayed_once(world: World, plan: RunPath) -> tuple[ReplayedRun, RunEnd]:
+    """The run of a plan, and how it ends. A `ConfirmedPath` returns its saved run, in that run's own world."""
+    return (plan.run, plan.outcome) if isinstance(plan, ConfirmedPath) else replayed(world, plan)
 
 
-def replayed(world: World, plan: Plan) -> tuple[ReplayedRun, RunEnd]:
+def replayed(world: World, plan: RunPath) -> tuple[ReplayedRun, RunEnd]:
     """The run of a plan, and how it ends. If its recovery breaks a goal, that is part of the run."""
     run = ReplayedRun(world)
     return run, outcome_of(run, plan, [], lambda: recovery_of(run))
@@ -164,7 +165,7 @@ def recovery_of(run: ReplayedRun) -> RunEnd:
     return RunEnd.ENDLESS if harassed(run) else Recovery().outcome(run, PATIENCE)
 
 
-def outcome_of(run: ReplayedRun, plan: Plan, taken: Plan, recover: Callable[[], RunEnd]) -> RunEnd:
+def outcome_of(run: ReplayedRun, plan: RunPath, taken: RunPath, recover: Callable[[], RunEnd]) -> RunEnd:
     try:
         follow(run, plan, taken)
         return recover()

@@ -14,7 +14,7 @@ from engine.checker.replay.counterexample import (
     translated,
     with_deaths,
 )
-from engine.checker.replay.plans import plan_of
+from engine.checker.replay.paths import path_of_acts
 from engine.checker.replay.run import AbandonedRunError
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH, WITHOUT_GRAPH, ExactSearch
@@ -216,7 +216,7 @@ class Prover:
         """Confirm a failure by replaying it. None if the work is only slow, or the run too long to count."""
         world = simulated_world(setup, self._orders)
         with suppress(AbandonedRunError):
-            plan = with_deaths(world, plan_of(world, unsliced(acts, searched, world)))
+            plan = with_deaths(world, path_of_acts(world, unsliced(acts, searched, world)))
             return None if plan is None else Counterexample(setup, plan)
         return None
 

@@ -6,7 +6,7 @@ from typing import Final
 
 from engine.checker.world.goals import JAM
 from engine.checker.world.state import ON_ROAD, Move
-from engine.checker.world.trace import Trace, carried_out, planned, play
+from engine.checker.world.trace import Trace, numbered_move, play, possible_moves
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 
@@ -21,7 +21,9 @@ def random_attack(world: World, limits: SearchLimits, runs: int = RUNS, seed: in
         if limits.stopped:
             break
         if _fails(trace := play(world, moves := list(_random_moves(world, Random(seed + number))))):
-            return _shrunk(world, [planned(world, *each) for each in zip(trace.states, moves, strict=False)])
+            return _shrunk(
+                world, [numbered_move(world, *each) for each in zip(trace.states, moves, strict=False)]
+            )
     return None
 
 
@@ -46,11 +48,11 @@ def _random_moves(world: World, rng: Random) -> Iterator[Move]:
         tricks = [each for each in moves if world.tricks(state, each) and _kind(each) not in unused]
         free = [each for each in moves if not world.tricks(state, each)]
         if left and tricks and (not free or rng.random() < eagerness):
-            again = [each for each in tricks if planned(world, state, each) == last]
+            again = [each for each in tricks if numbered_move(world, state, each) == last]
             kind = rng.choice(sorted(set(map(_kind, tricks))))
             alike = [each for each in tricks if _kind(each) == kind]
             move = rng.choice(again if again and rng.random() < habit else alike)
-            last, left = planned(world, state, move), left - 1
+            last, left = numbered_move(world, state, move), left - 1
         elif free:
             move = rng.choice(free)
         else:
@@ -68,7 +70,7 @@ def _shrunk(world: World, plan: list[Move]) -> Trace:
     for at in reversed(range(len(plan))):
         plain = Move("deliver" if plan[at].kind in ON_ROAD else plan[at].kind, plan[at].subject)
         for shorter in (plan[:at], plan[:at] + plan[at + 1 :], [*plan[:at], plain, *plan[at + 1 :]]):
-            if shorter != plan and _fails(play(world, carried_out(world, shorter))):
+            if shorter != plan and _fails(play(world, possible_moves(world, shorter))):
                 plan = shorter
                 break
-    return play(world, carried_out(world, plan))
+    return play(world, possible_moves(world, plan))

@@ -13,7 +13,7 @@ from typing import Final
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted, largest_variable
 from engine.checker.search.graph import Graph, Node, Road, Served, Step, served
 from engine.checker.world.state import ON_ROAD, Move, State
-from engine.checker.world.trace import Trace, is_idle, planned, play
+from engine.checker.world.trace import Trace, is_idle, numbered_move, play
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 
@@ -236,7 +236,7 @@ def tidied(trace: Trace) -> Trace:
     world, plans = trace.world, _plans(trace)
 
     def is_due(state: State, move: Move) -> bool:
-        return (state.round, planned(world, state, move)) in plans[world.actor(state, move)][:1]
+        return (state.round, numbered_move(world, state, move)) in plans[world.actor(state, move)][:1]
 
     state, moves = trace.states[0], list[Move]()
     while due := [each for each in world.moves(state) if is_due(state, each)]:
@@ -260,6 +260,6 @@ def _plans(trace: Trace) -> _Plans:
         if move.crash == 0 and plan:
             plan[-1] = plan[-1][0], plan[-1][1]._replace(crash=lines[actor])
         else:
-            plan.append((state.round, planned(trace.world, state, move)))
+            plan.append((state.round, numbered_move(trace.world, state, move)))
             lines[actor] = len(reaction.lines) if reaction else 0
     return plans

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from engine.checker.world.goals import JAM
 from engine.checker.world.state import Kind, Move, State
 from engine.checker.world.transitions import World
-from engine.language.setup import CLIENT, TIMER
+from engine.language.setup import CLIENT, START, TIMER
 
 Event = int | str
 """The number of an envelope, or the name of any other event."""
@@ -42,12 +42,14 @@ class Act(NamedTuple):
 
 
 def act_of(world: World, state: State, move: Move) -> Act:
-    """Converts a move to an act. The move must not be one that drops, delays or duplicates a message."""
+    """The act of a move. A move that drops, delays or duplicates a message gives that message's act."""
     if letters := world.letters_for(state, move):
         letter = letters[move.subject]
         return Act(world.envelope(letter).receiver, letter)
     if move.kind == "event":
         return Act(*state.agenda[0])
+    if move.kind == "wake":
+        return Act(move.subject, START)
     return Act(move.subject, next(event for event, kind in _MOVES.items() if kind == move.kind))
 
 

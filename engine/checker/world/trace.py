@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import takewhile
 from typing import Final, Literal
 
@@ -115,26 +116,21 @@ def _run(
     return "quiet", world.unmet(states[-1])
 
 
-# Converts runs to plans and back, so that they can be edited and replayed.
-#
-# A plan is a run whose moves name messages by envelope, not by position.
+# Inside a search, a move can name its message by the envelope's number, instead of by its position. Such a
+# move keeps its meaning when others are left out, and in the narrow part of the same world.
 
 
-def planned(world: World, state: State, move: Move) -> Move:
+def numbered_move(world: World, state: State, move: Move) -> Move:
     letters = world.letters_for(state, move)
     return move._replace(subject=letters[move.subject]) if letters else move
 
 
-def plan_of(trace: Trace) -> list[Move]:
-    return [planned(trace.world, state, move) for state, move in zip(trace.states, trace.moves, strict=False)]
-
-
-def carried_out(world: World, plan: Iterable[Move]) -> list[Move]:
-    """The moves for a plan, without those that are impossible when their turn comes."""
+def possible_moves(world: World, numbered: Iterable[Move]) -> list[Move]:
+    """The moves for `numbered_move`s, without those that are impossible when their turn comes."""
     state, moves = world.initial(), list[Move]()
-    for wanted in plan:
+    for wanted in numbered:
         alike = (each for each in world.moves(state) if each.kind == wanted.kind)
-        if move := next((each for each in alike if planned(world, state, each) == wanted), None):
+        if move := next((each for each in alike if numbered_move(world, state, each) == wanted), None):
             moves.append(move)
             state = world.after(state, move)
     return moves
@@ -145,7 +141,11 @@ def lifted(attack: Trace, world: World) -> Trace:
 
     It is returned unchanged if it fails only because of the narrow constants.
     """
-    moves = tuple(carried_out(world, plan_of(attack)))
+    moves = tuple(
+        possible_moves(
+            world, map(partial(numbered_move, attack.world), attack.states, attack.moves, strict=False)
+        )
+    )
     again = play(world, moves)
     if not again.failure or not attack.failure or again.failure.goal != attack.failure.goal:
         return attack

@@ -32,8 +32,8 @@ PAGE = doorbell(never="Bruno.close", rest=FEVER)
 def checked(text, page=PAGE, stop=None, **options):
     """The verdict, and each result as it was reported."""
     reported = []
-    options = Options(on_result=lambda *each: reported.append(each), **options)
-    return check(*weathers_of(page, text), SearchLimits(states=1_000, stop=stop), options)[1], reported
+    limits = SearchLimits(states=1_000, stop=stop, on_result=lambda *each: reported.append(each))
+    return check(*weathers_of(page, text), limits, Options(**options))[1], reported
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from engine.checker.replay.counterexample import replayed, simulated_world
-from engine.checker.replay.plans import follow
+from engine.checker.replay.paths import follow
 from engine.checker.replay.run import FailingRunError, ReplayedRun
 from engine.checker.search.fault_models import is_calm
 from engine.checker.world.linearizability import Operation, is_linearizable
@@ -16,7 +16,7 @@ from engine.language.run.typed_machine import TypedMachine
 from engine.simulator import schedule
 from engine.simulator.compiled import greeting_for
 from engine.simulator.translation.program import translated
-from engine.simulator.wire import decoded, plan_from, setup_data
+from engine.simulator.wire import decoded, path_from, setup_data
 from levels.format.campaign import page_topics, shipped
 from levels.format.page.page import page_of
 from levels.typed.rulings import read, situations, tidied
@@ -90,7 +90,7 @@ def test_random_runs(name):
     for job, runs in zip(jobs, replies, strict=True):
         world = simulated_world(job.setup, program.orders)
         for found in runs:
-            plan, run, taken = plan_from(found["plan"], machine), _Recorded(world), []
+            plan, run, taken = path_from(found["plan"], machine), _Recorded(world), []
             with suppress(FailingRunError):
                 follow(run, plan, taken)
             assert taken == plan, "a step is not possible in the World"

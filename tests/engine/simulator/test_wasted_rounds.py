@@ -5,7 +5,7 @@ import pytest
 from engine.checker.by_hand.decisions import parse_script
 from engine.checker.by_hand.rules import decide
 from engine.checker.replay.counterexample import Counterexample
-from engine.checker.replay.plans import plan_of
+from engine.checker.replay.paths import path_of_acts
 from engine.simulator.compiled import compiled_attacker
 from levels.typed.rulings import read, tidied
 from tests.levels.typed.samples import page_for
@@ -26,7 +26,7 @@ def test_leases_that_expire_unused_are_left_out(wasted):
     now = page.target.start(program)
     for decision in parse_script("\n".join(script)):
         now = decide(now, decision)
-    found = Counterexample(now.setup, plan_of(now.world, now.run.acts))
+    found = Counterexample(now.setup, path_of_acts(now.world, now.run.acts))
     with compiled_attacker(now.setup, program.orders, lambda: False, lambda _: None) as attacker:
         kinds = [each.kind for each in attacker.shortened(found).plan]
     assert (kinds.count("GRANT"), kinds.count("timer")) == (2, 1)

@@ -14,7 +14,7 @@ from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted
 from engine.checker.search.reductions import take_turns
 from engine.checker.world.state import Move, State
-from engine.checker.world.trace import Trace, calm_move, planned, play
+from engine.checker.world.trace import Trace, calm_move, numbered_move, play
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code
 from engine.language.run.machine import Variables
@@ -92,7 +92,7 @@ class TallySearch:
         bells = [state for state, move in zip(calm.states, calm.moves, strict=False) if move.kind == "bell"]
         self._last = bells[-1]
         lies = [
-            _Lie(state.round, planned(world, state, move).subject)
+            _Lie(state.round, numbered_move(world, state, move).subject)
             for state in bells
             for move in world.other_moves(state)
             if move.kind == "lie"

@@ -16,7 +16,7 @@ from engine.checker.search.rounds.forgery import is_complete
 from engine.checker.search.rounds.proof import Proof
 from engine.checker.search.verdicts import Verdict, gc_paused
 from engine.checker.world.state import Kind, Move, State
-from engine.checker.world.trace import Trace, carried_out, play
+from engine.checker.world.trace import Trace, play, possible_moves
 from engine.checker.world.transitions import World
 from engine.language.setup import DAWN, START, Letter, Orders, Setup
 from engine.oracle.question import SearchLimits
@@ -141,7 +141,7 @@ def _replayed(world: World, ways: Sequence[_Way]) -> Trace:
     plan, own = [Move("event")] * len(world.initial().agenda), [iter(way.plan) for way in ways]
     for _ in range(world.setup.rounds):
         plan += (*(move for moves in own for move in takewhile(_BELL.__ne__, moves)), _BELL)
-    return play(world, carried_out(world, plan))
+    return play(world, possible_moves(world, plan))
 
 
 def _sorted(letters: Iterable[int]) -> Letters:

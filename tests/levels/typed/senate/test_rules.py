@@ -6,8 +6,8 @@ import pytest
 
 from engine.checker.replay.counterexample import replayed, simulated_world
 from engine.checker.replay.harassment import MAX_WAITS, harassed
-from engine.checker.replay.plans import PlannedStep
 from engine.checker.replay.run import RunEnd
+from engine.checker.world.path import PathStep
 from engine.checker.world.state import Envelope
 from engine.language.seals import Seal
 from engine.language.setup import TIMER, Letter
@@ -30,7 +30,7 @@ def world_of(name, traitor="G1", text=None, **changes):
 
 
 def arrival(sender, receiver, kind, *values):
-    return PlannedStep(0, receiver, Envelope(sender, receiver, Letter(kind, values)), None)
+    return PathStep(receiver, Envelope(sender, receiver, Letter(kind, values)))
 
 
 def lies_told(world, plan):
@@ -40,7 +40,7 @@ def lies_told(world, plan):
 
 def test_a_traitor_has_a_loyal_seal_only_once_that_has_been_sent_to_it():
     world, seal = world_of("pbft-right"), Seal("G2", ("report", 1, (-1, None)))
-    lie, timeout = arrival(G1, G3, "VIEW_CHANGE", 1, (-1, None, ()), seal), PlannedStep(1, G2, TIMER, None)
+    lie, timeout = arrival(G1, G3, "VIEW_CHANGE", 1, (-1, None, ()), seal), PathStep(G2, TIMER, id=1)
     assert lies_told(world, [lie, timeout]) == 0
     assert lies_told(world, [timeout, lie]) == 1
 

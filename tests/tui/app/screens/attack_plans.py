@@ -5,10 +5,10 @@ from itertools import count, takewhile
 from math import inf
 from typing import NamedTuple
 
+from engine.checker.world.path import path_of, step_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from levels.cards.attack_edits import with_lie_replaced
-from levels.cards.replay import wish_of, wishes_of
 from levels.cards.tricks import Trick
 from levels.cards.worlds import giveaway
 from levels.tasks.orders import OrdersState, _is_untouched
@@ -35,10 +35,10 @@ class Step(NamedTuple):
 
 def plan(scene, model):
     """The steps to a win. The run that is most like the `model` attack is always tried next."""
-    night, order, wanted = scene.cards.night, count(), wishes_of(model) if model else []
+    night, order, wanted = scene.cards.night, count(), path_of(model) if model else []
     if (
         not night.typed
-        and any(each.kind == "capture" for each in wanted)
+        and any(each.move == "capture" for each in wanted)
         and (found := _by_losses(night, scene.cards.run.trace, 2))
     ):
         return found
@@ -55,7 +55,7 @@ def plan(scene, model):
                 if night.typed:
                     cost = _lag(step.trace, model, wanted)
                 else:
-                    cost = (_distance(wishes_of(step.trace), wanted) + len(path) / 20,)
+                    cost = (_distance(path_of(step.trace), wanted) + len(path) / 20,)
                 heappush(queue, (cost, next(order), step.trace, [*path, step]))
     raise AssertionError(f"No options win “{night.title}”. The enemy's attack is {wanted}.")
 
@@ -80,7 +80,7 @@ def _wins(night, trace):
 
 def _steps(night, trace, wanted, only=None):
     scene = scene_for(night, OrdersState("attacking", trace.world.orders, trace), run := NightRun(night, trace))
-    letters = {each.subject for each in wanted}
+    letters = {each.event for each in wanted}
     for at in scene.choices():
         entry = scene.cards.entry_at(at) if night.typed else None
         if crash := entry and crash_on_arrival(run, entry.step):
@@ -92,7 +92,7 @@ def _steps(night, trace, wanted, only=None):
                 yield Step(at, index, change.make()[0])
                 continue
             for lie in lies_at(run, scene.cards.entry_at(at).step):
-                if wish_of(trace.world, trace.states[lie.at], lie.move).subject in letters:
+                if step_of(trace.world, trace.states[lie.at], lie.move).event in letters:
                     yield Step(at, index, with_lie_replaced(trace, lie.at, lie.move), lie)
 
 
@@ -100,30 +100,30 @@ def _lag(trace, model, wanted):
     """How early a run leaves the model, and how far off the model's next step is. This suits long attacks."""
     same = sum(takewhile(bool, (a == b for a, b in zip(trace.states[1:], model.states[1:], strict=False))))
     gaps = (
-        at + _difference(wish, goal) / 3
+        at + _difference(step, goal) / 3
         for goal in wanted[same : same + 1]
-        for at, wish in enumerate(wishes_of(trace)[same:])
-        if _difference(wish, goal) < 2 or wish.subject == goal.subject
+        for at, step in enumerate(path_of(trace)[same:])
+        if _difference(step, goal) < 2 or step.event == goal.event
     )
     return -same, min(gaps, default=inf), trace.tricks
 
 
-def _distance(wishes, wanted):
+def _distance(steps, wanted):
     """How much the enemy's moves and each process's view have to change, less a reward for the same start."""
-    faults = ([each for each in run if each.is_fault] for run in (wishes, wanted))
+    faults = ([each for each in run if each.is_fault] for run in (steps, wanted))
     actors = {each.actor for each in wanted} - {None}
-    views = ([[each for each in run if each.actor == actor] for run in (wishes, wanted)] for actor in actors)
-    start = takewhile(lambda each: each > 0, (1 - _difference(*e) for e in zip(wishes, wanted, strict=False)))
+    views = ([[each for each in run if each.actor == actor] for run in (steps, wanted)] for actor in actors)
+    start = takewhile(lambda each: each > 0, (1 - _difference(*e) for e in zip(steps, wanted, strict=False)))
     return 2 * _edits(*faults)[-1] + sum(min(_edits(*each)) for each in views) - 3 * sum(start)
 
 
-def _edits(wishes, wanted):
-    """The edit distance to `wanted` from each prefix of `wishes`."""
-    row = list(range(len(wishes) + 1))
+def _edits(steps, wanted):
+    """The edit distance to `wanted` from each prefix of `steps`."""
+    row = list(range(len(steps) + 1))
     for goal in wanted:
         above, row = row, [row[0] + 1]
-        for at, wish in enumerate(wishes):
-            row.append(min(row[at] + 1, above[at + 1] + 1, above[at] + _difference(wish, goal)))
+        for at, step in enumerate(steps):
+            row.append(min(row[at] + 1, above[at + 1] + 1, above[at] + _difference(step, goal)))
     return row
 
 
@@ -131,10 +131,10 @@ def _difference(one, other):
     """A crash at another line, or a lie with other values, is on the way to the right one."""
     crash = 0 if one.crash == other.crash else 0.6 if None in (one.crash, other.crash) else 0.2
     timing = 0.2 * (one.round != other.round)
-    if one[:3] == other[:3]:
+    if one.is_like(other):
         return crash + timing
-    if one.kind == other.kind == "lie" and _address(one.subject) == _address(other.subject):
-        parts = list(zip(one.subject.letter.values, other.subject.letter.values, strict=True))
+    if one.move == other.move == "lie" and _address(one.event) == _address(other.event):
+        parts = list(zip(one.event.letter.values, other.event.letter.values, strict=True))
         return crash + timing + 0.1 + 0.4 * sum(a != b for a, b in parts) / max(1, len(parts))
     return 2
 

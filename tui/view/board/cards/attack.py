@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache, partial
 from typing import Any, Final
 
+from engine.checker.world.path import path_of
 from engine.checker.world.state import Envelope, Move
 from engine.checker.world.trace import Trace
 from engine.language.setup import SEALS, Letter
@@ -19,7 +20,6 @@ from levels.cards.attack_edits import (
 )
 from levels.cards.journeys import Journey
 from levels.cards.lie_form import LieForm, Part
-from levels.cards.replay import wishes_of
 from levels.cards.tricks import Trick, longer_hold, next_delay
 from tui.view.board.cards.changes import Change, Focus
 from tui.view.board.cards.crashes import crash_of
@@ -269,14 +269,14 @@ class _Options:
 
     def _lie_tools(self, step: int) -> Iterator[Change]:
         """The tools that move a lie past the next other thing that its reader sees, or into another round."""
-        wishes, lies = wishes_of(self._trace), self._trace.states[-1].lies
-        own = wishes[step]
+        path, lies = path_of(self._trace), self._trace.states[-1].lies
+        own = path[step]
         for text, steps, command in (
             ("sooner", reversed(range(step)), EARLIER),
-            ("later", range(step + 1, len(wishes)), LATER),
+            ("later", range(step + 1, len(path)), LATER),
         ):
-            seen = (at for at in steps if wishes[at].actor == own.actor or wishes[at].kind == "bell")
-            to = next((at for at in seen if wishes[at][:2] != own[:2] and wishes[at].kind != "event"), None)
+            seen = (at for at in steps if path[at].actor == own.actor or path[at].move == "bell")
+            to = next((at for at in seen if not path[at].is_like(own) and path[at].move != "event"), None)
             run, at = (self._trace, None) if to is None else with_step_moved(self._trace, step, to)
             is_whole = run.failure is not None or run.states[-1].lies == lies
             if to is not None and at is not None and is_whole and run.moves != self._trace.moves:

@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Callable
 from typing import NamedTuple
 
+from engine.checker.world.path import PathStep, path_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
-from levels.cards.replay import Wish, wishes_of
 from levels.key_text import KeyText
 from tui.view.stages.scenes.orders.run import NightRun
 
@@ -33,13 +33,13 @@ class Change(NamedTuple):
 def side_effect(run: NightRun, after: Trace, changed: int | None) -> str:
     """A notice if an edit of the step `changed` has left no place for another fault of the attack; else ""."""
 
-    def faults(wishes: list[Wish]) -> Counter[tuple[str, object]]:
-        lies_and_losses = ((e.kind, e.subject) for e in wishes if e.kind in ("lie", "capture", "hold"))
-        return Counter((*lies_and_losses, *(("crash", e.actor) for e in wishes if e.crash is not None)))
+    def faults(path: list[PathStep]) -> Counter[tuple[object, object]]:
+        lies_and_losses = ((e.move, e.event) for e in path if e.move in ("lie", "capture", "hold"))
+        return Counter((*lies_and_losses, *(("crash", e.actor) for e in path if e.crash is not None)))
 
-    old = wishes_of(run.trace)
+    old = path_of(run.trace)
     own = old[changed : changed + 1] if changed is not None else []
-    for kind, subject in faults(old) - faults(wishes_of(after)) - faults(own):
+    for kind, subject in faults(old) - faults(path_of(after)) - faults(own):
         if isinstance(subject, Envelope):
             letter = f"{run.words(subject)} to {run.name(subject.receiver)}"
             gone = f"your {letter} is gone" if kind == "lie" else f"you no longer stop {letter}"

@@ -1,49 +1,25 @@
-"""A plan is a run that can be edited, and replayed in another world.
-
-Each step names its message by the step that sent it, as in DEMi (Scott et al. 2016). So the plan survives
-when an early attempt is cut out, and the number of every later attempt changes.
-"""
+"""Makes a path from the acts of a search, and follows a path in a `ReplayedRun`."""
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from engine.checker.replay.run import FailingRunError, ReplayedRun
 from engine.checker.search.asynchronous.progress import MAX_LETTERS
 from engine.checker.search.fault_models import is_timely
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event
+from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
 from engine.language.setup import CLIENT, DONE, TIMER, Letter, Setup
 
 
-class PlannedStep(NamedTuple):
-    """An act, with an `id` that stays the same when the plan is edited.
-
-    `origin` is the id of the step that sent its message, and the message's place among those of the same kind
-    that this step sent to the same process.
-    """
-
-    id: int
-    process: int
-    event: str | Envelope
-    crash: int | None
-    origin: tuple[int, int] | None = None
-
-    @property
-    def kind(self) -> str:
-        return self.event if isinstance(self.event, str) else self.event.letter.kind
-
-
-Plan = list[PlannedStep]
-
-
-def plan_of(world: World, acts: Iterable[Act]) -> Plan:
-    run, plan, origins = ReplayedRun(world), Plan(), dict[Event, tuple[int, int]]()
+def path_of_acts(world: World, acts: Iterable[Act]) -> RunPath:
+    run, plan, origins = ReplayedRun(world), RunPath(), dict[Event, tuple[int, int]]()
     with suppress(FailingRunError):
         for id_, act in enumerate(acts):
             event = world.envelope(act.event) if isinstance(act.event, int) else act.event
-            plan.append(PlannedStep(id_, act.process, event, act.crash, origins.get(act.event)))
+            plan.append(PathStep(act.process, event, act.crash, id_, origins.get(act.event)))
             sent = run.do(act)
             origins.update(
                 {each: (id_, _alike(world, sent, world.envelope(each)).index(each)) for each in sent}
@@ -60,7 +36,7 @@ def _alike(world: World, messages: Sequence[int], wanted: Envelope) -> list[int]
     ]
 
 
-def follow(run: ReplayedRun, plan: Plan, taken: Plan) -> None:
+def follow(run: ReplayedRun, plan: RunPath, taken: RunPath) -> None:
     """Take each step that is possible when its turn comes, and append it to `taken`."""
     world, sent, tickets = run.world, dict[int, tuple[int, ...]](), dict[Any, Letter]()
     for step in plan:
@@ -79,7 +55,7 @@ def follow(run: ReplayedRun, plan: Plan, taken: Plan) -> None:
 
 
 def _next_act(
-    run: ReplayedRun, step: PlannedStep, sent: dict[int, tuple[int, ...]], tickets: dict[Any, Letter]
+    run: ReplayedRun, step: PathStep, sent: dict[int, tuple[int, ...]], tickets: dict[Any, Letter]
 ) -> Act | None:
     """What a step stands for in this run, if anything. Messages that must arrive before it are delivered."""
     world, process, event = run.world, step.process, step.event
@@ -141,7 +117,7 @@ def _deliver_all(run: ReplayedRun) -> None:
 
 
 def _message(
-    run: ReplayedRun, step: PlannedStep, envelope: Envelope, sent: dict[int, tuple[int, ...]]
+    run: ReplayedRun, step: PathStep, envelope: Envelope, sent: dict[int, tuple[int, ...]]
 ) -> int | None:
     """The message that a planned step delivers in this run, or None if it cannot arrive.
 
