@@ -6,9 +6,9 @@ from time import process_time
 from typing import Final
 
 from benchmarks.report import Figure
+from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS
+from engine.checker.liveness.typed_runs import calm_run_from
 from engine.checker.replay.counterexample import simulated_world
-from engine.checker.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS
-from engine.checker.search.calm_runs import calm_run_from
 from engine.checker.search.verdicts import gc_paused
 from engine.language.setup import Orders, Setup
 from levels.format.campaign import shipped

@@ -8,7 +8,8 @@ from time import process_time
 from typing import Final
 
 from benchmarks.report import Figure
-from engine.checker.world.trace import Trace, calm_move
+from engine.checker.liveness.fault_free import calm_move
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story

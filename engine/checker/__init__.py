@@ -6,6 +6,7 @@ level's safety or liveness goals under a fault model.
 
 - `world` joins the processes, the network and the faults into a transition system, and checks its states.
 - `search` has the exact searches, and the verdict on a protocol of cards.
+- `liveness` decides whether the work gets done once the faults stop.
 - `replay` confirms a failing run in the `world`, and turns it into the counterexample that the player sees.
 
 Two more packages let the player choose the faults:

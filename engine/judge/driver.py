@@ -21,8 +21,8 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 
+from engine.checker.liveness.typed_runs import abridged, judged_from, with_fewest_clients
 from engine.checker.replay.counterexample import Counterexample, trace_of
-from engine.checker.search.calm_runs import abridged, judged_from, with_fewest_clients
 from engine.checker.search.edge_cases import EdgeSetup, edge_setups, edge_weather
 from engine.checker.search.fault_models import (
     has_as_many_states,

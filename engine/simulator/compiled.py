@@ -6,18 +6,11 @@ from functools import cache
 from itertools import count
 from typing import Any, Final
 
+from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE, PATIENT_STEPS, WATCHED_STEPS
+from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY, TIMEOUTS_PER_STEP
 from engine.checker.replay.counterexample import ConfirmedPath, Counterexample, replayed, simulated_world
-from engine.checker.replay.harassment import MAX_WAITS
-from engine.checker.replay.recovery import SERVICE_HURRY, TIMEOUTS_PER_STEP
 from engine.checker.replay.run import LONG_RUN
-from engine.checker.search.asynchronous.progress import (
-    MAX_LETTERS,
-    MAX_TIMEOUTS,
-    PATIENCE,
-    PATIENT_STEPS,
-)
 from engine.checker.search.reach import Reach
-from engine.checker.world.calm import WATCHED_STEPS
 from engine.checker.world.goals import MAX_MOMENTS, MAX_TIMERS
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope

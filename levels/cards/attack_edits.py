@@ -7,7 +7,7 @@ it wants, and `route` finds tricks that make it, from the present run or from an
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.path import move_of, path_of, step_of
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace

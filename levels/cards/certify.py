@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import STATE_FACTOR, Verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from engine.checker.world.trace import Trace, play
+from engine.checker.liveness.fault_free import play
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.setup import SEALS, Letter
 from engine.language.values import brief, text_of

@@ -2,8 +2,9 @@
 
 from typing import NamedTuple
 
+from engine.checker.liveness.fault_free import calm_move
 from engine.checker.world.state import Envelope
-from engine.checker.world.trace import Trace, calm_move
+from engine.checker.world.trace import Trace
 from engine.language.values import Record
 from levels.cards.tricks import Trick
 

@@ -7,7 +7,7 @@ from functools import lru_cache
 from itertools import combinations, permutations
 from typing import Final, NamedTuple
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.path import PathStep, path_of
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

@@ -4,7 +4,7 @@ from dataclasses import replace
 from math import inf
 from typing import Final
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.simplest_attack import SimplestSearch
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

@@ -5,7 +5,7 @@ from functools import lru_cache
 from math import inf
 from typing import Any, Final
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World

@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.fault_free import MAX_STEPS, calm_move
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.path import PathStep, move_of
 from engine.checker.world.state import Move
-from engine.checker.world.trace import MAX_STEPS, Trace, calm_move
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 
 

@@ -5,9 +5,10 @@ from contextlib import suppress
 from itertools import compress
 from typing import Final, NamedTuple
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.state import ON_ROAD, Cut, Move, State
-from engine.checker.world.trace import Trace, calm_move, numbered_move
+from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Block, Enemy, Orders

@@ -11,8 +11,8 @@ from functools import cache, cached_property
 from sys import maxsize
 from typing import Any, Final
 
+from engine.checker.liveness.fault_free import Limits, follow
 from engine.checker.world.acts import act_of, move_for
-from engine.checker.world.calm import Limits, follow
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

@@ -7,8 +7,8 @@ from functools import cached_property
 from itertools import groupby
 from operator import itemgetter
 
-from engine.checker.replay.harassment import MAX_WAITS
-from engine.checker.world.calm import relapses
+from engine.checker.liveness.fault_free import relapses
+from engine.checker.liveness.recovery import MAX_WAITS
 from engine.checker.world.goals import JAM, MAX_TIMERS, TIMER_FLOOD, UNASKED
 from engine.language.abbreviations import abbreviated
 from engine.language.parse.sharing.nodes import SHARING

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import STATE_FACTOR, Verdict
 from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace

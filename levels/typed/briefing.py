@@ -4,10 +4,9 @@ import re
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from engine.checker.replay.harassment import MAX_WAITS
+from engine.checker.liveness.fault_free import MAX_TIMEOUTS, PATIENCE
+from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY
 from engine.checker.replay.paths import MAX_WAITING, allows_bursts
-from engine.checker.replay.recovery import SERVICE_HURRY
-from engine.checker.search.asynchronous.progress import MAX_TIMEOUTS, PATIENCE
 from engine.checker.search.costs import TIMEOUT_HOURS
 from engine.checker.search.rounds.forgery import FORGERY_DETAILS
 from engine.language.setup import Service

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-from engine.checker.search.calm_runs import judged_run
+from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.program import Program

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from engine.checker.search.calm_runs import calm_run
+from engine.checker.liveness.typed_runs import calm_run
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.rounds.typed_search import verdict_in_rounds
 from engine.checker.world.state import Move

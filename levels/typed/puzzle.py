@@ -5,7 +5,7 @@ import re
 from dataclasses import replace
 from typing import Any, Final
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Setup
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits

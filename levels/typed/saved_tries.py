@@ -8,11 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from engine.checker.search.calm_runs import judged_from
+from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.typed_runs import judged_from
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
-from engine.checker.world.trace import Trace, calm_move
+from engine.checker.world.trace import Trace
 from engine.oracle.question import Result
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story

@@ -6,8 +6,8 @@ To read a run for every sentence of a level: `python -m tests.campaign.seeded_ru
 import sys
 from random import Random
 
-from engine.checker.search.calm_runs import board_run
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
+from engine.checker.liveness.typed_runs import board_run
 from engine.language.run.interpreter import Meter, evaluate
 from engine.language.setup import Orders
 from engine.oracle.question import SearchLimits

@@ -2,7 +2,7 @@
 
 from itertools import product
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose

@@ -5,7 +5,7 @@ from statistics import median_low
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose

@@ -6,8 +6,8 @@ from itertools import product
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.edits import edits

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from levels.cards.attack_edits import with_tricks
 from levels.cards.journeys import journeys_of, reactions_of

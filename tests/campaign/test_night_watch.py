@@ -4,7 +4,7 @@ from importlib.resources import files
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.tricks import longer_hold, tricks

@@ -5,8 +5,8 @@ from importlib.resources import files
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import play
 from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs

@@ -6,8 +6,8 @@ from itertools import permutations
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.certify import fails_again

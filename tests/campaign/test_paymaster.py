@@ -5,7 +5,7 @@ from itertools import permutations
 
 import pytest
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line, Orders

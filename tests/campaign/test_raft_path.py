@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.text.file import text_of

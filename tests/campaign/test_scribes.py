@@ -2,8 +2,8 @@
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.state import Move
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from levels.cards.explain.diagnosis import steps_of
 from levels.cards.tricks import Trick, tricks

@@ -4,8 +4,8 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.state import Move
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of

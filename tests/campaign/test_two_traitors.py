@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.run.machine import machine_of
 from engine.language.setup import Block, Orders

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Enemy, Line
 from levels.cards.explain.diagnosis import diagnose

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import levels
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line

@@ -4,7 +4,7 @@ from itertools import permutations
 
 import pytest
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from levels.cards.attack_edits import with_lie_first
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs

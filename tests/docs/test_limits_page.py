@@ -5,12 +5,13 @@ import re
 import pytest
 
 from engine.checker.by_hand import literals, rules
-from engine.checker.replay import harassment, paths, recovery
+from engine.checker.liveness import fault_free, progress, recovery
+from engine.checker.replay import paths
 from engine.checker.replay import run as _run
 from engine.checker.search import prover, reliable_links, verdicts
-from engine.checker.search.asynchronous import exact_search, progress
+from engine.checker.search.asynchronous import exact_search
 from engine.checker.search.rounds import forgery, typed_search
-from engine.checker.world import calm, goals, lies, trace
+from engine.checker.world import goals, lies, trace
 from engine.language import seals, setup
 from engine.language.parse import expressions, portable, syntax
 from engine.language.run import counters, machine, typed_machine
@@ -37,7 +38,7 @@ LIMITS = {
     "Timeouts for a service to recover": progress.MAX_TIMEOUTS * progress.PATIENCE // recovery.SERVICE_HURRY,
     "Letters after each timeout": progress.MAX_LETTERS * progress.PATIENCE,
     "Steps to finish": progress.PATIENT_STEPS,
-    "Waits to finish despite endless lies": harassment.MAX_WAITS,
+    "Waits to finish despite endless lies": recovery.MAX_WAITS,
     "Letters in flight": reader._ROAD,
     "Letters in flight on a large page": reader._WIDE_ROAD,
     "Running timers in a service": goals.MAX_TIMERS,
@@ -51,7 +52,7 @@ LIMITS = {
     "Lies in a run with rounds": setup.ANY,
     "Different letters of a traitor": forgery._MAX_LIES,
     "States tried to collect those letters": forgery.MAX_STATES,
-    "Steps for which work must stay done": calm.WATCHED_STEPS,
+    "Steps for which work must stay done": fault_free.WATCHED_STEPS,
     "Steps of the first attack": schedule.GLANCE_STEPS + schedule.TEST_STEPS,
     "Steps of the longer attack": 2 * schedule.LONGER_STEPS,
     "Clients in a run of a service": len(service.TICKETS),

@@ -8,7 +8,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.language.setup import Orders
 from levels.cards import par
 from levels.cards.certify import problems_of

@@ -9,8 +9,8 @@ from engine.checker.by_hand import naming
 from engine.checker.by_hand.decisions import Decision
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import attempt, follow
+from engine.checker.liveness.recovery import Recovery
 from engine.checker.replay.counterexample import translated
-from engine.checker.replay.recovery import Recovery
 from engine.checker.replay.run import AbandonedRunError, FailingRunError
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, act_of
 from engine.checker.world.trace import Trace

@@ -9,7 +9,7 @@ from engine.checker.by_hand.decisions import USAGE, Decision, DecisionError
 from engine.checker.by_hand.literals import parse_message
 from engine.checker.by_hand.naming import client_choices, message_index, process_of, timer_choices
 from engine.checker.by_hand.position import Position
-from engine.checker.replay.recovery import Recovery, calm_rest
+from engine.checker.liveness.recovery import Recovery, calm_rest
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun
 from engine.checker.search.fault_models import is_timely
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event, act_of

@@ -7,16 +7,15 @@ from operator import itemgetter
 from sys import maxsize
 from typing import NamedTuple
 
-from engine.checker.replay.harassment import harassed
+from engine.checker.liveness.fault_free import PATIENCE, play
+from engine.checker.liveness.recovery import Recovery, calm_rest, harassed, possible_deaths
+from engine.checker.liveness.typed_runs import abridged
 from engine.checker.replay.paths import follow
-from engine.checker.replay.recovery import Recovery, calm_rest, possible_deaths
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd
-from engine.checker.search.asynchronous.progress import PATIENCE
-from engine.checker.search.calm_runs import abridged
 from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Move
-from engine.checker.world.trace import Trace, play, possible_moves
+from engine.checker.world.trace import Trace, possible_moves
 from engine.checker.world.transitions import World
 from engine.language.setup import Letter, Orders, Setup
 

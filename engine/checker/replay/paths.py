@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import Any, Final
 
+from engine.checker.liveness.fault_free import MAX_LETTERS
 from engine.checker.replay.run import FailingRunError, ReplayedRun
-from engine.checker.search.asynchronous.progress import MAX_LETTERS
 from engine.checker.search.fault_models import is_timely
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event
 from engine.checker.world.path import PathStep, RunPath

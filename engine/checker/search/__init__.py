@@ -1,6 +1,6 @@
 """The model checker: searches a protocol's runs, and returns a verdict with any run that fails.
 
-Start with `driver` for a typed protocol. It alternates between the random runs of `engine.simulator`
+Start with `engine.judge.driver` for a typed protocol. It alternates between the simulator's random runs
 and the exact search that `prover` chooses. For cards, start with `verdicts`. The exact searches are:
 
 - `simplest_attack`, the general one for cards, with `graph` and `reductions`.
@@ -8,5 +8,5 @@ and the exact search that `prover` chooses. For cards, start with `verdicts`. Th
 - `rounds`, for synchronous rounds with Byzantine processes.
 - `reliable_links`, for typed protocols on networks that only delay and reorder.
 
-`calm_runs` plays a protocol without faults, and `costs` measures such a run.
+`costs` measures a protocol's fault-free run.
 """

@@ -5,11 +5,11 @@ from dataclasses import replace
 from itertools import chain, islice, pairwise
 from typing import Any, Final, NamedTuple
 
-from engine.checker.search.asynchronous.progress import MAX_LETTERS, PATIENCE, PATIENT_STEPS
-from engine.checker.search.calm_runs import calm_run, judged_run
+from engine.checker.liveness.fault_free import MAX_LETTERS, PATIENCE, PATIENT_STEPS, calm_steps
+from engine.checker.liveness.typed_runs import calm_run, judged_run
 from engine.checker.world.acts import act_of
 from engine.checker.world.state import Envelope, Move, State
-from engine.checker.world.trace import Trace, calm_steps
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.setup import CLIENT, CLIENT_EVENTS, REPLY, REQUEST, TIMER, Enemy, Letter, Orders, Setup
 from engine.language.values import FrozenDict

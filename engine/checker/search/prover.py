@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final
 
+from engine.checker.liveness.typed_runs import calm_run
 from engine.checker.replay.counterexample import (
     Counterexample,
     replayed_once,
@@ -19,7 +20,6 @@ from engine.checker.replay.run import AbandonedRunError
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH, WITHOUT_GRAPH, ExactSearch
 from engine.checker.search.asynchronous.steps import Steps
-from engine.checker.search.calm_runs import calm_run
 from engine.checker.search.giving_up import grew_without_crashing, is_exhausted, largest_variable
 from engine.checker.search.reliable_links import ReliableSearch
 from engine.checker.search.renamed_inputs import is_renaming

@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from random import Random
 from typing import Final
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.goals import JAM
 from engine.checker.world.state import ON_ROAD, Move
-from engine.checker.world.trace import Trace, numbered_move, play, possible_moves
+from engine.checker.world.trace import Trace, numbered_move, possible_moves
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 

@@ -6,9 +6,9 @@ No message is lost or repeated, so the network is part of the state: a multiset,
 from collections.abc import Hashable
 from typing import Final
 
+from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS
+from engine.checker.liveness.typed_runs import calm_run_from
 from engine.checker.search.asynchronous.card_search import LimitError
-from engine.checker.search.asynchronous.progress import MAX_LETTERS, MAX_TIMEOUTS
-from engine.checker.search.calm_runs import calm_run_from
 from engine.checker.world.acts import Act, act_of
 from engine.checker.world.state import Move, State
 from engine.checker.world.transitions import World

@@ -10,10 +10,11 @@ from collections.abc import Hashable, Iterator, Sequence
 from heapq import heappop, heappush
 from typing import Final
 
+from engine.checker.liveness.fault_free import is_idle, play
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted, largest_variable
 from engine.checker.search.graph import Graph, Node, Road, Served, Step, served
 from engine.checker.world.state import ON_ROAD, Move, State
-from engine.checker.world.trace import Trace, is_idle, numbered_move, play
+from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final, get_args
 
-from engine.checker.search.calm_runs import FewClients, with_clients
+from engine.checker.liveness.typed_runs import FewClients, with_clients
 from engine.checker.search.edge_cases import EdgeSetup, edge_weather
 from engine.checker.search.reach import Reach
 from engine.checker.search.verdicts import Verdict

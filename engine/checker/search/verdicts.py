@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
 from engine.checker.search.helpers import Helpers
 from engine.checker.search.random_runs import random_attack
@@ -14,7 +15,7 @@ from engine.checker.search.reach import Reach
 from engine.checker.search.rounds.tallies import TallySearch, only_tallies
 from engine.checker.search.simplest_attack import SimplestSearch
 from engine.checker.search.symmetry import is_mirror_image
-from engine.checker.world.trace import Trace, lifted
+from engine.checker.world.trace import Trace, numbered_move, possible_moves
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Narrow, Orders, Setup
@@ -179,3 +180,21 @@ class _Searches:
         if not found and setup.whole and world.narrow.stopped_ignoring:
             return self.any_attack(setup.keeping_ignored)
         return found
+
+
+def lifted(attack: Trace, world: World) -> Trace:
+    """Replays a counterexample from `world.narrow` in the whole `world`.
+
+    It is returned unchanged if it fails only because of the narrow constants.
+    """
+    moves = tuple(
+        possible_moves(
+            world, map(partial(numbered_move, attack.world), attack.states, attack.moves, strict=False)
+        )
+    )
+    again = play(world, moves)
+    if not again.failure or not attack.failure or again.failure.goal != attack.failure.goal:
+        return attack
+    if attack.ending == "violation" and len(again.moves) > len(moves):
+        return attack  # The whole world's goal allows more, and is broken only later.
+    return replace(attack, world=world, moves=moves, states=again.states[: len(moves) + 1])

@@ -14,8 +14,8 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Final
 
+from engine.checker.liveness.typed_runs import calm_run
 from engine.checker.replay.counterexample import Counterexample
-from engine.checker.search.calm_runs import calm_run
 from engine.checker.search.edge_cases import edge_weather
 from engine.checker.world.transitions import World
 from engine.judge.sizes.numbers import resized, sizes_in

@@ -7,8 +7,9 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Final
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.goals import JAM
-from engine.checker.world.trace import IDLE, Trace, play
+from engine.checker.world.trace import IDLE, Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code, CodeError
 from engine.language.run.interpreter import Meter, Record, evaluate, fill

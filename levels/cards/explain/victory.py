@@ -4,8 +4,9 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import Trace, play
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import RESTART, SEALS, Goal, Orders

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import STATE_FACTOR, Verdict, verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

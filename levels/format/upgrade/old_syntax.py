@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from contextlib import suppress
 
-from engine.checker.search.calm_runs import judged_run
+from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.program import program_of

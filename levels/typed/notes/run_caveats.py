@@ -2,13 +2,8 @@
 
 from collections.abc import Iterator
 
-from engine.checker.replay.recovery import SERVICE_HURRY
-from engine.checker.search.asynchronous.progress import (
-    MAX_LETTERS,
-    MAX_TIMEOUTS,
-    PATIENCE,
-    PATIENT_STEPS,
-)
+from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE, PATIENT_STEPS
+from engine.checker.liveness.recovery import SERVICE_HURRY
 from engine.checker.world.trace import Trace
 
 

@@ -5,16 +5,16 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.progress import Outcome, Progress
+from engine.checker.liveness.recovery import Recovery, possible_deaths
 from engine.checker.replay.counterexample import (
     replayed,
     simulated_world,
     trace_of,
     translated,
 )
-from engine.checker.replay.recovery import Recovery, possible_deaths
 from engine.checker.replay.run import LONG_RUN, FailingRunError
 from engine.checker.search.asynchronous.failing_runs import performed
-from engine.checker.search.asynchronous.progress import Outcome, Progress
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.search.prover import GaveUp, Proved, Prover
 from engine.checker.world.acts import DEATH, Act

@@ -28,5 +28,6 @@ def test_leases_that_expire_unused_are_left_out(wasted):
         now = decide(now, decision)
     found = Counterexample(now.setup, path_of_acts(now.world, now.run.acts))
     with compiled_attacker(now.setup, program.orders, lambda: False, lambda _: None) as attacker:
-        kinds = [each.kind for each in attacker.shortened(found).plan]
+        events = [each.event for each in attacker.shortened(found).plan]
+    kinds = [each if isinstance(each, str) else each.letter.kind for each in events]
     assert (kinds.count("GRANT"), kinds.count("timer")) == (2, 1)

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.edits import edits

@@ -6,9 +6,9 @@ from itertools import pairwise
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.state import Cut
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Enemy, Line
 from levels.cards.text.file import text_of

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from levels.cards.lie_form import LieForm
 from levels.cards.tricks import tricks

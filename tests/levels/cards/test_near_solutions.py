@@ -9,6 +9,7 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.asynchronous.card_search import (
     STEPS_PER_STATE,
     AsynchronousSearch,
@@ -19,7 +20,6 @@ from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.search.random_runs import random_attack
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.goals import JAM
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.model.events import Send
 from engine.oracle.question import SearchLimits

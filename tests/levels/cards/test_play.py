@@ -8,8 +8,8 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.checker.world.trace import play
 from engine.language.setup import Block, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain

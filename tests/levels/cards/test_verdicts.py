@@ -5,9 +5,10 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.state import Move
-from engine.checker.world.trace import IDLE, play
+from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
 from engine.language.run.interpreter import text_of
 from engine.language.setup import Block, Enemy, Line, Orders

@@ -4,8 +4,9 @@ from dataclasses import replace
 from random import Random
 from textwrap import indent
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.rounds.forgery import situations
-from engine.checker.world.trace import Trace, play
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.model.events import Send
 from levels.explain.narrator import Narrator

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from engine.checker.search.calm_runs import judged_run
+from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.search.verdicts import Verdict
 from engine.checker.world.transitions import World
 from levels.explain.facts.values import setbacks

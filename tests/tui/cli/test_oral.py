@@ -9,7 +9,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from engine.checker.search.calm_runs import judged_run
+from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data
 from engine.checker.world.transitions import World

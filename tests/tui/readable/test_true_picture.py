@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
 from engine.language.values import text_of

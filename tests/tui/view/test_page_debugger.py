@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.language.parse.outline import HEADING
 from levels.explain.narrator import Narrator

@@ -6,15 +6,16 @@ from dataclasses import replace
 from functools import cache, cached_property
 from typing import Final
 
+from engine.checker.liveness.fault_free import play
+from engine.checker.liveness.progress import Progress
 from engine.checker.search.asynchronous.failing_runs import unfinished_run, unsafe_run
 from engine.checker.search.asynchronous.long_runs import PHASE, long_runs
-from engine.checker.search.asynchronous.progress import Progress
 from engine.checker.search.asynchronous.safety import ALL, Reduction, Safety
 from engine.checker.search.asynchronous.steps import Locals, Steps
 from engine.checker.search.giving_up import is_exhausted, largest_variable
 from engine.checker.search.simplest_attack import SimplestSearch
 from engine.checker.world.goals import JAM
-from engine.checker.world.trace import Trace, play
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 

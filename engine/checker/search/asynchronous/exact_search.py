@@ -6,17 +6,10 @@ from functools import cached_property
 from itertools import cycle, product
 from typing import Final, NamedTuple
 
-from engine.checker.search.asynchronous.bulk_progress import BulkProgress, united
+from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE
+from engine.checker.liveness.progress import BulkProgress, Doomed, Outcome, Progress, united
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch, LimitError
 from engine.checker.search.asynchronous.failing_runs import performed
-from engine.checker.search.asynchronous.progress import (
-    MAX_LETTERS,
-    MAX_TIMEOUTS,
-    PATIENCE,
-    Doomed,
-    Outcome,
-    Progress,
-)
 from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import ConflictError, Locals, Options, Steps
 from engine.checker.world.acts import Act

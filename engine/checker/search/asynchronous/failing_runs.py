@@ -4,10 +4,11 @@ from collections.abc import Callable, Collection, Sequence
 from itertools import pairwise
 from typing import Final
 
-from engine.checker.search.asynchronous.progress import SHOWN_TIMEOUTS, Outcome, Progress
+from engine.checker.liveness.fault_free import SHOWN_TIMEOUTS, play
+from engine.checker.liveness.progress import Outcome, Progress
 from engine.checker.search.asynchronous.steps import Act, Event, Locals, Steps
 from engine.checker.world.acts import Replay as Replay
-from engine.checker.world.trace import Trace, play
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.setup import TIMER
 

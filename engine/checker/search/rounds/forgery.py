@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import chain, count, islice, product
 from typing import Any, Final, NamedTuple
 
-from engine.checker.search.calm_runs import calm_run
+from engine.checker.liveness.typed_runs import calm_run
 from engine.checker.world.transitions import World
 from engine.language.program import Program
 from engine.language.run.machine import Variables

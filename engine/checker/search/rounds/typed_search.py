@@ -10,13 +10,14 @@ from functools import cache
 from itertools import chain, product, takewhile
 from typing import Final, NamedTuple
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.giving_up import is_exhausted, largest_variable
 from engine.checker.search.rounds.forgery import is_complete
 from engine.checker.search.rounds.proof import Proof
 from engine.checker.search.verdicts import Verdict, gc_paused
 from engine.checker.world.state import Kind, Move, State
-from engine.checker.world.trace import Trace, play, possible_moves
+from engine.checker.world.trace import Trace, possible_moves
 from engine.checker.world.transitions import World
 from engine.language.setup import DAWN, START, Letter, Orders, Setup
 from engine.oracle.question import SearchLimits

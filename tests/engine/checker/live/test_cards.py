@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.format.orders.stages import nights_of

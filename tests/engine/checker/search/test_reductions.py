@@ -8,11 +8,10 @@ from random import Random
 
 import pytest
 
+from engine.checker.liveness.progress import BulkProgress, Progress, united
 from engine.checker.replay.counterexample import simulated_world, translated
-from engine.checker.search.asynchronous.bulk_progress import BulkProgress, united
 from engine.checker.search.asynchronous.exact_search import ExactSearch
 from engine.checker.search.asynchronous.failing_runs import performed
-from engine.checker.search.asynchronous.progress import Progress
 from engine.checker.search.asynchronous.relevance import local_graph
 from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import ConflictError, Steps, replaced

@@ -5,8 +5,8 @@ from itertools import permutations
 
 import pytest
 
+from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.replay.counterexample import simulated_world
-from engine.checker.search.calm_runs import judged_run
 from engine.checker.search.prover import Proved, Prover
 from engine.checker.search.reliable_links import ReliableSearch
 from engine.checker.world.transitions import World

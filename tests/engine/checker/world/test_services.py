@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.search.calm_runs import calm_run_from, judged_run
+from engine.checker.liveness.typed_runs import calm_run_from, judged_run
 from engine.checker.world.goals import UNASKED
 from engine.checker.world.state import Failure
 from engine.language.parse.syntax import CodeError

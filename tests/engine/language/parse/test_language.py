@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.search.calm_runs import calm_run
+from engine.checker.liveness.typed_runs import calm_run
 from engine.checker.search.costs import cost_of
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError

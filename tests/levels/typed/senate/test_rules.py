@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from engine.checker.liveness.recovery import MAX_WAITS, harassed
 from engine.checker.replay.counterexample import replayed, simulated_world
-from engine.checker.replay.harassment import MAX_WAITS, harassed
 from engine.checker.replay.run import RunEnd
 from engine.checker.world.path import PathStep
 from engine.checker.world.state import Envelope

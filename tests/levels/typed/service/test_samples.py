@@ -2,7 +2,8 @@
 
 import pytest
 
-from engine.checker.world.trace import Trace, calm_move
+from engine.checker.liveness.fault_free import calm_move
+from engine.checker.world.trace import Trace
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.typed.certify import summary

@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Final
 from textual.binding import Binding
 from textual.content import Content
 
-from engine.checker.world.trace import Trace, play
+from engine.checker.liveness.fault_free import play
+from engine.checker.world.trace import Trace
 from engine.oracle.question import SearchLimits
 from engine.util.cached import cache_by_identity
 from engine.util.grammar import upper

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from engine.checker.search.calm_runs import board_run
+from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.state import Failure
 from engine.checker.world.transitions import World
 from levels.cards.later_tricks import sequel

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.checker.world.trace import play
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 from levels.cards.attack_edits import route

@@ -4,8 +4,8 @@ from functools import cache
 
 import pytest
 
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.state import Cut, Move
-from engine.checker.world.trace import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Enemy
 from levels.cards.tricks import powers_used, tricks

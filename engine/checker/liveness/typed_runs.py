@@ -1,20 +1,28 @@
-"""Runs a typed protocol without faults. The code calls such a run "calm"."""
+"""Plays a whole run of a typed protocol without faults, as a verdict judges it or as the board shows it."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, fields, replace
-
-from engine.checker.search.asynchronous.progress import (
-    MAX_LETTERS,
-    MAX_TIMEOUTS,
-    PATIENCE,
-    PATIENT_STEPS,
-    SHOWN_TIMEOUTS,
-)
-from engine.checker.world.calm import WATCHED_STEPS, CalmRun, Limits, follow, relapses, up_to
-from engine.checker.world.state import Move, State
-from engine.checker.world.trace import Trace, play
+from collections.abc import Callable
+from collections.abc import Sequence
+from dataclasses import dataclass
+from dataclasses import fields
+from dataclasses import replace
+from engine.checker.liveness.fault_free import MAX_LETTERS
+from engine.checker.liveness.fault_free import MAX_TIMEOUTS
+from engine.checker.liveness.fault_free import PATIENCE
+from engine.checker.liveness.fault_free import PATIENT_STEPS
+from engine.checker.liveness.fault_free import SHOWN_TIMEOUTS
+from engine.checker.liveness.fault_free import WATCHED_STEPS
+from engine.checker.liveness.fault_free import CalmRun
+from engine.checker.liveness.fault_free import Limits
+from engine.checker.liveness.fault_free import follow
+from engine.checker.liveness.fault_free import relapses
+from engine.checker.liveness.fault_free import up_to
+from engine.checker.world.state import Move
+from engine.checker.world.state import State
+from engine.checker.world.trace import Trace
+from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
-from engine.language.setup import Orders, Setup
+from engine.language.setup import Orders
+from engine.language.setup import Setup
 
 
 def calm_run(world: World, given: Sequence[Move] = (), patience: int = 1) -> Trace:

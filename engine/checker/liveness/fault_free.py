@@ -1,30 +1,132 @@
-"""Checks liveness: follows a typed protocol without faults, and decides whether its "at-the-end" goals are met.
+"""Follows a protocol without faults, and decides whether its "at-the-end" goals are met.
 
 They must be met from some moment on, and not just once:
 
 - If the run ends, they must be met in its last state.
 - If it repeats itself, they must be met in every state of the loop.
-- If it does neither, they must stay met for a number of steps. That is a test, and no proof.
+- If it does neither, a typed protocol must keep them met for a number of steps. That is a test, not a proof.
+  A run of cards is cut off without a result.
 """
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Final, NamedTuple
-
-from engine.checker.world.goals import JAM, TIMER_FLOOD
-from engine.checker.world.state import Move, State
-from engine.checker.world.trace import Ending, Trace, calm_steps
+from typing import Final
+from typing import NamedTuple
+from engine.checker.world.goals import JAM
+from engine.checker.world.goals import TIMER_FLOOD
+from engine.checker.world.state import Move
+from engine.checker.world.state import State
+from engine.checker.world.trace import Ending
+from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.run.call_frame import is_out_of_room
+from collections.abc import Iterator
+from collections.abc import Sequence
+from itertools import takewhile
+from engine.checker.world.state import Failure
+from engine.checker.world.trace import IDLE
 
+
+MAX_STEPS: Final = 300
+"""The most steps beyond the given moves, after which a run is cut off without a result."""
+MAX_TIMEOUTS: Final = 100
+"""The number of timeouts after which a fault-free run is cut off."""
+SHOWN_TIMEOUTS: Final = 2
+"""How often each timer runs out in the part that is shown of an endless run."""
+MAX_LETTERS: Final = 300
+"""The number of messages without a timeout after which a fault-free run is cut off."""
+PATIENCE: Final = 10
+"""The factor by which those limits grow before a run that is cut off counts against a typed protocol."""
+PATIENT_STEPS: Final = 32_000
+"""The most steps in such an extended run."""
 WATCHED_STEPS: Final = 500
 """The number of steps for which a run that neither ends nor repeats itself must keep its goals met."""
 CLIENT_WAIT: Final = 300
 """The most deliveries for which the next client of a script waits for the network to empty."""
 
 
-# The limits and the result of following a fault-free run.
+def calm_move(world: World, state: State) -> Move | None:
+    """The next move of a fault-free run: the oldest message arrives, or else the oldest timer runs out."""
+    if state.road and not state.agenda:
+        # Servers that poll for a lock never leave the road empty, so its holder must not wait for that.
+        departure = world.departure(state) if state.history and world.enemy.clients else None
+        return departure or Move("deliver")
+    if state.history and not state.agenda:
+        return world.calm_service_move(state)
+    return next((move for move in world.plain_moves(state)[:1] if not world.tricks(state, move)), None)
+
+
+def calm_steps(world: World, state: State, in_turn: bool = False) -> Iterator[tuple[State, Move | None]]:
+    """Yields each state of a fault-free run, with its next move. That is None once nothing more happens.
+
+    With `in_turn`, the timers run out in the order of their processes, however long ago they were started.
+    """
+    last = -1
+    while move := calm_move(world, state):
+        if in_turn and move.kind == "timeout":
+            last = min((each for each in state.timers if each > last), default=min(state.timers))
+            move = Move("timeout", last)
+        yield state, move
+        state = world.after(state, move)
+    yield state, None
+
+
+def is_idle(world: World, state: State, move: Move) -> bool:
+    """Whether a move waits for a timer with work left to do, which is a failure before the first fault."""
+    waits = move.kind == "timeout" and not state.road and not state.asleep
+    return waits and world.setup.prompt and world.unmet(state) is not None
+
+
+def play(world: World, given: Sequence[Move] = ()) -> Trace:
+    """The run that begins with these moves, and goes on without faults.
+
+    Raises `ValueError` if a move is impossible.
+    """
+    states, moves = [world.initial()], list[Move]()
+    ending, failure = _run(world, given, states, moves)
+    # Waiting for a timer is the lesser fault, so it is reported only if nothing else goes wrong.
+    calm = takewhile(lambda at: not world.tricks(states[at], moves[at]), range(len(moves)))
+    idle = None if failure else next((at for at in calm if is_idle(world, states[at], moves[at])), None)
+    if idle is not None and (undone := world.unmet(states[idle])):
+        failure = Failure(IDLE, undone.item)
+        return Trace(world, tuple(moves[: idle + 1]), tuple(states[: idle + 2]), "violation", failure)
+    # A timer that runs out after all is done, and changes nothing, is not worth showing.
+    while not failure and moves[len(given) :] and moves[-1].kind == "timeout":
+        if states[-1][:2] != states[-2][:2]:
+            break
+        del moves[-1], states[-1]
+    return Trace(world, tuple(moves), tuple(states), ending, failure)
+
+
+def _run(
+    world: World, given: Sequence[Move], states: list[State], moves: list[Move]
+) -> tuple[Ending, Failure | None]:
+    """Append to `states` and `moves` until the run ends."""
+    for move in given:
+        if violation := world.violation(states[-1]):
+            return "violation", violation
+        if move not in world.moves(states[-1]):
+            raise ValueError(f"“{move.label}” is impossible in step {len(moves) + 1}")
+        moves.append(move)
+        states.append(world.after(states[-1], move))
+    calm_since: dict[State, int] = {}
+    for state, calm in calm_steps(world, states.pop()):
+        states.append(state)
+        if violation := world.violation(state):
+            return "violation", violation
+        if calm is None:
+            break
+        if (key := world.timeless(state)) in calm_since:
+            return "loop", next(filter(None, map(world.unmet, states[calm_since[key] :])), None)
+        if len(moves) >= len(given) + MAX_STEPS:
+            return "cut", None
+        calm_since[key] = len(moves)
+        moves.append(calm)
+    return "quiet", world.unmet(states[-1])
+
+
+# A typed protocol's run is followed within limits, which the caller chooses.
 
 
 class Limits(NamedTuple):
