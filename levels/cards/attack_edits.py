@@ -12,10 +12,10 @@ from engine.checker.world.path import move_of, path_of, step_of
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from levels.cards.journeys import Journey
 from levels.cards.later_tricks import sequel
 from levels.cards.replay import replayed
 from levels.cards.tricks import Trick, trick_towards
+from levels.fates import Journey
 
 _MOST_TRICKS: Final = 100
 

@@ -4,7 +4,7 @@ from engine.checker.world.path import path_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from engine.util.grammar import upper
-from levels.cards.journeys import journeys_of, reactions_of
+from levels.fates import journeys_of, reactions_of
 from levels.format.orders.night import Night
 
 

@@ -13,7 +13,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Block, Enemy, Orders
 from engine.util.grammar import join_names, upper
-from levels.cards.journeys import statements_of
+from levels.fates import statements_of
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.format.orders.tables import Words

@@ -7,7 +7,7 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.world.trace import Trace
 from engine.language.setup import START, TIMER, Letter, Orders
 from engine.language.values import text_of
-from levels.cards.journeys import reactions_of
+from levels.fates import reactions_of
 from levels.format.orders.night import Night
 from levels.stage.views import difference
 

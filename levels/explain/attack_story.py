@@ -1,6 +1,5 @@
 """Builds the `Story` of an attack that the player is making by hand, up to its latest move."""
 
-from collections import Counter
 from collections.abc import Collection
 from typing import Final
 
@@ -68,18 +67,7 @@ class _AttackSceneBuilder(SceneBuilder):
         return scene
 
     def mark_losses(self, scenes: list[StoryStep]) -> None:
-        """Mark as lost each message that has not arrived and is not in flight.
-
-        Among equal messages, the oldest count as the lost ones.
-        """
-        world = self.trace.world
-        waiting = Counter(map(world.envelope, (*self._now.in_flight, *self._now.state.later)))
-        for letter in reversed(self._letters):
-            if letter.blocked:
-                letter.lost = True
-            elif not letter.arrivals and letter.envelope.receiver not in world.traitors:
-                waiting[letter.envelope] -= 1
-                letter.lost = waiting[letter.envelope] < 0
+        self._mail.mark_losses_except((*self._now.in_flight, *self._now.state.later))
 
 
 def _trace_so_far(now: Position) -> Trace:

@@ -1,4 +1,4 @@
-"""Turns the moves of a trace into scenes, and links the arrival of each message to the step that sent it."""
+"""Turns the moves of a trace into scenes: the steps of its processes, and the events that concern all."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -12,6 +12,7 @@ from engine.language.run.typed_machine import Effect, TypedMachine
 from engine.language.seals import seals_in
 from engine.language.setup import CLIENT, CLIENT_EVENTS, START, TIMER, Letter
 from engine.model.events import Send
+from levels.fates import Mail, SentLetter
 
 DEATH: Final = "death"
 ROUND: Final = "round"
@@ -20,22 +21,7 @@ PARTITION: Final = "partition"
 HEAL: Final = "heal"
 """The events of the scenes in which no code runs. In `CALM`, the enemy stops, except for harassing lies."""
 
-
-@dataclass(eq=False)
-class Sent:
-    """A message that was sent, and what became of it.
-
-    `scene` is the step that sent it, or None if a traitor wrote it. `lost` tells a lost message from one in
-    transit.
-
-    One that a partition stops is `lost`, and `blocked` is the index of the state after that move, or else 0.
-    """
-
-    envelope: Envelope
-    scene: StoryStep | None = field(repr=False)
-    arrivals: list[StoryStep] = field(default_factory=list, repr=False)
-    lost: bool = False
-    blocked: int = 0
+type Sent = SentLetter[StoryStep]
 
 
 @dataclass(eq=False)
@@ -82,7 +68,7 @@ class SceneBuilder:
         assert isinstance(trace.world.machine, TypedMachine)
         self.trace, self.machine, self.is_violation = trace, trace.world.machine, is_violation
         self.names, self.service = self.machine.names, trace.world.setup.service
-        self._letters: list[Sent] = []
+        self._mail = Mail[StoryStep](trace)
         self._latest: dict[int, StoryStep] = {}
 
     def build(self) -> list[StoryStep]:
@@ -108,9 +94,7 @@ class SceneBuilder:
             elif move.kind == "bell" and state.round < world.setup.rounds:
                 yield StoryStep(at, -1, ROUND, round=state.round + 1)
             elif move.kind in (PARTITION, HEAL):
-                on_road = set(map(world.envelope, (*state.road, *state.held)))
-                waiting = [each for each in self._letters if not each.arrivals and each.envelope in on_road]
-                _block(waiting, trace.states[at + 1], at)
+                self._mail.partition(at)
                 yield StoryStep(at, -1, move.kind)
             if tricks and at == tricks[-1] and not (self.is_violation or world.setup.rounds):
                 yield StoryStep(at, -1, CALM)
@@ -142,16 +126,14 @@ class SceneBuilder:
         if envelope and self.service and event in (*CLIENT_EVENTS, TIMER):
             scene.call = envelope.letter
         elif envelope:
-            scene.letter = self._source(envelope, state.round)
+            scene.letter = self._mail.source(envelope, state.round)
             causes += (scene.letter.scene, *scene.letter.arrivals[:1])
             causes += () if scene.letter.scene else self._lenders_of_seals(envelope)
             scene.letter.arrivals.append(scene)
         scene.past = {scene}.union(*(each.past for each in causes if each))
         sends = (each for line in lines for each in line.commands if isinstance(each, Send))
         sends = (each for each in sends if each.receiver != CLIENT)
-        scene.sent = [Sent(Envelope(process, each.receiver, each.payload), scene) for each in sends]
-        self._letters += scene.sent
-        _block(scene.sent, state, at)
+        scene.sent = self._mail.send(scene, (Envelope(process, each.receiver, each.payload) for each in sends))
         # A service is full of heartbeats. Later steps do not depend on one that leaves its process as it was.
         is_idle = before == after and set(state.timers) == set(self.trace.states[at + 1].timers)
         if not (self.service and is_idle):
@@ -163,48 +145,17 @@ class SceneBuilder:
         traitors = self.trace.world.traitors
         wanted = {each for each in seals_in(lie.letter.values) if self.names.index(each.signer) not in traitors}
         for letter in (
-            sorted(self._letters, key=lambda each: each.envelope.receiver not in traitors) if wanted else ()
+            sorted(self._mail.letters, key=lambda each: each.envelope.receiver not in traitors)
+            if wanted
+            else ()
         ):
             if found := wanted.intersection(seals_in(letter.envelope.letter.values)):
                 wanted -= found
                 yield letter.scene
 
-    def _source(self, envelope: Envelope, round_: int) -> Sent:
-        """Find the sent message that a delivery belongs to, or make one if a traitor wrote it.
-
-        Among equal messages, those still in flight come first: the newest in an asynchronous network or in
-        rounds, and otherwise the oldest.
-        """
-        world = self.trace.world
-        is_calm = not (world.enemy.asynchronous or world.setup.rounds)
-        equal = [each for each in self._letters[:: 1 if is_calm else -1] if each.envelope == envelope]
-        if world.setup.rounds:  # What a handler sends in this round arrives in the next.
-            equal = [e for e in equal if e.scene and (e.scene.event == START or e.scene.round < round_)]
-        equal.sort(key=lambda each: (bool(each.blocked), bool(each.arrivals)))
-        return equal[0] if equal else Sent(envelope, None)
-
     def mark_losses(self, scenes: list[StoryStep]) -> None:
-        """Decide which messages are `lost`, given the scenes that are shown.
-
-        Unless a partition stops it, a message counts as lost only in a liveness failure. Otherwise it may still
-        be in transit.
-        """
-        calm = next((each.at for each in scenes if each.event == CALM), -1)
-        if self.trace.ending == "harassed":  # What is still on the road arrives after the last step.
-            calm = -1
-        for letter in self._letters:
-            assert letter.scene is not None
-            is_dead = letter.envelope.receiver in self.trace.states[-1].down
-            is_missing = not (self.is_violation or letter.arrivals) and (letter.scene.at <= calm or is_dead)
-            is_for_traitor = letter.envelope.receiver in self.trace.world.traitors  # No step shows it arrive.
-            letter.lost = (is_missing and not is_for_traitor) or bool(letter.blocked)
-
-
-def _block(letters: list[Sent], state: State, at: int) -> None:
-    """Mark the messages that cross the state's partition as blocked by move `at`."""
-    for letter in (each for each in letters if not each.blocked):
-        if (letter.envelope.sender in state.cut_off) != (letter.envelope.receiver in state.cut_off):
-            letter.blocked = at + 1
+        """Decide which messages are `lost`, given the scenes that are shown."""
+        self._mail.mark_losses(next((each.at for each in scenes if each.event == CALM), -1), self.is_violation)
 
 
 def _is_on_time(state: State, move: Move) -> bool:

@@ -5,10 +5,10 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from levels.cards.attack_edits import with_tricks
-from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.tricks import tricks
 from levels.cards.worlds import fixed_run, giveaway, seen
 from levels.certification.reference_play import follow
+from levels.fates import journeys_of, reactions_of
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads

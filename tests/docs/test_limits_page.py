@@ -5,13 +5,13 @@ import re
 import pytest
 
 from engine.checker.by_hand import literals, rules
-from engine.checker.liveness import fault_free, progress, recovery
+from engine.checker.liveness import fault_free, recovery
 from engine.checker.replay import paths
 from engine.checker.replay import run as _run
 from engine.checker.search import prover, reliable_links, verdicts
 from engine.checker.search.asynchronous import exact_search
 from engine.checker.search.rounds import forgery, typed_search
-from engine.checker.world import goals, lies, trace
+from engine.checker.world import goals, lies
 from engine.language import seals, setup
 from engine.language.parse import expressions, portable, syntax
 from engine.language.run import counters, machine, typed_machine
@@ -34,10 +34,12 @@ LIMITS = {
     "Characters in a string literal": syntax.MAX_SIZE,
     "Items under a seal": seals.MAX_SEALED - 1,
     "Size of one role's code": expressions.MAX_NODES,
-    "Timeouts to finish": progress.MAX_TIMEOUTS * progress.PATIENCE,
-    "Timeouts for a service to recover": progress.MAX_TIMEOUTS * progress.PATIENCE // recovery.SERVICE_HURRY,
-    "Letters after each timeout": progress.MAX_LETTERS * progress.PATIENCE,
-    "Steps to finish": progress.PATIENT_STEPS,
+    "Timeouts to finish": fault_free.MAX_TIMEOUTS * fault_free.PATIENCE,
+    "Timeouts for a service to recover": fault_free.MAX_TIMEOUTS
+    * fault_free.PATIENCE
+    // recovery.SERVICE_HURRY,
+    "Letters after each timeout": fault_free.MAX_LETTERS * fault_free.PATIENCE,
+    "Steps to finish": fault_free.PATIENT_STEPS,
     "Waits to finish despite endless lies": recovery.MAX_WAITS,
     "Letters in flight": reader._ROAD,
     "Letters in flight on a large page": reader._WIDE_ROAD,
@@ -63,13 +65,13 @@ LIMITS = {
     "Operations in a search of cards": machine.MAX_TOTAL_WORK,
     "Operations in an asynchronous night": machine.MAX_TOTAL_WORK * machine.ASYNCHRONOUS_FACTOR,
     "Lies in a run of cards": setup.ANY,
-    "Timeouts after an asynchronous enemy stops": progress.MAX_TIMEOUTS,
-    "Letters after each of those timeouts": progress.MAX_LETTERS,
+    "Timeouts after an asynchronous enemy stops": fault_free.MAX_TIMEOUTS,
+    "Letters after each of those timeouts": fault_free.MAX_LETTERS,
     "Letters in one `talk`": rules.MAX_TALK,
     "Characters in a lie": literals.MAX_LENGTH,
     "Nesting in a lie": literals._MAX_DEPTH,
     "Largest number in a lie": literals.MAX_NUMBER,
-    "Steps after your last move on cards": trace.MAX_STEPS,
+    "Steps after your last move on cards": fault_free.MAX_STEPS,
     "Choices of traitors and inputs in a night": setups.MAX_SITUATIONS,
     "Different lies in a night": lies.MAX_LIES,
     "Ways for one round's deeds to overlap": goals.MAX_MOMENTS,

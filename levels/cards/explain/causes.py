@@ -10,7 +10,7 @@ from engine.checker.world.trace import Trace
 from engine.language.setup import DAWN, RESTART, START, TIMER, Block
 from engine.model.events import Send
 from engine.util.grammar import join_names, upper
-from levels.cards.journeys import Journey, journeys_of, reactions_of, statements_of
+from levels.fates import Journey, journeys_of, reactions_of, statements_of
 from levels.format.orders.night import Night
 from levels.phrases import number_word
 

@@ -18,8 +18,8 @@ from engine.language.setup import ERROR, START, Block, Line
 from engine.model.events import Send
 from engine.util.grammar import full_stop
 from levels.cards.explain.causes import facts_of
-from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.tricks import possible_part
+from levels.fates import journeys_of, reactions_of
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
 
 MAX_WORK: Final = 1_000_000

@@ -11,9 +11,9 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import RESTART, SEALS, Goal, Orders
 from engine.oracle.question import SearchLimits
-from levels.cards.journeys import journeys_of, reactions_of
 from levels.cards.portraits import portraits
 from levels.cards.tricks import possible_part, powers_used, tricks
+from levels.fates import journeys_of, reactions_of
 from levels.format.orders.night import Night
 
 _QUICK: Final = SearchLimits(states=200)

@@ -2,10 +2,10 @@
 
 import pytest
 
+from engine.checker.liveness import fault_free
 from engine.checker.search.graph import Graph
 from engine.checker.search.rounds.tallies import only_tallies
 from engine.checker.search.verdicts import verdict
-from engine.checker.world import trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Vocabulary, parse_expression, parse_statements
 from engine.language.setup import ANY, Block, Enemy, Goal, Line, Orders, Role, Setup
@@ -53,7 +53,7 @@ def test_a_failure_that_needs_more_lies_than_the_search_tries_is_no_win(card, li
 def test_a_calm_run_that_is_cut_off_just_before_dawn_is_no_win(monkeypatch):
     setup, orders = night({"NOTE": ANY_ORDER, "dawn": "urn = (1,)"}, "Anna.urn")
     assert verdict([setup], orders).holds is False
-    monkeypatch.setattr(trace, "MAX_STEPS", 1)
+    monkeypatch.setattr(fault_free, "MAX_STEPS", 1)
     assert verdict([setup], orders).holds is None
 
 

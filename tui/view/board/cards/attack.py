@@ -18,9 +18,9 @@ from levels.cards.attack_edits import (
     with_tricks,
     without_steps,
 )
-from levels.cards.journeys import Journey
 from levels.cards.lie_form import LieForm, Part
 from levels.cards.tricks import Trick, longer_hold, next_delay
+from levels.fates import Journey
 from tui.view.board.cards.changes import Change, Focus
 from tui.view.board.cards.crashes import crash_of
 from tui.view.board.cards.entries import BLANKS, LETTERS, VICTIMS, Entry, entries_of, further_lies, tricks_in

@@ -10,8 +10,8 @@ from engine.language.setup import DAWN, RESTART, START, TIMER
 from engine.model.events import Send
 from engine.util.grammar import join_names, upper
 from levels.cards.attack_edits import with_lie_replaced, with_tricks
-from levels.cards.journeys import statements_of
 from levels.cards.tricks import Trick
+from levels.fates import statements_of
 from levels.phrases import number_word
 from tui.view.board.cards.changes import Change, Focus
 from tui.view.board.cards.entries import is_ignored, spies_in, tricks_in

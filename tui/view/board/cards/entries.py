@@ -8,8 +8,8 @@ from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
 from engine.language.setup import DAWN, SEALS, START, Block
 from engine.util.grammar import join_names
-from levels.cards.journeys import Journey
 from levels.cards.tricks import Trick, tricks
+from levels.fates import Journey
 from levels.format.orders.night import Night
 from tui.view.board.cards.wording import wording_of
 from tui.view.stages.scenes.orders.run import NightRun

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
 from engine.language.setup import RESTART, START, TIMER
-from levels.cards.journeys import Journey
 from levels.cards.outcome_table import Box, Tally
+from levels.fates import Journey
 from tui.view.board.cards.attack import can_change
 from tui.view.board.cards.entries import (
     BLANKS,

@@ -16,7 +16,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.setup import SEALS, Enemy
 from engine.language.values import text_of
 from engine.util.grammar import without_article
-from levels.cards.journeys import journeys_of, reactions_of
+from levels.fates import journeys_of, reactions_of
 from levels.format.orders.night import Night
 from levels.key_text import KeyText, template
 from tui.view.board.colours import colours_of

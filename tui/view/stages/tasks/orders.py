@@ -13,10 +13,10 @@ from engine.language.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.util.grammar import join_names, upper
 from levels.cards.drafts import starts_drafted
 from levels.cards.explain.victory import victory_runs
-from levels.cards.journeys import Journey
 from levels.cards.line_order import order_note
 from levels.cards.tricks import Trick, enemy_texts, powers_used
 from levels.cards.worlds import fixed_run, sighting
+from levels.fates import Journey
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText, template

@@ -14,9 +14,9 @@ from engine.language.run.interpreter import fill
 from engine.language.setup import DAWN, RESTART, START, TIMER, Block
 from engine.util.grammar import join_names, upper
 from levels.cards.explain.diagnosis import Explanation, explain
-from levels.cards.journeys import Journey, journeys_of, reactions_of
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story, StoryStep
+from levels.fates import Journey, journeys_of, reactions_of
 from levels.format.orders.night import Card, Night
 from tui.view.draw.lines import Place
 
