@@ -17,7 +17,7 @@ from engine.checker.world.transitions import World
 
 # The baseline runs this file too, so it imports the checker by its old name.
 from engine.language.program import program_of
-from engine.language.run.handler_cache import forget_handler_runs
+from engine.language.run.interpreter import forget_handler_runs
 from levels.format.load import loads
 from levels.format.page.page import page_of
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from benchmarks.report import Figure, timed
-from engine.oracle.oral import count_before_start
+from engine.oracle.oral import knapsack
 from engine.oracle.plans import assessment
 from engine.oracle.plans import plan as plans
 from engine.oracle.plans.adversary import Enemy
@@ -37,6 +37,6 @@ def figures() -> Iterator[Figure]:
 
 def _cold(plan: Plan, enemy: Enemy) -> Assessment:
     assessment._CACHE.clear()
-    count_before_start.costs.cache_clear()
+    knapsack.costs.cache_clear()
     plans._build.cache_clear()
     return assess(plan, enemy)

@@ -9,8 +9,7 @@ from benchmarks.report import Figure, timed
 from engine.model.configuration import Configuration
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.oral.count_before_start import costs
-from engine.oracle.oral.knapsack import majority_costs, uniform_majority_costs
+from engine.oracle.oral.knapsack import costs, majority_costs, uniform_majority_costs
 from engine.oracle.oral.solver import answer
 from tests.engine.oracle.armies import Setting, army, asked, seated, settings_of
 from tests.engine.oracle.maxsat import Clauses

@@ -13,11 +13,10 @@ from time import perf_counter
 
 from benchmarks.report import Figure
 from benchmarks.terminal import Terminal
-from levels.lecture.room.lecture import SHORTEST_PHASE_SECONDS
+from levels.lecture.room.lecture import SHORTEST_PHASE_SECONDS, save
 from levels.lecture.room.room import Room
-from levels.lecture.room.saving import save
 from tui.web.phones.address import LOOPBACK, Address, listen
-from tui.web.phones.bots import Bot
+from tui.web.phones.demo import Bot
 from tui.web.phones.server import reserve_connections
 
 # Each of the three games is started by its key. Space then leaves the rules and ends the three phases.

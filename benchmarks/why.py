@@ -13,9 +13,8 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
-from levels.explain.why.answers import Question
 from levels.explain.why.inquiry import Inquiry
-from levels.explain.why.questions import AboutStep
+from levels.explain.why.questions import AboutStep, Question
 from levels.format.campaign import shipped
 from levels.format.page.page import Page, page_of
 from levels.typed.rulings import read, tidied

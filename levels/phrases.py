@@ -1,16 +1,19 @@
 """Formats orders, messages and numbers for display."""
 
 from collections.abc import Sequence
-from dataclasses import fields, is_dataclass
+from dataclasses import fields, is_dataclass, replace
+from itertools import zip_longest
 from typing import Any
 
-from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.configuration import Configuration
+from engine.model.machine import Machine, note_round
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.properties import find_property
 from engine.model.transitions import Model
 from engine.protocols.two_generals.messengers import BundleMessage
 from engine.util.grammar import join_names as join_names
 from engine.util.grammar import quantity
 from engine.util.grammar import upper as upper
-from levels.rounds import round_label
 
 count = quantity
 
@@ -138,3 +141,40 @@ def columns(rows: Sequence[Sequence[str]], gap: str = "  ") -> list[str]:
     return [
         gap.join(f"{cell:<{width}}" for cell, width in zip(row, widths, strict=False)).rstrip() for row in rows
     ]
+
+
+# How rounds are named on screen.
+
+
+def round_label(machine: Machine, round_: int) -> str:
+    """A round's name. Where an order is relayed, the order is round 1 and the first notes are round 2."""
+    name = machine.round_name(round_)
+    return f"round {round_}" if name == note_round(round_, machine.rounds) else name
+
+
+# Compares what somebody sees in two worlds. Each engine puts a view into words, one item for each event.
+
+
+def difference(name: str, fixed: Sequence[str], own: Sequence[str]) -> str:
+    """A sentence on the first thing by which he can tell the player's world from the fixed one."""
+    pairs = zip_longest(fixed, own, fillvalue="nothing more")
+    clues = (f": in yours he gets {mine}, and in the other {other}" for other, mine in pairs if other != mine)
+    return f"{upper(name)} can tell the two worlds apart{next(clues, '')}."
+
+
+# Describes the outcome of a general's decision for a lecture audience, as in "marched alone".
+
+
+def decision_text(model: Model, now: Configuration, general: int, decision: Order) -> str:
+    """The outcome of a general's decision in a finished run, as in "61 of 80 of you marched alone"."""
+    commander = model.machine.has_commander
+    others = {now.decisions[p] for p in model.loyal(now) if p != general and (p or not commander)}
+    others.discard(None)
+    if others and decision not in others:
+        return "marched alone" if decision == ATTACK else "stayed behind"
+    if len(others) > 1:
+        return f"{'marched' if decision == ATTACK else 'stayed'} with only part of the army"
+    decisions = tuple(decision if p == general else value for p, value in enumerate(now.decisions))
+    if not find_property(model, "validity").judge(model, replace(now, decisions=decisions)).holds:
+        return "disobeyed a loyal commander" if commander else "acted against your own wish"
+    return "decided correctly"

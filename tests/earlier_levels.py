@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from levels.format.campaign import Chapter, Pack, shipped
-from levels.format.io.text_file import TextFile
+from levels.format.io.files import TextFile
 from levels.format.level import Level
 from levels.format.load import load
 from levels.format.upgrade import archived_levels

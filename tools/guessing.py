@@ -2,10 +2,10 @@
 
 import json
 
-from levels.certification.limits import Limits
+from levels.certification.certificate import Limits
+from levels.course.course_file import weeks
 from levels.course.guessers import STORED, guessers, key_of, stored_guessers
 from levels.course.pack import open_pack
-from levels.course.weeks import weeks
 
 
 def main() -> None:

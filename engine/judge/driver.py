@@ -23,8 +23,10 @@ from functools import partial
 
 from engine.checker.liveness.typed_runs import abridged, judged_from, with_fewest_clients
 from engine.checker.replay.counterexample import Counterexample, trace_of
-from engine.checker.search.edge_cases import EdgeSetup, edge_setups, edge_weather
 from engine.checker.search.fault_models import (
+    EdgeSetup,
+    edge_setups,
+    edge_weather,
     has_as_many_states,
     has_bounds,
     includes,
@@ -35,7 +37,7 @@ from engine.checker.search.prover import Finding, GaveUp, Proved, Prover
 from engine.checker.search.verdicts import STATE_FACTOR, Verdict, gc_paused
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from engine.judge.sizes.attack import SizeAttack
+from engine.judge.sizes import SizeAttack
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Orders, Setup
 from engine.oracle.question import Result, SearchLimits

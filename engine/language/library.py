@@ -7,8 +7,8 @@ from functools import partial
 from itertools import chain, islice
 from typing import Any, Final
 
-from engine.language.parse.changes import Extend
 from engine.language.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS
+from engine.language.parse.views import Extend
 from engine.language.seals import MAX_SEALED, Seal, sealer
 from engine.language.values import FrozenDict, brief, items_of
 

@@ -1,12 +1,15 @@
-"""Formats values for display. Signatures on one value read as "<sealed by G1, G3, G4: prepare 0 attack>".
+"""Formats values for display, and shortens them so that different values still look different.
 
 A value without seals looks as `brief` prints it. Unlike `brief`, this is only for display: two values may
 look alike, so it must never be part of a key or of stored data.
 """
 
-from collections.abc import Iterator, Sequence
-from functools import partial
-from typing import Any, Final
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import lru_cache, partial
+from itertools import chain
+from typing import Any, Final, Literal
 
 from engine.language.seals import Seal
 from engine.language.values import brief, items_of
@@ -95,3 +98,256 @@ def _certificate(collection: Any) -> tuple[Seal, ...]:
         return ()
     is_misfiled = isinstance(collection, dict) and any(key != each.signer for key, each in collection.items())
     return () if is_misfiled else items
+
+
+# Shortens values for display, so that different values still look different.
+#
+# Brackets stay balanced, and "..." stands for whole items of the collection that it is in, or for the middle of
+# a very long word. Values that are shown together keep the first place in which they differ.
+
+NOTHING: Final = object()
+"""The sentinel for "no value to compare with", since None is a value."""
+_GAP: Final = "..."
+_MIN_CUT: Final = 20
+"""A word of up to this length is never cut."""
+_MIN_PART: Final = 16
+"""The fewest characters to which an item is cut. With less room, it is shown whole or not at all."""
+
+
+# The structure of a value as it is written: its brackets and its items. `abbreviations` cuts along it.
+
+_QUOTED: Final = r"""(?<!\w)'(?:[^'\\]|\\.)*'(?!\w)|"(?:[^"\\]|\\.)*\""""
+_SEAL_START: Final = r"(?<!\w)<[A-Za-z][\w ,]*(?:: )?"
+"""Matches the start of a signature's text. It includes the signers, which are never cut."""
+_TOKEN: Final = re.compile(rf"{_QUOTED}|{_SEAL_START}|, |-?\w+|.", re.DOTALL)
+_CLOSING: Final = {"(": ")", "[": "]", "{": "}", "<": ">"}
+_MAX_DEPTH: Final = 40
+
+
+@dataclass(frozen=True)
+class Outline:
+    """The text of a value as a tree: `start`, the items with `joint` between them, and `end`.
+
+    An item is outlined only when it is asked for, so the middle of a long log costs nothing.
+
+    Attributes:
+        holds: what the items are. None of the "pieces" of a phrase, such as `key: value`, may be left out.
+    """
+
+    items: Sequence[Any]
+    holds: Literal["characters", "pieces", "values", "keys", "entries"] = "characters"
+    joint: str = ""
+    start: str = ""
+    end: str = ""
+
+    def item(self, at: int) -> Outline:
+        item = self.items[at]
+        if self.holds == "entries":
+            return Outline((outline_of(item[0], is_key=True), item[1]), "pieces", ": ")
+        return Outline(item) if self.holds == "characters" else outline_of(item, self.holds == "keys")
+
+    def text(self, limit: int) -> str:
+        """The whole text, or else a beginning of it that is longer than `limit`."""
+        if isinstance(self.items, str):
+            return self.start + self.items + self.end
+        text = self.start
+        for at in range(len(self.items)):
+            if len(text) > limit:
+                break
+            text += (self.joint if at else "") + self.item(at).text(limit - len(text))
+        return text + self.end
+
+
+def outline_of(value: Any, is_key: bool = False) -> Outline:
+    """Outlines a value without seals as `brief` writes it."""
+    if isinstance(value, Outline):
+        return value
+    if isinstance(value, dict):
+        return Outline(tuple(value.items()), "entries", ", ", "{", "}")
+    if isinstance(value, frozenset) and value:
+        return Outline(items_of(value), "keys", ", ", "{", "}")
+    if isinstance(value, tuple):
+        brackets = "()" if is_key or len(set(map(type, value))) > 1 else "[]"
+        return Outline(value, "keys" if is_key else "values", ", ", *brackets)
+    return _word(brief(value))
+
+
+def parsed(text: str) -> Outline:
+    """Outlines a text that has values in it. Its items are its words, each with any brackets that it opens."""
+    words = [list[Outline]()]
+    for piece in _pieces(iter(_TOKEN.findall(text)), "", 0):
+        if piece == Outline(", "):
+            words[-1].append(Outline(","))
+        if piece in (Outline(" "), Outline(", ")):
+            words.append([])
+        else:
+            words[-1].append(piece)
+    return Outline(tuple(map(_phrase, words)), "pieces", " ")
+
+
+def _pieces(tokens: Iterator[str], closing: str, depth: int) -> Iterator[Outline]:
+    """Yields the outlines of the next tokens, up to and including the `closing` bracket."""
+    for token in tokens:
+        is_opening = token[0] in _CLOSING and token != "<" and depth < _MAX_DEPTH
+        yield _bracketed(token, tokens, depth + 1) if is_opening else _word(token)
+        if token == closing:
+            return
+
+
+def _bracketed(start: str, tokens: Iterator[str], depth: int) -> Outline:
+    end = _CLOSING[start[0]]
+    pieces, items = list(_pieces(tokens, end, depth)), [list[Outline]()]
+    is_closed = pieces[-1:] == [Outline(end)]
+    for piece in pieces[: len(pieces) - is_closed]:
+        if piece.items == ", " and not piece.start:
+            items.append([])
+        else:
+            items[-1].append(piece)
+    return Outline(tuple(map(_phrase, items)), "values", ", ", start, end if is_closed else "")
+
+
+def _phrase(pieces: list[Outline]) -> Outline:
+    return pieces[0] if len(pieces) == 1 else Outline(tuple(pieces), "pieces")
+
+
+@lru_cache(maxsize=256)
+def _word(text: str) -> Outline:
+    is_quoted = len(text) > 1 and text[0] in "'\""
+    return Outline(text[1:-1], start=text[0], end=text[-1]) if is_quoted else Outline(text)
+
+
+def abbreviated(value: Any, limit: int = 70, beside: Any = NOTHING) -> str:
+    """A value as `readable` text of about `limit` characters.
+
+    It never looks like a different value `beside` it.
+    """
+    return side_by_side((value,) if beside is NOTHING else (value, beside), limit)[0]
+
+
+def side_by_side(values: Sequence[Any], limit: int = 70) -> list[str]:
+    """Abbreviates values so that different ones look different, even if that takes more than `limit`."""
+    is_sealed = has_seals(tuple(values))
+    texts = _cut_together([parsed(readable(each)) if is_sealed else outline_of(each) for each in values], limit)
+    return texts if are_told_apart(values, texts) else shortened_together(list(map(unambiguous, values)), limit)
+
+
+def shortened_together(texts: Sequence[str], limit: int = 70) -> list[str]:
+    """Abbreviates values that are already texts, so that different ones look different."""
+    are_short = all(len(each) <= limit for each in texts)
+    return list(texts) if are_short else _cut_together(list(map(parsed, texts)), limit)
+
+
+def are_told_apart(values: Sequence[Any], texts: Sequence[str]) -> bool:
+    """Whether only equal values have equal texts."""
+    meanings = dict(zip(texts, values, strict=True))
+    return all(meanings[text] == value for text, value in zip(texts, values, strict=True))
+
+
+def message_text(kind: str, names: Sequence[str], values: Sequence[Any], limit: int = 70) -> str:
+    """A message as short text, such as "ECHO(consul=Bruno, flag=2)".
+
+    Every field is named, even if that takes more than `limit`.
+    """
+    outlines = map(parsed, field_texts(kind, values)) if has_seals(tuple(values)) else map(outline_of, values)
+    fields = [Outline((each,), "pieces", start=f"{name}=") for name, each in zip(names, outlines, strict=True)]
+    return _Cutter().cut(Outline(fields, "pieces", ", ", f"{kind}(", ")"), limit) if fields else kind
+
+
+@lru_cache(maxsize=256)
+def shortened(text: str, limit: int = 70) -> str:
+    """Cuts a text to at most `limit` characters: first the values in it, and then its last words."""
+    if len(text) <= limit:
+        return text
+    whole = parsed(text)
+    for count in range(min(len(whole.items), limit // 2), 0, -1):
+        start = replace(whole, items=whole.items[:count], end=f" {_GAP}" if count < len(whole.items) else "")
+        if len(cut := _Cutter().cut(start, limit)) <= limit:
+            return cut
+    return _GAP
+
+
+def _cut_together(outlines: list[Outline], limit: int) -> list[str]:
+    texts = [_Cutter().cut(each, limit, outlines) for each in outlines]
+    if are_told_apart(outlines, texts):
+        return texts
+    return [_Cutter(counts=True).cut(each, limit, outlines) for each in outlines]
+
+
+@dataclass(frozen=True)
+class _Cutter:
+    """Fits an outline into a given width, by replacing items with gaps.
+
+    With `counts`, a gap says how many items it stands for, which tells 90 zeros from 91.
+    """
+
+    counts: bool = False
+
+    def cut(self, outline: Outline, room: int, others: Sequence[Outline] = ()) -> str:
+        """An outline's text in about `room` characters, keeping its first difference from each of `others`."""
+        enough = max(room, _MIN_CUT if outline.holds == "characters" else 0)
+        if len(whole := outline.text(enough)) <= enough:
+            return whole
+        rivals = _differences(outline, others)
+        if outline.holds == "pieces":
+            kept = self._sharing(outline, room, {at: rivals.get(at, []) for at in range(len(outline.items))})
+        else:
+            kept = self._chosen(outline, enough, rivals)
+        text = self._joined(outline, kept)
+        return min(outline.text(len(text)), text, key=len)
+
+    def _sharing(self, outline: Outline, room: int, rivals: Mapping[int, list[Outline]]) -> dict[int, str]:
+        """Divides the room among the items in `rivals`. What a short one leaves goes to the longer ones."""
+        kept = dict.fromkeys(rivals, "")
+        room -= len(self._joined(outline, kept))
+        for done, at in enumerate(sorted(kept, key=lambda at: len(outline.item(at).text(room)))):
+            kept[at] = self.cut(outline.item(at), room // (len(kept) - done), rivals[at])
+            room -= len(kept[at])
+        return kept
+
+    def _chosen(self, outline: Outline, room: int, rivals: Mapping[int, list[Outline]]) -> dict[int, str]:
+        """Chooses the items to show, and returns their texts by index.
+
+        Those that differ from `rivals` come first, then the items before those, and both ends. Any room left is
+        filled from the end, where a log is read, or from the start for a tuple.
+        """
+        places = range(len(outline.items))[:: 1 if outline.start == "(" else -1]
+        kept = self._sharing(outline, room, rivals)
+        preferred = [*(at - 1 for at in rivals if at), *places[:1], *places[-1:]]
+
+        def spare(at: int) -> int:
+            return room - len(self._joined(outline, kept | {at: ""}))
+
+        too_long = list[int]()
+        for at in (each for each in chain(preferred, places) if each not in kept):
+            if len(text := outline.item(at).text(room)) <= spare(at):
+                kept[at] = text
+                continue
+            too_long.append(at)
+            if at not in preferred:
+                break
+        for at in dict.fromkeys(too_long):
+            if spare(at) >= _MIN_PART and len(text := self.cut(outline.item(at), spare(at))) <= spare(at):
+                kept[at] = text
+        return kept
+
+    def _joined(self, outline: Outline, kept: Mapping[int, str]) -> str:
+        texts, last = list[str](), -1
+        for at in (*sorted(kept), len(outline.items)):
+            if missing := at - last - 1:
+                texts.append(f"{_GAP}{missing} more{_GAP}" if self.counts else _GAP)
+            if at in kept:
+                texts.append(kept[at])
+            last = at
+        return outline.start + outline.joint.join(texts) + outline.end
+
+
+def _differences(outline: Outline, others: Sequence[Outline]) -> dict[int, list[Outline]]:
+    """Each place where another outline first differs -> the items of those outlines in that place."""
+    found: dict[int, list[Outline]] = {}
+    for other in (each for each in others if each != outline and outline.items):
+        pairs = enumerate(zip(outline.items, other.items, strict=False))
+        if (at := next((at for at, (own, theirs) in pairs if own != theirs), None)) is not None:
+            found.setdefault(at, []).append(other.item(at))
+        elif len(other.items) != len(outline.items):
+            found.setdefault(min(len(other.items), len(outline.items) - 1), [])
+    return found

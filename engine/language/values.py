@@ -5,7 +5,7 @@ depend on hashing.
 """
 
 from bisect import bisect
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -225,3 +225,46 @@ def brief(value: Any, is_key: bool = False, quotes: bool = False) -> str:
         items = ", ".join(brief(each, is_key, quotes) for each in value)
         return f"({items})" if is_key or len(set(map(type, value))) > 1 else f"[{items}]"
     return repr(value) if isinstance(value, str) and (quotes or not value.isidentifier()) else str(value)
+
+
+# Keeps `True` apart from `1`, and `False` from `0`, in the states and cache keys of a search.
+#
+# Python makes them equal, so every cache would mix them up. That is harmless as long as they behave alike, and
+# only `str()`, f-strings and `isinstance(x, bool)` can tell them apart. A protocol that uses those has its
+# Booleans boxed wherever they are stored, and unboxed when its code reads them.
+
+
+class _Boxed(int):
+    """A Boolean that equals no number."""
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, _Boxed | bool) and bool(self) is bool(other)
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    def __hash__(self) -> int:
+        return int(self)
+
+    def __repr__(self) -> str:
+        return repr(bool(self))
+
+
+def boxed(value: Any) -> Any:
+    return _converted(value, bool, _Boxed)
+
+
+def unboxed(value: Any) -> Any:
+    return _converted(value, _Boxed, bool)
+
+
+def _converted(value: Any, old: type, new: Callable[[Any], Any]) -> Any:
+    """A copy of a value, with each part of the `old` type converted."""
+    kind = type(value)
+    if kind is old:
+        return new(value)
+    if kind is tuple or kind is frozenset:
+        return kind(_converted(each, old, new) for each in value)
+    if kind is FrozenDict:
+        return FrozenDict(_converted(each, old, new) for each in value.items())
+    return value

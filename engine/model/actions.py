@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.events import Message
-from engine.util.fast_init import fast_init
+from engine.util.fast_dataclasses import fast_init
 
 
 @fast_init

@@ -6,9 +6,8 @@ from itertools import accumulate
 from random import Random
 from typing import Any, ClassVar
 
-from engine.model.configuration import Choice
+from engine.model.configuration import Choice, Owner
 from engine.model.orders import ATTACK, RETREAT
-from engine.model.owner import Owner
 from engine.model.run import Run
 
 

@@ -4,7 +4,7 @@ from collections.abc import Hashable
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.util.fast_init import fast_init
+from engine.util.fast_dataclasses import fast_init
 
 Payload = Hashable
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any, Literal
 
-from engine.util.fast_init import fast_init
+from engine.util.fast_dataclasses import fast_init
 
 Kind = Literal[
     "seated",

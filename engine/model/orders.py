@@ -1,7 +1,10 @@
-"""The two orders, and the rules by which a general combines several of them."""
+"""The two orders, the rules by which a general combines several of them, and the votes that he counts."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Final
+
+from engine.util.fast_dataclasses import fast_init
 
 Order = str
 
@@ -51,3 +54,28 @@ def choice(orders: Iterable[Order], default: Order = RETREAT) -> Order:
     """
     distinct = {order for order in orders if order in ORDERS}
     return distinct.pop() if len(distinct) == 1 else default
+
+
+# The votes that one process counts, as data that any panel can draw.
+
+
+@fast_init
+@dataclass(frozen=True, slots=True)
+class Ballot:
+    """One majority vote taken by one process.
+
+    Attributes:
+        about: the path whose value is voted on. (0,) is the commander's order; (0, 3) is the commander's order
+            as relayed by general 3.
+        voters: the processes whose votes are counted, in ascending order. The counting process votes too,
+            with the value it received.
+        votes: the order counted for each voter, after defaults and nested votes.
+        tie: whether neither order has a strict majority.
+    """
+
+    about: tuple[int, ...]
+    voters: tuple[int, ...]
+    votes: tuple[Order, ...]
+    attacks: int
+    tie: bool
+    result: Order

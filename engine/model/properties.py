@@ -8,7 +8,7 @@ from engine.model.configuration import Configuration
 from engine.model.machine import Timing
 from engine.model.orders import ATTACK
 from engine.model.transitions import Model
-from engine.util.fast_init import fast_init
+from engine.util.fast_dataclasses import fast_init
 from engine.util.grammar import join_names, with_verb
 
 PropertyKind = Literal["always", "sometimes", "eventually"]

@@ -3,8 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from engine.model.actions import Say
-from engine.model.configuration import Choice, Configuration, Option, Slot, Subject
-from engine.model.owner import Owner
+from engine.model.configuration import Choice, Configuration, Option, Owner, Slot, Subject
 
 if TYPE_CHECKING:
     from engine.model.transitions import Model

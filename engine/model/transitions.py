@@ -25,8 +25,7 @@ from engine.model.machine import Machine, Timing
 from engine.model.network_faults import PERFECT, NetworkFaults
 from engine.model.slots import open_slots, slot_choice
 from engine.model.versions import RulesVersion
-from engine.util.fast_init import fast_init
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import fast_init, replace
 
 OutgoingMessage = tuple[int, int, Any]
 """A message before it gets a serial number: (sender, receiver, payload)."""

@@ -11,9 +11,9 @@ from typing import Any
 
 from engine.model.configuration import Configuration
 from engine.model.transitions import Model
+from engine.oracle.ask import solvers
 from engine.oracle.explore import MAX_WEIGHT
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
-from engine.oracle.solvers import solvers
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from engine.checker.replay.counterexample import Counterexample
-from engine.checker.search.reach import Reach
+from engine.checker.search.verdicts import Reach
 from engine.language.setup import Setup
 
 Weather = Sequence[Setup]

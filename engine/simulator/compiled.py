@@ -10,7 +10,7 @@ from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIEN
 from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY, TIMEOUTS_PER_STEP
 from engine.checker.replay.counterexample import ConfirmedPath, Counterexample, replayed, simulated_world
 from engine.checker.replay.run import LONG_RUN
-from engine.checker.search.reach import Reach
+from engine.checker.search.verdicts import Reach
 from engine.checker.world.goals import MAX_MOMENTS, MAX_TIMERS
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope

@@ -3,12 +3,12 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from engine.checker.search.fault_models import includes, is_calm, is_timely
+from engine.language.seals import substituted, words_in
 from engine.language.setup import Setup
 from engine.simulator.attacker import Weather
-from engine.simulator.candidates import is_divided
 
 GLANCE_STEPS: Final = 12_000
 TEST_STEPS: Final = 60_000
@@ -280,3 +280,39 @@ def _jobs(setup: Setup, strategy: str, steps: int) -> Iterator[Job]:
 def _in_turn(lists: Iterable[Iterable[Job]]) -> list[Job]:
     """The first job of each list, then the second, and so on. Any of them may find the failure."""
     return [job for row in zip_longest(*lists) for job in row if job]
+
+
+# Finds the values that processes could disagree about. They are the words in a level's inputs.
+
+_NONSENSE: Final = ("banana", "turnip", "walrus")
+
+
+class Candidate(NamedTuple):
+    """A value (`word`) that the enemy can promote, and the `inputs` of a traitor's twin that knows no other."""
+
+    word: Any
+    inputs: Mapping[str, Any]
+
+
+def candidates(setup: Setup) -> list[Candidate]:
+    """Three values to promote: up to two rival inputs, the setup's own first, and then nonsense words.
+
+    Empty if the level has no `choices`.
+    """
+    if (choices := setup.simulation.choices) is None:
+        return []
+    own = {name: setup.constants[name] for name in choices}
+    rivals = _words((*own.values(), *choices.values()), setup)
+    return [
+        Candidate(word, {name: substituted(value, dict.fromkeys(rivals, word)) for name, value in own.items()})
+        for word in (*rivals[:2], *_NONSENSE)[:3]
+    ]
+
+
+def is_divided(setup: Setup) -> bool:
+    """Whether a setup's inputs contain at least two rival values."""
+    return len(_words(tuple(setup.constants[name] for name in setup.simulation.choices or ()), setup)) > 1
+
+
+def _words(values: tuple[Any, ...], setup: Setup) -> list[Any]:
+    return [each for each in dict.fromkeys(words_in(values)) if each is not None and each not in setup.cast]

@@ -3,17 +3,16 @@
 from collections.abc import Iterable
 from typing import Any, Final
 
-from engine.checker.replay.paths import allows_bursts
 from engine.checker.replay.playbook import parse_play
+from engine.checker.replay.run import allows_bursts
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope
-from engine.language.run.booleans import unboxed
 from engine.language.run.counters import crash_limit, repeat_limit
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import Seal
 from engine.language.setup import TIMER, Letter, Service, Setup
-from engine.language.values import FrozenDict, items_of
-from engine.simulator.candidates import candidates
+from engine.language.values import FrozenDict, items_of, unboxed
+from engine.simulator.schedule import candidates
 
 _LIST, _SET, _DICT, _SEAL = 1, 2, 3, 4
 """The tags that begin the array for a collection or a seal, as in `js/language/values.js`."""

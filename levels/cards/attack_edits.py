@@ -4,17 +4,16 @@ A trick can only change one step, and none takes back the last lie of a run. So 
 it wants, and `route` finds tricks that make it, from the present run or from an earlier one.
 """
 
-from collections.abc import Iterator, Sequence
-from typing import Final
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from typing import Final, NamedTuple
 
+from engine.checker.liveness.fault_free import MAX_STEPS, calm_move
 from engine.checker.liveness.typed_runs import board_run
-from engine.checker.world.path import move_of, path_of, step_of
+from engine.checker.world.path import PathStep, move_of, path_of, step_of
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from levels.cards.later_tricks import sequel
-from levels.cards.replay import replayed
-from levels.cards.tricks import Trick, trick_towards
+from levels.cards.tricks import Trick, kept_held, trick_towards, tricks
 from levels.fates import Journey
 
 _MOST_TRICKS: Final = 100
@@ -160,3 +159,90 @@ def route(trace: Trace, wanted: Trace) -> tuple[list[Trick], Trace]:
         made.append(trick)
         trace = trick.applied_to(trace)
     return made, trace
+
+
+# Replays the steps of a run in another order, or against other orders, as far as they still fit.
+
+
+def replayed(world: World, path: Iterable[PathStep]) -> tuple[Trace, dict[int, int]]:
+    """The run that always makes the first step of a path that is possible, and where each step ends up.
+
+    A letter that no step concerns arrives in its turn. Raises `CodeError`.
+    """
+    left, steps = dict(enumerate(path)), dict[int, int]()
+    state, moves, planned = world.initial(), list[Move](), 0
+    most = len(left) + MAX_STEPS
+    while left and len(moves) < most and not world.violation(state):
+        calm = move = calm_move(world, state)
+        oldest = world.envelope(state.road[0]) if state.road and not state.agenda else None
+        if oldest is None or any(each.event == oldest for each in left.values()):
+            possible = world.moves(state)
+            for number, wanted in left.items():
+                if found := move_of(world, state, wanted, possible):
+                    move, steps[number] = found, len(moves)
+                    del left[number]
+                    break
+        if move is None:
+            break
+        moves.append(move)
+        state, planned = world.after(state, move), planned if move == calm else len(moves)
+    return board_run(world, moves[:planned]), steps
+
+
+# Reapplies the later tricks of a run, after an earlier one has changed the run.
+#
+# They are moves of their own, so that a trick in a saved game keeps its meaning.
+
+
+class Sequel(NamedTuple):
+    """The `moves` to make after a trick, and the tricks of the old run that are `lost` all the same."""
+
+    moves: list[Trick]
+    lost: list[Trick]
+
+
+def sequel(old: Trace, trick: Trick) -> Sequel:
+    """Keep held letters held, and repeat each later trick that is still possible, until the attack works."""
+    # Without a lie, the next step moves up into its place.
+    found, trace, start = Sequel([], []), old, trick.at + (not trick.takes_back(old))
+
+    def make(one: Trick) -> Trace:
+        after, waits = trace, kept_held(trace, one)
+        found.moves.extend(waits if one is trick else (one, *waits))
+        for each in (one, *waits):
+            after = each.applied_to(after)
+        return after
+
+    trace = make(trick)
+    # A lie is inserted before its step, and any other trick replaces that step.
+    for later in _made(old, trick.at + (trick.kind != "lie")):
+        if trace.failure:
+            break
+        wanted = _move_identity(old, later)
+        if kept := next((each for each in _made(trace, start) if _move_identity(trace, each) == wanted), None):
+            start = kept.at + 1
+        elif again := next(
+            (e for e in tricks(trace) if e.at >= start and _move_identity(trace, e) == wanted), None
+        ):
+            trace, start = make(again), again.at + 1
+        elif old.world.tricks(old.states[later.at], later.move):  # A mere reordering is not worth a notice.
+            found.lost.append(later)
+    return Sequel(found.moves, []) if trace.failure else found
+
+
+def _made(trace: Trace, start: int) -> list[Trick]:
+    """The steps from `start` on in which the enemy interferes."""
+    steps = list(enumerate(zip(trace.states, trace.moves, strict=False)))[start:]
+    return [
+        Trick(at, move)
+        for at, (state, move) in steps
+        if trace.world.tricks(state, move) or (move.kind == "deliver" and move.subject)
+    ]
+
+
+def _move_identity(trace: Trace, trick: Trick) -> Hashable:
+    """What a trick does to which letter or process, whatever its step."""
+    world, state, move = trace.world, trace.states[trick.at], trick.move
+    letters = world.letters_for(state, move)
+    subject = world.envelope(letters[move.subject]) if letters else move.subject
+    return move.kind, subject, world.actor(state, move), move.crash, state.round * bool(world.setup.rounds)

@@ -11,15 +11,12 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.cards.drafts import first_draft
 from levels.cards.edits import Edit, edits
 from levels.cards.explain.diagnosis import diagnose, explain
-from levels.cards.lint.dead_parts import dead_parts
-from levels.cards.lint.names import Doubt, unknown_names
-from levels.cards.outcome_table import outcome_table
-from levels.cards.par import par_of
-from levels.cards.portraits import portraits
-from levels.cards.sprites import sprites_of
+from levels.cards.lint import Doubt, dead_parts, unknown_names
+from levels.cards.outcome_table import first_draft, outcome_table
+from levels.cards.portraits import portraits, sprites_of
+from levels.cards.puzzle import par_of
 from levels.cards.tricks import possible_part
 from levels.cards.verdicts import verdicts_of
 from levels.format.io.problems import Problem

@@ -14,7 +14,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Block, Line, Orders
 from engine.oracle.question import SearchLimits
-from levels.cards.replay import replayed
+from levels.cards.attack_edits import replayed
 from levels.fates import reactions_of
 from levels.format.orders.night import Night
 

@@ -1,16 +1,120 @@
 """Fills in a night's table from a run: the letters that each process got, and what it made of them."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
+from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.typed_runs import board_run
+from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
+from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code
 from engine.language.run.interpreter import Meter, evaluate, fill, items_of, text_of
 from engine.language.setup import Letter
 from engine.language.values import Record
 from levels.cards.explain.diagnosis import MAX_WORK, names_of
-from levels.cards.lie_switches import Switch, switches
+from levels.cards.tricks import Trick, _lies_from, _with_lies
 from levels.format.orders.night import Night, OutcomeRow
+
+# The letters that a traitor drafts in a night's table. They are judged only when the player sends them.
+
+
+class Toggle(NamedTuple):
+    """Drafts a lie, or takes it back. Unlike a `Trick`, it never ends the attack."""
+
+    envelope: Envelope
+
+    @property
+    def label(self) -> str:
+        """The name of this move in saved games."""
+        sender, receiver, letter = self.envelope
+        return " ".join(map(str, ("toggle", sender, "to", receiver, letter.kind, *letter.values)))
+
+    def applied_to(self, trace: Trace) -> Trace:
+        switch = next(each for each in switches(trace) if each.envelope == self.envelope)
+        if not switch.is_on:
+            return switch.trick.applied_to(trace)
+        world = trace.world
+        others = [(when, lie) for when, lie in _lies_from(trace, 0) if world.envelope(lie) != self.envelope]
+        return _with_lies(board_run(world), 0, others)
+
+
+def toggles(trace: Trace) -> Iterable[Toggle]:
+    return (Toggle(each.envelope) for each in switches(trace))
+
+
+def drafted(trace: Trace) -> set[Envelope]:
+    return {trace.world.envelope(lie) for _, lie in _lies_from(trace, 0)}
+
+
+def starts_drafted(night: Night) -> bool:
+    """Whether the night opens on `first_draft`. With several situations, a search must first choose one."""
+    one_draft = len(night.setups) == 1 and not night.setups[0].enemy.repeats
+    return night.futile or (night.attack_wins and bool(night.sections) and one_draft)
+
+
+def first_draft(world: World) -> Trace:
+    """The run with which a night's table opens.
+
+    A traitor with one letter for each receiver starts with the first that his role lists.
+    """
+    trace, first = board_run(world), dict[int, Switch]()
+    for each in () if world.enemy.repeats else switches(trace):
+        first.setdefault(each.envelope.receiver, each)
+    for each in reversed(first.values()):
+        trace = Toggle(each.envelope).applied_to(trace)
+    return trace
+
+
+# The lies of a night with rounds as switches: each is told once, at the start of its round, or not at all.
+
+
+class Switch(NamedTuple):
+    """A lie that the player can turn on or off.
+
+    `trick` tells the lie, or takes it back if it `is_on`. `step` is its arrival, as a table reads it.
+    """
+
+    envelope: Envelope
+    step: Record
+    is_on: bool
+    trick: Trick
+
+
+def switches(trace: Trace) -> list[Switch]:
+    """A switch for each possible lie in a run, in the order of the traitors.
+
+    There are none unless the night has rounds, and no lie can repeat.
+    """
+    world, found = trace.world, dict[Envelope, Switch]()
+    if (world.enemy.duplicates and world.enemy.repeats) or not world.setup.rounds:
+        return []
+    steps = list(enumerate(zip(trace.states, trace.moves, strict=False)))
+    told = {world.lies(state)[move.subject]: at for at, (state, move) in steps if move.kind == "lie"}
+    starts = {state.round: at for at, (state, _) in reversed(steps)}
+    for round_, start in sorted(starts.items()):
+        state = trace.states[start]
+        for move in (each for each in world.moves(state) if each.kind == "lie"):
+            number = world.lies(state)[move.subject]
+            envelope, at = world.envelope(number), told.get(number)
+            facts = {
+                **world.machine.fields_of(envelope.sender, envelope.letter),
+                "who": world.machine.names[envelope.receiver],
+                "event": envelope.letter.kind,
+                "round": round_,
+            }
+            trick = Trick(start, move) if at is None else _take_back(trace, at)
+            found.setdefault(envelope, Switch(envelope, Record("step", facts), at is not None, trick))
+    return sorted(found.values(), key=lambda each: each.envelope.sender)
+
+
+def _take_back(trace: Trace, at: int) -> Trick:
+    move = calm_move(trace.world, trace.states[at])
+    assert move is not None  # The round has yet to end.
+    return Trick(at, move)
+
+
+# Fills in a night's table from a run: the letters that each process got, and what it made of them.
 
 
 class Mark(NamedTuple):

@@ -1,23 +1,26 @@
 """Turns wrong orders into a puzzle: an ordinary level file with one night, which the player's attack wins."""
 
 import hashlib
+from dataclasses import replace
 from functools import lru_cache
 from math import inf
 from typing import Any, Final
 
 from engine.checker.liveness.typed_runs import board_run
+from engine.checker.search.simplest_attack import SimplestSearch
 from engine.checker.world.goals import JAM
-from engine.checker.world.trace import IDLE
+from engine.checker.world.trace import IDLE, Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Orders
+from engine.language.setup import ANY, Orders
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.cards.par import par_of
+from levels.cards.tricks import trick_towards, tricks
 from levels.cards.verdicts import verdicts_of
 from levels.format.level import Level
 from levels.format.orders.night import Night, Par
 from levels.format.orders.reader import INHERITED
 from levels.format.orders.stages import nights_of
+from levels.stage.turns import unless_stopped
 
 _COPIED: Final = ("source", "slow", "to_self", "words", "letters", "roles", "cards", "goals", "figure")
 """The keys that a puzzle takes from its level. The others have solutions, or are about other orders."""
@@ -133,3 +136,53 @@ def _tonight(level: Level, night: Night) -> dict[str, Any]:
 def _people(level: Level) -> set[str]:
     casts = (setup.cast for night in nights_of(level) for setup in night.setups)
     return {name for cast in (*casts, level.data.get("absent", ())) for name in cast}
+
+
+# The par of an attack: the fewest tricks with which a player can break some orders on the board.
+
+_PROOF_STATES: Final = 8_000
+"""The limit of the search that proves a par minimal, which is not worth a long wait."""
+
+
+def par_of(attack: Trace, limit: float = inf, limits: SearchLimits = DEFAULT_LIMITS) -> Par | None:
+    """The par in the situation of the enemy's attack; None if that cannot be made on the board.
+
+    Counting stops once it exceeds `limit`, since each trick replays the whole run. Raises `Stopped` if `limits`
+    cancel it.
+    """
+    if (known := _by_hand(attack, limit)) is None:
+        return None
+    setup = attack.world.setup
+    if not known or setup.enemy.asynchronous or ANY in (setup.enemy.delays, setup.enemy.holds):
+        return Par(known, proven=not known)
+    # No run with more lies can beat the known one.
+    enemy = replace(setup.enemy, lies=min(setup.enemy.lies, known))
+    world = World(replace(setup, enemy=enemy, narrow=(), searched=None), attack.world.orders)
+    simplest = unless_stopped(_simplest(world, limits.with_states(_PROOF_STATES)), limits)
+    if simplest is None:
+        return Par(known, proven=False)
+    shorter = _by_hand(simplest, limit)
+    best = known if shorter is None else min(known, shorter)
+    return Par(best, proven=best == simplest.tricks)
+
+
+def _simplest(world: World, limits: SearchLimits) -> Trace | None:
+    try:
+        return SimplestSearch(world, limits, 0).run()
+    except CodeError:
+        return None
+
+
+def _by_hand(attack: Trace, limit: float) -> int | None:
+    """The tricks that a player has used when the orders fail, if they imitate an attack; None if they cannot.
+
+    On the board, a run goes on calmly after the last trick, while the enemy can keep choosing for ever.
+    """
+    trace = board_run(attack.world)
+    for _ in range(2 * len(attack.moves)):
+        if trace.failure or (trick := trick_towards(attack, trace)) is None or trick not in tricks(trace):
+            break
+        trace = trick.applied_to(trace)
+        if trace.tricks > limit:
+            return trace.tricks
+    return trace.tricks if trace.failure else None

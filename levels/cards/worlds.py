@@ -9,7 +9,7 @@ from engine.language.setup import START, TIMER, Letter, Orders
 from engine.language.values import text_of
 from levels.fates import reactions_of
 from levels.format.orders.night import Night
-from levels.stage.views import difference
+from levels.phrases import difference
 
 
 class Event(NamedTuple):

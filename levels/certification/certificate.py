@@ -1,14 +1,15 @@
 """Checks what a level file claims: whether it is winnable, its par, its reference and its claim's number."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
 from engine.model.run import Run
 from engine.model.scripted_agents import ScriptError
-from engine.oracle.question import SearchLimits
-from levels.certification.limits import REFERENCE, Limits
+from engine.oracle.question import MAX_STATES, Explanation, SearchLimits
+from engine.simulator.deno_host import cpu_seconds
 from levels.certification.random_plays import PLAYS, OutOfLimits, RandomPlayout
 from levels.certification.reference_play import NoReference, follow
 from levels.format.io.problems import Problem, join_words
@@ -20,11 +21,11 @@ from levels.game.position import Position
 from levels.game.session import LevelSession
 from levels.stage.advice.solver import solve
 from levels.stage.advice.solver_cache import SolverCache
+from levels.stage.agents import unused_lines
 from levels.stage.playable import PlayableStage, measure_problem
 from levels.stage.solution import Solution
 from levels.stage.task import Task
 from levels.stage.turns import Stopped
-from levels.stage.unused_lines import unused_lines
 
 if TYPE_CHECKING:
     from engine.checker.world.trace import Trace
@@ -159,7 +160,7 @@ def warnings_of(level: Level) -> list[Finding]:
     """
     if level.is_page:
         from levels.format.page.page import page_of
-        from levels.typed.attack.certify import attack_warnings
+        from levels.typed.attack.random_play import attack_warnings
 
         return [Finding(each.path, each.message) for each in attack_warnings(page_of(level))]
     if not level.has_nights:
@@ -402,3 +403,47 @@ def _number(level: Level, stage: int, path: tuple[str | int, ...]) -> list[Findi
         message = f"the answer to the claim's question is {right}, not {reference.number}"
         return [_fixable(path, message, right)]
     return []
+
+
+# The per-stage time and state limits for checking a level.
+
+REFERENCE = -1
+"""The stage number under which playing the reference is timed."""
+
+
+class Limits:
+    """Time and state limits. `search` applies them to the stage that is being checked.
+
+    Args:
+        seconds: the total CPU time for all checks of a stage, including Deno's; None for no limit.
+        states: the oracle's state limit for each answer; None means `MAX_STATES`.
+    """
+
+    def __init__(self, seconds: float | None = None, states: int | None = None) -> None:
+        self.seconds, self.states = seconds, MAX_STATES if states is None else states
+        self._elapsed: dict[int, float] = {}
+        self._start = cpu_seconds()
+        stop = None if seconds is None else self._timed_out
+        self.search = SearchLimits(self.states, stop)
+        self.agents = SearchLimits(stop=stop)
+        """The limits for the level's agents, which would play differently with a lower state limit."""
+
+    @contextmanager
+    def stage(self, number: int) -> Iterator[SearchLimits]:
+        """Time a check of a stage. The stage's clock resumes where it last stopped."""
+        self._start = cpu_seconds() - self._elapsed.get(number, 0.0)
+        try:
+            yield self.search
+        finally:
+            self._elapsed[number] = cpu_seconds() - self._start
+
+    def _timed_out(self) -> bool:
+        return self.seconds is not None and cpu_seconds() - self._start > self.seconds
+
+    def undecided(self, measure: str) -> Solution:
+        """The answer for a stage that timed out."""
+        return Solution("unknown", measure, None, Explanation("time", self.sentence, "time"), 0)
+
+    @property
+    def sentence(self) -> str:
+        return f"The time limit of {self.seconds or 0:g} s was reached."

@@ -10,7 +10,7 @@ from typing import Any, Final, NamedTuple
 from engine.language.setup import Line, Orders
 from engine.oracle.question import SearchLimits
 from levels.cards.edits import edit_towards, edits
-from levels.certification.guessing import MAX_DRAWS, MAX_TURNS, random_drafts, submit
+from levels.certification.random_plays import MAX_DRAWS, MAX_TURNS, random_drafts, submit
 from levels.format.orders.night import MAX_LINES, Night
 from levels.game import moves
 from levels.game.level_game import LevelGame

@@ -4,6 +4,7 @@ The output is reproducible on every computer: files are sorted by name, have no 
 compressed, because compression depends on the zlib version.
 """
 
+import hashlib
 import os
 import zipfile
 import zlib
@@ -12,17 +13,56 @@ from io import BytesIO
 from pathlib import Path
 from typing import Final
 
-from levels.course import scrambling
 from levels.format.io.errors import file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
 from levels.format.io.toml_source import BYTES
+
+# Keeps solutions out of sight in the files that students get. This is not encryption: there is no secret.
+#
+# `NAME.toml` has what anybody may read. `NAME.scrambled` beside it has the
+# complete text. The first is the key to the second, so a `NAME.toml` that somebody has edited counts as it is.
+
+SCRAMBLED_SUFFIX: Final = ".scrambled"
+CHECKSUM_BYTES: Final = 16
+
+
+def scrambled_name(name: str) -> str:
+    return name.removesuffix(".toml") + SCRAMBLED_SUFFIX
+
+
+def with_scrambled(name: str, readable: str, complete: str) -> dict[str, bytes]:
+    """The files, by name, that show `readable` in an editor and give `complete` to the game."""
+    shown, hidden = readable.encode(), complete.encode()
+    if shown == hidden:
+        return {name: shown}
+    return {name: shown, scrambled_name(name): _xor(_checksum(hidden) + hidden, shown)}
+
+
+def unscrambled(readable: bytes, scrambled: bytes) -> bytes:
+    """The complete text; `readable` if the two do not belong together."""
+    content = _xor(scrambled, readable)
+    checksum, text = content[:CHECKSUM_BYTES], content[CHECKSUM_BYTES:]
+    return text if checksum == _checksum(text) else readable
+
+
+def _checksum(text: bytes) -> bytes:
+    return hashlib.sha256(text).digest()[:CHECKSUM_BYTES]
+
+
+def _xor(content: bytes, key: bytes) -> bytes:
+    # Readers cut off oversized files.
+    stream = hashlib.shake_256(key[:BYTES]).digest(len(content))
+    return (int.from_bytes(content) ^ int.from_bytes(stream)).to_bytes(len(content))
+
+
+# Reads a pack's text files from a folder or zip file, with size limits, and writes them to a zip file.
 
 MAX_BYTES: Final = 8 * 2**20
 MAX_FILES: Final = 152
 """Limits: bytes per zip file, and TOML files per pack. Each file may be as large as a level."""
 
 SUFFIX: Final = ".toml"
-_READ_BYTES: Final = BYTES + scrambling.CHECKSUM_BYTES
+_READ_BYTES: Final = BYTES + CHECKSUM_BYTES
 _SIGNATURE: Final = b"PK"
 _ENCRYPTED: Final = 1
 _TIMESTAMP: Final = (1980, 1, 1, 0, 0, 0)
@@ -68,7 +108,7 @@ def text_files(path: str | os.PathLike[str], main: str, remedy: str = "") -> Map
             message += f": {remedy}"
         raise file_error(file, message)
     return {
-        name: scrambling.unscrambled(raw, found.get(scrambling.scrambled_name(name), b""))
+        name: unscrambled(raw, found.get(scrambled_name(name), b""))
         for name, raw in found.items()
         if name.endswith(SUFFIX)
     }
@@ -118,7 +158,7 @@ def _content(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes:
 
 
 def _is_relevant(name: str) -> bool:
-    return (SUFFIX in name.lower() or name.endswith(scrambling.SUFFIX)) and not name.startswith(".")
+    return (SUFFIX in name.lower() or name.endswith(SCRAMBLED_SUFFIX)) and not name.startswith(".")
 
 
 def _normalized(name: str) -> str:
@@ -127,7 +167,7 @@ def _normalized(name: str) -> str:
 
 
 def _check_count(found: Mapping[str, object]) -> None:
-    scrambled = sum(name.endswith(scrambling.SUFFIX) for name in found)
+    scrambled = sum(name.endswith(SCRAMBLED_SUFFIX) for name in found)
     for kind, count in (("TOML", len(found) - scrambled), ("scrambled", scrambled)):
         if count > MAX_FILES:
             raise Unreadable(f"has {count:,} {kind} files: at most {MAX_FILES} are allowed")

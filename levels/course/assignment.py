@@ -7,11 +7,10 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from typing import Any, Final
 
-from levels.course.archive import archive_of
-from levels.course.attack_marks import has_attack
+from levels.course.archive import archive_of, with_scrambled
 from levels.course.identity import same_id
+from levels.course.night_marks import has_attack
 from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, digest_of
-from levels.course.scrambling import with_scrambled
 from levels.course.variants import VERSION, variant, variants
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level

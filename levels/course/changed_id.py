@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from levels.course.own_cases import has_own_cases
-from levels.course.pack import Pack
+from levels.course.pack import Pack, has_own_cases
 from levels.format.campaign import shipped
 from levels.format.io.files import replace_bytes
 from levels.game.homework import deal_of

@@ -5,15 +5,15 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
+from weakref import WeakKeyDictionary
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.course.assignment import submission_name
-from levels.course.attack_marks import has_attack, parts_text, progress_text
 from levels.course.grading import graded
 from levels.course.grading.homework import Homework
-from levels.course.grading.marking.level_mark import LevelMark, level_mark
-from levels.course.grading.replaying.attempt_result import after_earlier_help, with_result
-from levels.course.grading.replaying.pack_formats import format_mismatch
+from levels.course.grading.marking.marks import LevelMark, level_mark
+from levels.course.grading.replaying.attempt_result import after_earlier_help, format_mismatch, with_result
+from levels.course.night_marks import has_attack, parts_text, progress_text
 from levels.course.numbers import out_of
 from levels.course.pack import Pack
 from levels.format.exam_file import QUESTIONS
@@ -29,8 +29,8 @@ from levels.key_text import KeyText
 from levels.phrases import count
 from levels.store.home import Home
 from levels.store.outputs import Outputs
-from levels.store.progress import GameSummary
-from levels.store.students import same_student
+from levels.store.progress import SELECTED, GameSummary, OwnMark, Progress, with_marks
+from levels.store.records import same_student
 from levels.store.transcript import (
     MAX_BYTES,
     STUDENT,
@@ -322,3 +322,37 @@ def _attempt(file: Path, level: Level, home: Home | None, limits: SearchLimits) 
 
 def _rank(attempt: Attempt) -> tuple[bool, int, int, tuple[int, int]]:
     return attempt.won, attempt.stars, len(attempt.stage_stars), (0, 0) if attempt.won else attempt.reached
+
+
+# The marks that a student's saved games would get from `grade`, for the screens.
+
+_REPLAYS: Final = WeakKeyDictionary[Pack, dict[Path, tuple[object, Attempt | None]]]()
+"""Each saved game's result, with the stamp that its file had."""
+
+
+def own_mark(home: Home, id: str, limits: SearchLimits = DEFAULT_LIMITS) -> OwnMark | None:
+    """The mark for a level of the selected homework; None without homework or a saved attempt.
+
+    It replays the games that have changed, and raises `Stopped` if `limits` cancel that.
+    """
+    pack = SELECTED.get(home)
+    if not isinstance(pack, Pack) or id not in pack.ids:
+        return None
+    level, plays, cache = pack.level(id), home.plays(), _REPLAYS.setdefault(pack, {})
+    files = _files(level, plays)
+    for file in files:
+        if file not in cache or cache[file][0] != plays[file].stamp:
+            cache[file] = plays[file].stamp, _attempt(file, level, home, limits)
+    if not (attempts := [each for file in files if (each := cache[file][1])]):
+        return None
+    mark, sources = _mark(pack, attempts)
+    text = _told(pack, mark, sources) + _unconfirmed_note(level, attempts)
+    stars = max((each.recorded_stars for each in _unconfirmed(level, attempts)), default=mark.attempt.stars)
+    return OwnMark(mark.attempt.solved or stars > 0, stars, mark.points, text, pack.max_points_of(id))
+
+
+def marked_progress(home: Home, limits: SearchLimits = DEFAULT_LIMITS) -> Progress:
+    """The progress in the selected homework, with its marks."""
+    progress = home.progress()
+    marks = {id: mark for id in sorted(progress.played) if (mark := own_mark(home, id, limits))}
+    return with_marks(progress, marks)

@@ -5,19 +5,18 @@ from contextlib import suppress
 from dataclasses import replace
 
 from levels.course.archive import text_files
-from levels.course.attack_marks import has_attack, weight_problems
-from levels.course.night_marks import night_problems
+from levels.course.assignment_folder import versions
+from levels.course.night_marks import has_attack, night_problems, weight_problems
 from levels.course.pack import HOMEWORK, PACK_FILE, Pack, PackTables, is_pack, open_pack
-from levels.course.versions import versions
 from levels.format.io.errors import LevelErrors
 from levels.format.io.sanitize import clean
 from levels.format.io.toml_source import Source, read_source, source_of
 from levels.format.level import Level
 from levels.format.load import level_in
+from levels.format.play_digest import identity
 from levels.format.play_id import fits
 from levels.format.upgrade.formats import NEWEST_PACK
 from levels.format.validate import tables_of
-from levels.format.wording import identity
 from levels.store.home import Home
 from levels.store.progress import SELECTED
 

@@ -6,17 +6,16 @@ from dataclasses import dataclass
 from typing import Final
 
 from levels.course.assignment import SUFFIX, file_names, submission_name
-from levels.course.attack_marks import has_attack, has_fix
+from levels.course.night_marks import has_attack, has_fix
 from levels.course.numbers import points_text
-from levels.course.own_cases import has_own_cases
-from levels.course.pack import Pack, round_points
+from levels.course.pack import Pack, has_own_cases, round_points
 from levels.format.io.errors import file_error
 from levels.format.io.problems import join_words
 from levels.format.page.page import page_of
 from levels.format.upgrade.formats import PackFormat
 from levels.phrases import count
-from levels.typed.judging.par import par_of
 from levels.typed.proofs import RULE_TEXTS
+from levels.typed.wins import par_of
 
 _BROWSER: Final = """\
 **In a browser:** open {page} and choose "Open file".

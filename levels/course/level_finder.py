@@ -7,11 +7,10 @@ from pathlib import Path
 from typing import Final
 
 from levels.course.archive import is_archive, text_files
-from levels.course.moodle_zip import HANDOUT_ZIP
+from levels.course.grading.platforms.uploads import HANDOUT_ZIP
 from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE
 from levels.format import campaign
-from levels.format.friend_code import FriendCodeError, Letters, OrdersCode
-from levels.format.friend_code_level import find_letters, letters_text
+from levels.format.friend_code import FriendCodeError, Letters, OrdersCode, find_letters, letters_text
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.files import reason
 from levels.format.io.toml_source import Source, read_source, source_of

@@ -18,7 +18,6 @@ from pydantic import Field, PlainValidator, ValidationInfo, model_validator
 
 from engine.model.machine import LEVEL_RULES
 from levels.course.archive import is_archive, text_files
-from levels.course.attack_marks import has_attack, has_fix, part_marks, weight_problems
 from levels.course.clock import (
     END_OF_DAY,
     AmbiguousDateError,
@@ -27,14 +26,23 @@ from levels.course.clock import (
     read_time,
     zone_named,
 )
-from levels.course.file_names import misnamed_levels
-from levels.course.night_marks import NightMark, SetNights, night_marks, night_problems
+from levels.course.night_marks import (
+    NightMark,
+    SetNights,
+    has_attack,
+    has_fix,
+    night_marks,
+    night_problems,
+    part_marks,
+    weight_problems,
+)
 from levels.format import campaign
 from levels.format.exam_file import QUESTIONS
 from levels.format.field_types import Id, Label, Sentence, Table, Title
 from levels.format.io.errors import LevelError, LevelErrors, file_error, whole_file_error
+from levels.format.io.files import TextFile
 from levels.format.io.problems import Problem
-from levels.format.io.text_file import TextFile
+from levels.format.io.sanitize import clean
 from levels.format.io.toml_source import Source, source_of
 from levels.format.level import Level
 from levels.format.load import level_in
@@ -527,3 +535,30 @@ def _level_files(files: Mapping[str, bytes], tables: PackTables, source: Source)
     if problems:
         raise LevelErrors(source.errors(problems))
     return found
+
+
+# Finds level files that are not named after their ID. A pack's `order` looks levels up by file name.
+
+
+def misnamed_levels(files: Mapping[str, bytes]) -> Iterator[tuple[str, str]]:
+    """The ID of each such level, and a message with the fix."""
+    for name, content in files.items():
+        try:
+            source = source_of(content, name)
+        except LevelErrors:
+            continue
+        id = source.level
+        if id and "text" in source.data and name != f"{id}.toml":
+            fix = "change its id" if f"{id}.toml" in files else f"rename it to {id}.toml"
+            yield id, f"{clean(name)} is not named after its id, “{id}”: {fix}"
+
+
+# Finds the levels in which students cannot share their answers to a series of cases.
+
+
+def has_own_cases(level: Level) -> bool:
+    """Whether a pack deals each student their own series of cases in this level."""
+    return bool(level.dealer) and any(
+        (stage.task is not None and stage.task.kind == "cases") or (stage.claim and stage.claim.play)
+        for stage in level.stages
+    )

@@ -7,11 +7,10 @@ from pathlib import Path
 from typing import Final
 
 from levels.cards.orders_code import is_built_in
-from levels.course.archive import archive_of
+from levels.course.archive import archive_of, with_scrambled
 from levels.course.assignment import _students_data, head_files, level_files, readable_text
-from levels.course.attack_marks import has_fix
+from levels.course.night_marks import has_fix
 from levels.course.pack import PACK_FILE, Pack
-from levels.course.scrambling import with_scrambled
 from levels.format.io.problems import join_words
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level

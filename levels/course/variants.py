@@ -16,14 +16,16 @@ from itertools import count, islice, permutations, product
 from math import factorial, prod
 from typing import Any, Final
 
-from levels.course.exchange import Exchange
+from engine.model.scripted_agents import ScriptError
+from levels.course.exchange import Exchange, NotExchangeable
 from levels.course.identity import same_id
-from levels.course.seat_tables import NotExchangeable
 from levels.format.exam_file import MAX_EXAM_NUMBER, PATH_EXAMS
 from levels.format.io.toml_source import source_of
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
 from levels.format.load import level_in
+from levels.stage.advice.solver import solve_within_limits
+from levels.stage.playable import PlayableStage
 from levels.tasks.exam_paper.paper import generators
 
 VERSION: Final = 1
@@ -157,3 +159,33 @@ def _with_seed(value: Any, old: int, new: int) -> Any:
     if isinstance(value, str):
         return re.sub(rf"(\b[Ee]xam|--seed) {old}\b", rf"\g<1> {new}", value)
     return value
+
+
+# Proves that all variants of a level are equally hard.
+
+TIMEOUT_SECONDS: Final = 30.0
+"""The time limit for one stage."""
+
+Answers = tuple[tuple[str, int | None], ...]
+
+
+def answers(level: Level) -> Answers:
+    """For each stage, the oracle's verdict and par."""
+    found = (solve_within_limits(PlayableStage(stage), TIMEOUT_SECONDS)[0] for stage in level.stages)
+    return tuple((answer.verdict, answer.par) for answer in found)
+
+
+def why_not_equivalent(variants: Sequence[Level]) -> str:
+    """Why these variants cannot be shown to be equally hard, in a sentence; "" if they can."""
+    first: Answers = ()
+    for variant in variants:
+        try:
+            found = answers(variant)
+        except ScriptError as reason:
+            return f"a script cannot be followed: {reason}"
+        if any(verdict == "unknown" for verdict, _ in found):
+            return "the oracle cannot solve it, so its variants cannot be proved equally hard"
+        if found != (first or found):
+            return "its variants are not equally hard"
+        first = found
+    return ""

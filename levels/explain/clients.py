@@ -5,15 +5,12 @@ from collections.abc import Iterator, Sequence
 from functools import reduce
 from typing import Any, Final, NamedTuple
 
-from engine.checker.world.history import History
-from engine.checker.world.history_records import Entry
+from engine.checker.world.history import Entry, History
 from engine.checker.world.linearizability import Operation
-from engine.language.abbreviations import shortened_together
 from engine.language.parse.syntax import CodeError
-from engine.language.readable import readable
-from engine.language.run.booleans import unboxed
+from engine.language.readable import readable, shortened_together
 from engine.language.setup import CLIENT_EVENTS, REPLY, REQUEST, Letter, Model
-from engine.language.values import brief
+from engine.language.values import brief, unboxed
 from levels.explain.story import Story, StoryStep
 
 _MAX_NODES: Final = 5_000

@@ -9,15 +9,14 @@ from typing import Final, NamedTuple
 from engine.checker.live.script import Cue
 from engine.checker.world.state import Envelope
 from engine.language.readable import field_texts, has_seals, readable
-from engine.language.run.recording.control import deciding
-from engine.language.run.recording.executions import Execution
+from engine.language.run.recording.executions import Execution, deciding
 from engine.language.run.recording.recorder import recorder_of
 from engine.language.setup import DAWN, RESTART, START, TIMER, Letter
 from engine.util.grammar import join_names
 from levels.explain.long_values import changed_part
 from levels.explain.story import as_call
 from levels.explain.versions import Pair, Response, SideBySide, Version
-from levels.explain.why.quotes import Quotes
+from levels.explain.why.phrases import Quotes
 
 _MAX_VALUE: Final = 44
 """The most characters of a value or message that are shown. A longer one is only named."""

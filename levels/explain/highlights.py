@@ -7,7 +7,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.run.interpreter import Record
 from engine.language.seals import words_in
 from engine.util.cached import cache_by_identity
-from levels.explain.facts import deeds
+from levels.explain import facts
 from levels.explain.narrator import Narrator
 from levels.explain.why.questions import Value
 
@@ -48,7 +48,7 @@ def summary_without_code(narrator: Narrator) -> list[str]:
 def _victims(narrator: Narrator) -> frozenset[int]:
     """The processes whose outputs break the goal, or else all for which a goal is unmet at the end."""
     story, world = narrator.story, narrator.story.trace.world
-    if acts := (narrator.clients and narrator.clients.culprits) or deeds.breaking_steps(story):
+    if acts := (narrator.clients and narrator.clients.culprits) or facts.breaking_steps(story):
         return frozenset(each.process for each in acts)
     view, items = world.view(story.trace.states[-1]), list[Any]()
     for goal in (each for each in world.setup.goals if each.when != "never"):

@@ -6,10 +6,10 @@ from engine.checker.world.goals import JAM, TIMER_FLOOD, UNASKED
 from engine.language.seals import seals_in
 from engine.language.setup import TIMER
 from engine.util.grammar import upper, with_article
+from levels.explain import facts
 from levels.explain.clients import ClientView
 from levels.explain.counterfactuals import counterfactuals
-from levels.explain.facts import deeds, faults, stalls, values
-from levels.explain.facts.steps import has_read_before
+from levels.explain.facts import has_read_before
 from levels.explain.story import DEATH, Story
 from levels.explain.why.phrases import Phrases
 from levels.explain.why.record import Record, is_idle, is_lie
@@ -79,7 +79,7 @@ def _heeded_lies(story: Story) -> Iterator[str]:
 
 
 def _late_writes(story: Story) -> Iterator[str]:
-    if any(faults.prevents_write(story, each) and (each.sent or story.deeds(each)) for each in story.steps):
+    if any(facts.prevents_write(story, each) and (each.sent or story.deeds(each)) for each in story.steps):
         yield "A process sends or acts first, and crashes before it writes to disk"
 
 
@@ -101,21 +101,21 @@ def _wrong_replies(story: Story, role: str) -> Iterator[str]:
 
 def _wrong_deeds(story: Story) -> Iterator[str]:
     yield from _late_writes(story)
-    acts = deeds.breaking_steps(story)
+    acts = facts.breaking_steps(story)
     crashes = [each for each in story.steps if each.crashed and story.role(each.process).has_disk]
     if any(each.skipped or counterfactuals(story).forgotten(each) for each in crashes):
         yield "A crash erases a value or cuts a handler short, and a wrong action follows"
     if crashes:
         yield "A process restarts, and a wrong action follows"
-    if any(values.setbacks(story)):
+    if any(facts.setbacks(story)):
         yield "A number goes back to a lower value"
-    if any(values.mixed_replies(story, acts)):
+    if any(facts.mixed_replies(story, acts)):
         yield "A process counts replies to different letters together"
     if any(has_read_before(story, each) and (story.changes(each) or story.deeds(each)) for each in story.steps):
         yield "A process acts on a second copy of a letter"
-    if any(faults.overtakings(story)):
+    if any(facts.overtakings(story)):
         yield "A letter overtakes an earlier one"
-    if any(values.overwrites(story, acts)):
+    if any(facts.overwrites(story, acts)):
         yield "A value that a process acts on is overwritten with another"
     if acts[-1].event == TIMER:
         yield "A process acts on a timeout"
@@ -129,7 +129,7 @@ def _stalls(story: Story) -> Iterator[str]:
         yield "The work is never finished if a process stops for good"
     if any(each.crashed for each in story.steps):
         yield "The work is never finished after a crash"
-    if any(stalls.final_losses(story)):
+    if any(facts.final_losses(story)):
         yield "A lost letter is not sent again"
     if any(each.sent for each in story.loop):
         yield "Letters keep being sent, and the work is never finished"

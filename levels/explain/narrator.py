@@ -10,10 +10,9 @@ from operator import itemgetter
 from engine.checker.liveness.fault_free import relapses
 from engine.checker.liveness.recovery import MAX_WAITS
 from engine.checker.world.goals import JAM, MAX_TIMERS, TIMER_FLOOD, UNASKED
-from engine.language.abbreviations import abbreviated
 from engine.language.parse.sharing.nodes import SHARING
 from engine.language.parse.syntax import CodeError
-from engine.language.readable import readable
+from engine.language.readable import abbreviated, readable
 from engine.language.run.interpreter import Record, fill
 from engine.language.setup import CLIENT, DAWN, RESTART, START, TIMER, Block
 from engine.model.events import CancelTimer, RestartTimer, Send
@@ -21,7 +20,7 @@ from engine.util.grammar import full_stop, join_names, quantity, upper, with_art
 from levels.explain.attack_story import WAIT
 from levels.explain.clients import ClientView
 from levels.explain.counterfactuals import counterfactuals
-from levels.explain.facts.steps import request_words, short
+from levels.explain.facts import request_words, short
 from levels.explain.focus import LONG_RUN, cited_steps, folds, hidden_steps, request_series
 from levels.explain.holdings import Holding, holdings
 from levels.explain.long_values import changed_entry, without_repeats

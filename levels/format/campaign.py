@@ -13,13 +13,12 @@ from typing import TYPE_CHECKING, Any, Final
 
 import tomli
 
-from levels.format.exam_file import exam_seed, exam_text
+from levels.format.exam_file import exam_seed, exam_text, short_level, today_day, today_text, with_level_id
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
 from levels.format.nicknames import has_nicknames, labelled_data, with_labels
-from levels.format.today_file import short_level, today_day, today_text, with_level_id
 from levels.format.tracks import extras, listings
-from levels.format.upgrade.splits import SPLIT_FROM
+from levels.format.upgrade.formats import SPLIT_FROM
 
 if TYPE_CHECKING:
     from importlib.resources.abc import Traversable
@@ -229,7 +228,7 @@ class Campaign(Pack):
     def source(self, id: str) -> "Traversable | None":
         if not _is_generated(id):
             return super().source(id)
-        from levels.format.io.text_file import TextFile
+        from levels.format.io.files import TextFile
 
         seed, day = exam_seed(id), today_day(id)
         if seed is not None:

@@ -5,8 +5,8 @@ from typing import Final, Literal
 
 from pydantic import Field, model_validator
 
+from engine.model.configuration import Owner
 from engine.model.machine import Machine, Timing
-from engine.model.owner import Owner
 from levels.format.field_types import Label, Table
 from levels.format.io.problems import (
     Problem,

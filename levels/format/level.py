@@ -18,20 +18,27 @@ from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
 from levels.format.io.problems import Problem, report
 from levels.format.nudges import is_nudge
 from levels.format.parameter_values import not_one_of
-from levels.format.repair import Repair
 from levels.format.scenario import Scenario
 from levels.format.stage_checks import YOU, stage_problems
-from levels.format.stage_tables import (
-    Claim,
-    Goal,
-    Hall,
-    Player,
-    Reference,
-    StageText,
-)
+from levels.format.stage_tables import Claim, Goal, Hall, Player, Reference, StageText
 from levels.format.task_tables import TaskField
-from levels.format.upgrade.reference_rules import as_picked
-from levels.format.upgrade.timer_rules import as_written, leaves_rules_open
+from levels.format.upgrade.timer_rules import as_picked, as_written, leaves_rules_open
+
+# `[repair]`: a better rule, shown after a win.
+
+
+class Repair(Table):
+    """`[repair]`: how a better rule would have handled the player's faults."""
+
+    scenario: dict[Label, Any] = Field(description="The scenario keys that the improved rule changes.")
+    says: Sentence = Field(description="The improved rule, in one sentence.")
+    cast: Cast = Field(
+        default_factory=dict,
+        description="The agents for the other roles. After a plan, they play the run shown.",
+    )
+
+
+# The tables of a level file, and their JSON Schema for editors.
 
 
 def _normalized(option: str) -> str:

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from levels.format.level import Level
-from levels.format.wording import identity, knob_labels
+from levels.format.play_digest import identity, knob_labels
 
 _PREFIX_DIGITS: Final = 6
 _RANDOM_BYTES: Final = 13

@@ -7,7 +7,7 @@ from typing import Any, Literal
 
 from pydantic import Field, model_validator
 
-from engine.model.owner import Owner
+from engine.model.configuration import Owner
 from engine.model.protocol_spec import MAX_GENERALS
 from engine.protocols import PROTOCOLS
 from levels.format.cast import Cast, cast_problems

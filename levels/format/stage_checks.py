@@ -14,7 +14,7 @@ from levels.format.parameter_values import not_one_of
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import READ_BY_ALL, RUN_ROLES, Claim, Goal, Player, Reference, all_roles
 from levels.format.task_tables import TaskForm, task_form, task_forms
-from levels.format.validation_messages import problems_of
+from levels.format.validate import problems_of
 
 if TYPE_CHECKING:
     from levels.format.level import StageTables

@@ -17,7 +17,7 @@ from pydantic_core import CoreSchema
 from levels.format.field_types import Table
 from levels.format.io.problems import Problem, report
 from levels.format.parameter_values import not_one_of
-from levels.format.validation_messages import problems_of
+from levels.format.validate import problems_of
 
 if TYPE_CHECKING:
     from levels.format.level import StageTables

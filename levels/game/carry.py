@@ -14,7 +14,7 @@ from levels.format.level import Level
 from levels.format.scenario import Scenario
 from levels.format.script_lines import Says
 from levels.format.stage_checks import stage_problems
-from levels.format.validation_messages import problems_of
+from levels.format.validate import problems_of
 from levels.game.move_rules import Refused
 
 

@@ -8,8 +8,7 @@ from levels.game.fooled import FriendMessage
 from levels.game.move_rules import Refused
 from levels.game.position import Position
 from levels.tasks.orders import StandingOrders
-from levels.typed.attack.dare import why_no_dare
-from levels.typed.attack.dare_code import dare_code
+from levels.typed.attack.dare import dare_code, why_no_dare
 from levels.typed.rulings import Ruling
 
 

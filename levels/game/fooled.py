@@ -8,9 +8,9 @@ from typing import Any, Final, Literal
 
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.epistemic.obligations import duty
 from engine.oracle.epistemic.possible_traitors import (
     contradictions,
+    duty,
     is_supported,
     max_traitors,
     received_orders,
@@ -18,17 +18,26 @@ from engine.oracle.epistemic.possible_traitors import (
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.grammar import join_names, upper
-from levels.format.friend_code import NONCE_RANGE, FriendCodeError, Letters, OrdersCode, Reply, fits, paths
-from levels.format.friend_code_level import find_letters, letters_text
+from levels.format.exam_file import today_day
+from levels.format.friend_code import (
+    NONCE_RANGE,
+    FriendCodeError,
+    Letters,
+    OrdersCode,
+    Reply,
+    find_letters,
+    fits,
+    letters_text,
+    paths,
+)
 from levels.format.io.errors import LevelErrors
 from levels.format.level import Level
 from levels.format.load import loads
-from levels.format.today_file import today_day
 from levels.game.session import LevelSession, Session
 from levels.game.today import result_of
 from levels.phrases import shown
 from levels.store.home import Home
-from levels.store.sent_letters import Truth
+from levels.store.records import Truth
 
 LETTERS_FILE: Final = "letters-for-a-friend"
 ANSWER_FILE: Final = "answer-for-a-friend"

@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import Final
 
 from levels.store.home import Home
-from levels.store.students import clean_id
+from levels.store.records import clean_id
 from levels.store.transcript import MAX_DEAL, Header, Move, TranscriptError, read_transcript
 
 _HELP: Final = frozenset(("hint", "consult", "watch", "helped", "hinted"))

@@ -7,7 +7,7 @@ from engine.model.actions import Capture, Delay
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from levels.format.level import Level
 from levels.format.stage_checks import YOU
 from levels.format.task_tables import task_form
@@ -17,7 +17,6 @@ from levels.game.debrief import Debrief
 from levels.game.game import REQUIRED, Game
 from levels.game.level_cache import LevelCache
 from levels.game.level_oracle import LevelOracle, verdict_text
-from levels.game.level_snapshot import judgement, par_text, spent
 from levels.game.move_rules import (
     MOVES,
     Refused,
@@ -26,11 +25,12 @@ from levels.game.move_rules import (
     _by_status,
     history_refusal,
 )
+from levels.game.par import judgement, par_text, spent
 from levels.game.position import Position, Step
 from levels.game.stars import NightWin, Score, long_nights
 from levels.key_text import KeyText
 from levels.stage.advice import claims
-from levels.stage.advice.claim_texts import NOT_SHOWN
+from levels.stage.advice.claims import NOT_SHOWN
 from levels.stage.advice.hints import gives_move
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import cached_preview
@@ -427,7 +427,7 @@ def _hinted(position: Position, stage: int, **changes: Any) -> Position:
 
 
 def _watch(position: Position, limits: SearchLimits, answers: bool) -> Step:
-    from levels.game.viewing import view_solution
+    from levels.game.game import view_solution
 
     if position.missed is None:
         raise Refused("There is no solution to watch.")

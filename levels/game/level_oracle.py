@@ -12,11 +12,11 @@ from levels.format.level import Level
 from levels.game.level_cache import LevelCache
 from levels.game.position import Position
 from levels.stage.advice import hints
-from levels.stage.advice.losing_move import last_winnable
-from levels.stage.entry import Entry
+from levels.stage.advice.solver_cache import last_winnable
 from levels.stage.preview import is_answered
 from levels.stage.solution import Solution, amount
 from levels.stage.task import TIERS, Hint, Task, Tier
+from levels.stage.tree import Entry
 from levels.stage.turns import Stopped
 
 if TYPE_CHECKING:

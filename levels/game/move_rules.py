@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING, Final, Literal
 
 from levels.format.level import Stage
 from levels.key_text import KeyText
-from levels.stage.entry import Entry
 from levels.stage.snapshot import MoveKind
+from levels.stage.tree import Entry
 
 if TYPE_CHECKING:
     from levels.game.position import Position

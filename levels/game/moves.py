@@ -85,7 +85,7 @@ class RunTo(Move, kind="clock"):
 
 @dataclass(frozen=True)
 class Interfere(Move, kind="poke"):
-    """Poke a running cluster, as in `split 0 1`. See `levels.format.poke_text`."""
+    """Poke a running cluster, as in `split 0 1`. See `levels.format.clock_table`."""
 
     label: str
 

@@ -24,8 +24,7 @@ from levels.game.session import LevelSession, Session
 from levels.game.stars import Score
 from levels.stage.turns import Stopped
 from levels.store.home import Home
-from levels.store.recorder import Busy, Recorder
-from levels.store.transcript import Header, Transcript, TranscriptError
+from levels.store.transcript import Busy, Header, Recorder, Transcript, TranscriptError
 
 if TYPE_CHECKING:
     from levels.format.verdict_store import VerdictStore
@@ -91,7 +90,7 @@ def with_verdicts(level: Level, store: "VerdictStore | None", rough: bool = Fals
         return replace(level, stages=(level.stages[0].model_copy(update={"task": task}),))
     if store is None or not level.has_nights:
         return level
-    from levels.cards.stored_verdicts import with_store
+    from levels.cards.verdicts import with_store
 
     return with_store(level, store)
 
@@ -124,7 +123,7 @@ def resume(
     Raises:
         levels.stage.turns.Stopped: `limits.stop` cancelled an agent's move or a search.
         Refused: the game does not match the level or the rules, or a recorded move cannot be made.
-        levels.store.recorder.Busy: the game is open in another window.
+        levels.store.transcript.Busy: the game is open in another window.
         levels.store.transcript.TranscriptError: the transcript cannot be read.
     """
     if limits.stopped:

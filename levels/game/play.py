@@ -12,7 +12,7 @@ from levels.game.level_cache import LevelCache
 from levels.game.level_game import LevelGame
 from levels.game.move_rules import Refused
 from levels.game.position import Position, Step
-from levels.stage.letters import possible_forgeries
+from levels.stage.preview import possible_forgeries
 from levels.stage.task import KnownResult
 from levels.stage.turns import Stopped
 

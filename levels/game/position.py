@@ -3,32 +3,30 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from engine.model.configuration import Choice
 from engine.model.run import Run
 from engine.model.transitions import Model
 from levels.format.level import Level, Prediction, Stage
-from levels.game import move_rules, practice, predictions, results
+from levels.game import move_rules, practice, predictions
 from levels.game.debrief import Debrief
 from levels.game.drafts import missing_draft_message
 from levels.game.move_rules import Status
-from levels.game.snapshot import visible_snapshot
 from levels.game.stars import Score, Star, stars
-from levels.stage import letters
+from levels.stage import preview
 from levels.stage.advice import claims
 from levels.stage.advice.hints import hint_count
-from levels.stage.entry import Entry
-from levels.stage.playable import PlayableStage
-from levels.stage.preview import picks_of
+from levels.stage.playable import PlayableStage, repaired_run
+from levels.stage.preview import hidden_answers, picks_of
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.task import Answered, Repaired, Task, Tier
-from levels.stage.tree import TimelineStep, Tree
+from levels.stage.tree import Entry, TimelineStep, Tree
 from levels.stage.turns import Turns
 
 if TYPE_CHECKING:
-    from levels.game.game import Game
-    from levels.game.viewing import Viewing
+    from levels.game.game import Game, Viewing
 
 _RunKey = tuple[int, tuple[int, ...]]
 """A stage, and the picks of a run in it."""
@@ -186,8 +184,8 @@ class Position:
     def old(self) -> frozenset[int]:
         """The serial numbers of messages in transit that no longer have an effect."""
         model = self.turns.model
-        if letters.is_scheduling(self.batch) and isinstance(model, Model):
-            return letters.stale_messages(model, self.run.now)
+        if preview.is_scheduling(self.batch) and isinstance(model, Model):
+            return preview.stale_messages(model, self.run.now)
         return frozenset()
 
     # Legal moves.
@@ -203,12 +201,12 @@ class Position:
     @property
     def can_forge(self) -> bool:
         """Whether the player is writing a letter with a loyal general's signature."""
-        seals = letters.loyal_seals(self.turns.model, self.run.now, self.batch)
+        seals = preview.loyal_seals(self.turns.model, self.run.now, self.batch)
         return any(signer is not None for signer in seals)
 
     def can_forge_at(self, place: int) -> bool:
         """Whether the letter at a place has a loyal general's signature."""
-        seals = letters.loyal_seals(self.turns.model, self.run.now, self.batch)
+        seals = preview.loyal_seals(self.turns.model, self.run.now, self.batch)
         return 0 <= place < len(seals) and seals[place] is not None
 
     @property
@@ -246,12 +244,12 @@ class Position:
     @property
     def rejected(self) -> bool:
         """Whether the last move was a wrong answer to a task, which the player can now correct."""
-        return results.rejected(self)
+        return rejected(self)
 
     @property
     def repeated(self) -> bool:
         """Whether the last try failed, and the player had already made the same one."""
-        return results.repeated(self)
+        return repeated(self)
 
     @property
     def has_failed(self) -> bool:
@@ -369,7 +367,7 @@ class Position:
     @property
     def repaired(self) -> Repaired | None:
         """The attack that won this stage, under a better rule, if the stage has one."""
-        return results.repaired(self)
+        return repaired(self)
 
     # Data for the board.
 
@@ -435,3 +433,80 @@ class Step:
     def feedback(self) -> str:
         """The game's reply to the last move, or ""."""
         return self.position.feedback
+
+
+# How the last try turned out: rejected, repeated, or won and then replayed under a better rule.
+
+
+def rejected(position: "Position") -> bool:
+    model, node = position.turns.model, position.node
+    dispatched = node.dispatched and node.parent is not None
+    answered = position.status == "playing" and dispatched and not position.answers
+    wrong = answered and isinstance(model, Task) and bool(model.answer(position.run.now))
+    return wrong or position.tried_out is node
+
+
+def repeated(position: "Position") -> bool:
+    if position.rejected and position.tried_out is not position.node:
+        before = position.node.parent
+        if before is None or not before.dispatched or before.parent is None:
+            return False
+        task = position.turns.model
+        return not isinstance(task, Task) or bool(task.answer(before.run.now))
+    model, picks = position.run.model, position.run.picks
+    same = (run for run in reversed(position.endings) if run.model is model and run.picks == picks)
+    return position.status == "lost" and len(list(islice(same, 2))) > 1
+
+
+def repaired(position: "Position") -> Repaired | None:
+    turns = position.turns
+    if position.status not in ("won", "between") or not isinstance(turns, PlayableStage):
+        return None
+    if isinstance(turns.model, Task):
+        return turns.model.repaired(position.run.now)
+    return None if position.argued else repaired_run(turns, position.run)
+
+
+# Builds the snapshot of a position, from which its board is drawn.
+
+
+def visible_snapshot(position: "Position") -> Snapshot:
+    """The parts that every game has, completed by the game or the read-only view."""
+    run, turns = position.run, position.turns
+    tricks = preview.possible_forgeries(turns.model, run.now, position.batch) if position.tricks else {}
+    common = Snapshot(
+        chapter=position.chapter,
+        id="",
+        title=position.title,
+        number=position.stage,
+        stages=1,
+        part=position.part,
+        goal=None,
+        task=False,
+        model=turns.model,
+        run=run,
+        preview=None,
+        batch=position.batch,
+        drafts=position.drafts,
+        sentence="",
+        holds=None,
+        why="",
+        spent={},
+        par="",
+        bet="",
+        notes=position.notes,
+        steps=position.steps,
+        moves=position.moves,
+        over=run.over,
+        claimed=position.argued and not position.claimant and position.status in ("won", "between"),
+        obstacle=None if position.hidden_conflict else position.obstacle,
+        tried_out=position.tried_out is position.node,
+        old=position.old,
+        endings=position.endings,
+        secrets=hidden_answers(turns, run),
+        oracle=position.oracle,
+        viewer=position.viewer,
+        looking=position.looking,
+        refused={trick: why for trick, why in tricks.items() if trick in position.tricks},
+    )
+    return (position.viewing or position.game).snapshot(position, common)

@@ -4,8 +4,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from levels.game.move_rules import Refused
-from levels.stage.entry import Entry
 from levels.stage.task import Task
+from levels.stage.tree import Entry
 
 if TYPE_CHECKING:
     from levels.game.position import Position

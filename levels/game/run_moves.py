@@ -13,13 +13,12 @@ from levels.game.drafts import answer, suspicion, title_of
 from levels.game.move_rules import NO_UNDO, UNSEEN, Refused
 from levels.game.position import Position, Step
 from levels.option_text import Title, option_text
-from levels.rounds import round_label
-from levels.stage import letters
-from levels.stage.entry import Entry
+from levels.phrases import round_label
+from levels.stage import preview
 from levels.stage.preview import is_armed
 from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
 from levels.stage.task import KnownResult, Task
-from levels.stage.tree import Tree
+from levels.stage.tree import Entry, Tree
 from levels.stage.turns import Stopped
 
 
@@ -36,7 +35,7 @@ def draft(position: Position, place: int, label: str) -> Step:
     batch, drafts = position.batch, position.drafts
     if not 0 <= place < len(batch):
         raise Refused("There is nothing to set here.")
-    if label in letters.possible_forgeries(position.turns.model, position.run.now, batch):
+    if label in preview.possible_forgeries(position.turns.model, position.run.now, batch):
         # The message would be discarded, so it is not even drafted. The board says why.
         tried = position.updated(tricks=position.tricks | {label}, feedback="")
         return Step(tried, moves.Draft(place, label).record)
@@ -107,7 +106,7 @@ def forge(position: Position, place: int) -> Position:
     batch, model = position.batch, position.turns.model
     if not 0 <= place < len(batch):
         raise Refused("There is nothing to forge here.")
-    signer = letters.loyal_seals(model, position.run.now, batch)[place]
+    signer = preview.loyal_seals(model, position.run.now, batch)[place]
     if signer is None:
         raise Refused("This letter does not have a loyal general's seal.")
     assert isinstance(model, Model)
@@ -157,8 +156,8 @@ def dispatch_title(position: Position, drafts: Mapping[int, str]) -> str:
 def deliver_old(position: Position, limits: SearchLimits) -> Position:
     game, turns, run = position.game, position.turns, position.run
     with turns.limited(limits):
-        while letters.is_scheduling(turns.batch(run)) and (
-            label := letters.oldest_stale_option(turns.protocol, run.now)
+        while preview.is_scheduling(turns.batch(run)) and (
+            label := preview.oldest_stale_option(turns.protocol, run.now)
         ):
             run = turns.dispatch(run, {0: label})
         run = game.skip_decided(position, run)

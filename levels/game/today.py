@@ -1,16 +1,18 @@
-"""The question of the day: whether it was answered, the result to share, and the streak."""
+"""The question of the day and a student's exams: which comes next, and the result to share."""
 
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
+from secrets import randbelow
 from typing import Final
 
+from levels.format.exam_file import PATH_EXAMS, day_in_words, exam_id, exam_seed, today_day, today_id
 from levels.format.level import Level
-from levels.format.today_file import day_in_words, today_day, today_id
 from levels.game.move_rules import Refused
 from levels.game.opening import replay
 from levels.game.session import LevelSession, Session
 from levels.stage.task import Task
 from levels.store.home import Home
+from levels.store.progress import Unfinished
 from levels.store.transcript import TranscriptError, read_transcript
 
 
@@ -81,3 +83,27 @@ def days_in_a_row(home: Home, day: date) -> int:
     while progress.won(today_id(day - timedelta(count))):
         count += 1
     return count
+
+
+# Picks a student's next exam: an unfinished one, or one with a new number.
+
+MAX_RANDOM_EXAM: Final = 9_999
+"""How many exams a random one is drawn from. Numbers that differ only in four digits are easy to share."""
+
+
+def unfinished_exam(home: Home, id: str = "") -> Unfinished | None:
+    """The most recent unfinished exam, or None. `id` restricts the search to one exam."""
+    games = home.progress().unfinished
+    if id:
+        return next((game for game in games if game.level_id == id), None)
+    return next((game for game in games if exam_seed(game.level_id) is not None), None)
+
+
+def new_exam(home: Home) -> str:
+    """The id of an exam on the main path with a random number, preferably an untried one."""
+    progress = home.progress()
+    for _ in range(100):
+        seed = PATH_EXAMS[1 + randbelow(MAX_RANDOM_EXAM)]
+        if not progress.tried(exam_id(seed)):
+            break
+    return exam_id(seed)

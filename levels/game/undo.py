@@ -11,8 +11,8 @@ from itertools import chain, pairwise
 from levels.game import moves, run_moves
 from levels.game.move_rules import NOTHING_TO_UNDO, UNSEEN, Refused
 from levels.game.position import Position
-from levels.stage.entry import Entry
 from levels.stage.task import Task
+from levels.stage.tree import Entry
 
 
 def undo_move(position: Position) -> moves.Move:

@@ -16,8 +16,7 @@ from levels.format.io.errors import LevelError, LevelErrors, file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
 from levels.format.io.sanitize import clean
 from levels.lab.child import MAX_LINE, Child
-from levels.lab.hints import line_hint
-from levels.lab.report import Result, call_text, illegal_text, literal
+from levels.lab.report import Result, call_text, illegal_text, line_hint, literal
 from levels.lab.startup import error_line, error_place, exit_text, short_path, why_no_answer, why_not_started
 
 ANSWER_SECONDS = 5.0

@@ -9,7 +9,7 @@ from engine.model.configuration import Choice, Option
 from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.question import Explanation, FirstDeviation, Verdict
-from engine.protocols.oral.relaying import RelayingMachine
+from engine.protocols.oral.eig_tree import RelayingMachine
 from levels.option_text import Title, option_text
 from levels.stage.amounts import amount as amount
 from levels.stage.turns import Turns

@@ -15,21 +15,27 @@ from pathlib import Path
 from threading import Lock
 from typing import Final
 
-from levels.format.io.file_lock import try_lock
-from levels.format.io.files import reason
+from levels.format.io.files import reason, try_lock
 from levels.format.io.sanitize import clean
 from levels.store.drafts import DRAFTS, Draft
-from levels.store.known_symbols import KnownSymbols
 from levels.store.progress import ATTACKS, GameSummary, Progress, attack_stars, progress_of
-from levels.store.recorder import Recorder
-from levels.store.records import Records
+from levels.store.records import (
+    KnownSymbols,
+    Records,
+    SentLetters,
+    Setting,
+    Settings,
+    Students,
+    clean_id,
+    count_by_student,
+    infer_students,
+    same_student,
+)
 from levels.store.saved_games import SavedGames
-from levels.store.sent_letters import SentLetters
-from levels.store.settings import Setting, Settings
-from levels.store.students import Students, clean_id, count_by_student, infer_students, same_student
 from levels.store.transcript import (
     SANDBOX,
     Header,
+    Recorder,
     Transcript,
     read_transcript,
     time_text,

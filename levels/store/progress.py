@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 from weakref import WeakKeyDictionary
 
 from levels.format.io.sanitize import clean
-from levels.format.upgrade.splits import SPLIT_FROM
+from levels.format.upgrade.formats import SPLIT_FROM
 from levels.store.transcript import Header, Transcript
 
 _COUNTED = ("set", "dispatch", "bet", "next", "hint", "hinted", "claim", "argue", "poke", "honest")

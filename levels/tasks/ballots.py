@@ -11,11 +11,10 @@ from itertools import product
 from typing import Any, Final, Literal, Self
 
 from engine.model.actions import Delivery
-from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.configuration import Choice, Configuration, Option, Owner, Subject
 from engine.model.events import Message
 from engine.model.journal import Entry
 from engine.model.orders import ATTACK, ORDERS, RETREAT
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.possible_decisions import valences
 from engine.protocols.asynchronous.ben_or import UNSURE, BenOr
@@ -23,8 +22,7 @@ from levels.format.build_model import build
 from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
-from levels.stage.move_hint import Change, move_hint
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 
 _PLAYER: Final = Owner("scheduler")
 _NAMES: Final = ("Anna", "Bruno", "Carla")

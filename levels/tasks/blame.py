@@ -29,9 +29,8 @@ from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import number_word, shown
-from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Solution, line_of
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 Picks = tuple[int, ...]

@@ -11,9 +11,8 @@ from typing import Any, ClassVar, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
 from engine.util.grammar import join_names

@@ -17,20 +17,18 @@ from typing import Annotated, Any, ClassVar, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.model.cluster.clock import Clock, without_limits
+from engine.model.cluster.clock import Clock, poke, without_limits
 from engine.model.cluster.moment import ImpossiblePoke, Moment, Poke
-from engine.model.cluster.pokes import poke
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.explore import explore
 from engine.protocols.raft.machine import Raft
 from levels.format.build_model import build
+from levels.format.clock_table import parse_poke
 from levels.format.field_types import Label
 from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
-from levels.format.poke_text import parse_poke
 from levels.format.scenario import Scenario
 from levels.format.task_tables import TaskTables
 from levels.key_text import KeyText

@@ -12,10 +12,9 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.configuration import Choice, Configuration, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.orders import ORDERS, Order
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.epistemic.nearest_worlds import possible_worlds
 from engine.oracle.epistemic.worlds import PossibleWorld, indistinguishable_worlds, refuting_world
@@ -27,8 +26,7 @@ from levels.format.level import Stage, StageTables
 from levels.format.stage_checks import lieutenant_problems
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.phrases import shown
-from levels.stage.deeds import decision_text
+from levels.phrases import decision_text, shown
 from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
 from levels.stage.turns import Turns
 

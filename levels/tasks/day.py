@@ -3,26 +3,44 @@
 After each fault, the rest of the run is computed again (`engine.model.day`), until the player ends the day.
 """
 
+from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import cached_property, lru_cache
-from itertools import product
+from itertools import islice, product
 from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
 from engine.model.actions import Choose, Pass
-from engine.model.configuration import Choice, Option, Subject
-from engine.model.day import Fault, FaultSchedule, Kind, agreement_probability, day, map_faults, run_prefix
+from engine.model.configuration import SCHEDULER, Choice, Option, Subject
+from engine.model.day import (
+    Fault,
+    FaultSchedule,
+    Kind,
+    Line,
+    agreement_probability,
+    day,
+    map_faults,
+    run_prefix,
+)
 from engine.model.journal import Entry
 from engine.model.machine import Timing
-from engine.model.owner import SCHEDULER
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.question import SearchLimits, guaranteed_count
+from engine.oracle.ask import ask
+from engine.oracle.question import (
+    DEFAULT_LIMITS,
+    Explanation,
+    Question,
+    SearchLimitExceeded,
+    SearchLimits,
+    guaranteed_count,
+)
 from engine.oracle.theorems.paxos_search import find_livelock
+from engine.protocols.middleware.group.messages import ordinal
 from levels.format.build_model import build
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem, join_words
@@ -31,15 +49,151 @@ from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.stage.playable import stage_agents
-from levels.stage.solution import Solution
+from levels.stage.solution import Pick, Solution
 from levels.stage.task import Hint, Judgement, Repaired, Task, Tier
 from levels.stage.turns import Turns
-from levels.tasks.support.day_hints import day_hint
-from levels.tasks.support.day_solver import END as END
-from levels.tasks.support.day_solver import PROMPT as PROMPT
-from levels.tasks.support.day_solver import WORDS as WORDS
-from levels.tasks.support.day_solver import DaySolver, fault_of, reference_step
-from levels.tasks.support.day_solver import label as label
+
+# Finds the fewest faults that reach the goal of a day, or a proof that none do.
+
+QUICK_TRIES: Final = 60
+"""How many days to try before searching for a proof. This is quicker when a few faults are enough."""
+MAX_PROOF: Final = 2_000
+"""How many configurations to search for a proof before trying every day."""
+
+
+class DaySolver:
+    def __init__(self, task: "FaultInjectionTask") -> None:
+        self.task = task
+        self._proofs: dict[int, tuple[str, ...]] = {}
+        self._lowest: Fraction | None = None
+
+    def lowest_chance(self, limits: SearchLimits | None) -> Fraction:
+        if self._lowest is None:
+            self._lowest = min(map(self.task.chance, self.fault_sets(self.task.initial(), limits)))
+        return self._lowest
+
+    def fault_sets(self, start: "DayState", limits: SearchLimits | None = None) -> Iterator[frozenset[Fault]]:
+        """Every reachable set of faults, smallest first. May raise `SearchLimitExceeded`."""
+        seen: set[frozenset[Fault]] = set()
+        queue = deque([start])
+        while queue:
+            now = queue.popleft()
+            mishaps = frozenset(now.mishaps)
+            if mishaps in seen:
+                continue
+            if limits is not None and (limits.should_stop(len(seen)) or limits.stopped):
+                raise SearchLimitExceeded(len(seen))
+            seen.add(mishaps)
+            yield mishaps
+            queue.extend(replace(now, mishaps=(*now.mishaps, fault)) for fault in self.task.possible(now))
+
+    def solve(self, turns: Turns, start: "Run[DayState]", limits: SearchLimits) -> Solution:
+        try:
+            best, proof = self.smallest_solution(start.now, limits)
+        except SearchLimitExceeded as stopped:
+            [tried] = stopped.args
+            return Solution("unknown", "mishaps", None, limits.reason(tried), tried)
+        if proof:
+            because = Explanation("theorem", proof[0])
+            return Solution("impossible", "mishaps", None, because, 1, argument=proof)
+        done = frozenset(start.now.mishaps)
+        if best is None:
+            text = "No combination of faults reaches the goal."
+            because = Explanation("every day tried", text)
+            return Solution("impossible", "mishaps", None, because, 1, argument=(text,))
+        run, picks = start, []
+        for fault in next(self.orders(start.now, best - done)):
+            run = turns.dispatch(run, {0: label(fault)})
+            text = f"{fault.kind} letter {fault.line}"
+            if fault.kind == "crash":
+                when = f"letter {fault.line}" if fault.line else f"action {fault.deed}"
+                text = f"crash {self.task.protocol.name(fault.process)} before {when}"
+            picks.append(Pick("scheduler", PROMPT, label(fault), 1, text, label(fault)))
+        run = turns.dispatch(run, {0: END})
+        because = Explanation("every day tried", "It cannot be done with fewer faults.")
+        return Solution("winnable", "mishaps", len(picks), because, 1, run, told=lambda: tuple(picks))
+
+    def smallest_solution(
+        self, now: "DayState", limits: SearchLimits
+    ) -> tuple[frozenset[Fault] | None, tuple[str, ...]]:
+        """The smallest winning superset of the current faults, or None; and an impossibility proof, if any."""
+        proof = self._proof(limits, 1)
+        if proof:
+            return None, proof
+        if self.task.stage.goal.name == "doubt":
+            # `reached` needs it, and would compute it without limits.
+            self.lowest_chance(limits)
+        days = self.fault_sets(now, limits)
+        best = next((each for each in islice(days, QUICK_TRIES) if self.task.reached(each)[0]), None)
+        if best is None:
+            proof = self._proof(limits, MAX_PROOF)
+            if proof:
+                return None, proof
+            best = next((each for each in days if self.task.reached(each)[0]), None)
+        return best, ()
+
+    def _proof(self, limits: SearchLimits, states: int) -> tuple[str, ...]:
+        """A proof that no message schedule reaches the goal; () if none is found.
+
+        With a limit of one state, only a theorem can provide it.
+        """
+        stage = self.task.stage
+        if states not in self._proofs and stage.claim is not None and stage.goal.verb == "break":
+            owners = frozenset({"scheduler", "network", "traitor"})
+            question = Question(Run(self.task.protocol), stage.goal.name, False, owners)
+            answer = ask(question, replace(limits, states=states))
+            if answer.verdict == "impossible":
+                self._proofs[states] = answer.proof or (answer.because.text,)
+            elif not limits.stopped:
+                self._proofs[states] = ()
+        return self._proofs.get(states, ())
+
+    def orders(self, now: "DayState", more: frozenset[Fault]) -> Iterator[tuple[Fault, ...]]:
+        """The valid orders for these faults. Each renumbers later messages, so some orders are dead ends."""
+        if not more:
+            yield ()
+            return
+        for first in sorted(more.intersection(self.task.possible(now))):
+            after = replace(now, mishaps=(*now.mishaps, first))
+            yield from ((first, *rest) for rest in self.orders(after, more - {first}))
+
+
+# How the moves of a day are written: as labels, and as steps of a reference solution.
+
+WORDS: Final[Mapping[Kind, str]] = {
+    "delay": "delay it",
+    "capture": "capture it",
+    "crash": "crash here",
+}
+END: Final = "end the day"
+PROMPT: Final = "what goes wrong"
+"""The prompt, repeated until the player ends the day."""
+
+
+def label(mishap: Fault) -> str:
+    """The label of a fault, as in "delay 3", "crash 0 before 4" or "crash 0 before deed 1"."""
+    if mishap.deed:
+        return f"crash {mishap.process} before deed {mishap.deed}"
+    if mishap.kind == "crash":
+        return f"crash {mishap.process} before {mishap.line}"
+    return f"{mishap.kind} {mishap.line}"
+
+
+def reference_step(fault: Fault) -> str:
+    when = f"deed = {fault.deed}" if fault.deed else f"before = {fault.line}"
+    what = f"{fault.process}, {when}" if fault.kind == "crash" else fault.line
+    return f"{{ {fault.kind} = {what} }}"
+
+
+def fault_of(step: Any) -> Fault:
+    if step.delay is not None:
+        return Fault(step.delay, "delay")
+    if step.capture is not None:
+        return Fault(step.capture, "capture")
+    return Fault(step.before or 0, "crash", step.crash, step.deed or 0)
+
+
+# The task "day": inject delays, message losses and crashes into a run that is otherwise automatic.
 
 KINDS: Final[Mapping[Literal["delays", "captures", "crashes"], Kind]] = {
     "delays": "delay",
@@ -304,3 +458,58 @@ class FaultInjectionTask(Task[DayState]):
 
 
 TASK = FaultInjectionTask
+
+
+# The hints of a day, which lead to the next fault of its smallest solution.
+
+
+def day_hint(solver: DaySolver, now: "DayState", tier: Tier) -> Hint:
+    try:
+        best, proof = solver.smallest_solution(now, DEFAULT_LIMITS)
+    except SearchLimitExceeded as stopped:
+        return Hint(tier, DEFAULT_LIMITS.reason(*stopped.args).text, free=True)
+    if proof:
+        return Hint(tier, proof[min(tier, len(proof)) - 1] if tier < 3 else "Claim that it is impossible.")
+    if best is None:
+        return Hint(tier, "You cannot win from here. Undo your last move.")
+    rest = next(solver.orders(now, best - frozenset(now.mishaps)))
+    if not rest:
+        return Hint(tier, "That is enough: end the day.")
+    fault, model, done = rest[0], solver.task.protocol, solver.task.day(frozenset(now.mishaps))
+    if fault.deed:
+        return _crash_hint(model, done, fault, tier)
+    line = next(each for each in done.lines if each.number == fault.line)
+    if tier == 1:
+        return Hint(1, f"Look at the letters from {model.name(line.message.sender)}.")
+    if tier == 2:
+        return Hint(2, f"Which letter should not reach {model.name(line.message.receiver)} on time?")
+    return Hint(3, f"{_line_text(model, done, line)}: {WORDS[fault.kind]}.", place=0, label=label(fault))
+
+
+def _line_text(model: Model, done: FaultSchedule, line: Line) -> str:
+    """Identify a message by what the board shows: who sends it to whom, and how many such come before."""
+
+    def ends(each: Line) -> tuple[str, ...]:
+        messages = (each.message, *each.more)
+        sides = {m.sender for m in messages}, {m.receiver for m in messages}
+        return tuple("all" if len(side) > 1 else model.name(*side) for side in sides)
+
+    sender, receiver = ends(line)
+    count = sum(ends(each) == (sender, receiver) for each in done.lines[: line.number])
+    if sender != receiver or line.more:
+        return f"The {ordinal(count)} letter from {sender} to {receiver}"
+    # The board shows a message to oneself as an action.
+    count += sum(deed.process == line.message.sender and deed.step <= line.sent for deed in done.deeds)
+    return f"The {ordinal(count)} step that {sender} takes alone"
+
+
+def _crash_hint(model: Model, done: FaultSchedule, crash: Fault, tier: Tier) -> Hint:
+    """A hint about a crash just before a process's internal action."""
+    name, deed = model.name(crash.process), done.deeds[crash.deed - 1]
+    if tier == 1:
+        return Hint(1, f"Look at what {name} does between letters.")
+    if tier == 2:
+        return Hint(2, f"What must you stop {name} from doing?")
+    same = [each for each in done.deeds if (each.process, each.text) == (deed.process, deed.text)]
+    when = f", the {ordinal(same.index(deed) + 1)} time" if same[1:] else ""
+    return Hint(3, f"Crash {name} just before this step{when}: “{deed.text}”.", place=0, label=label(crash))

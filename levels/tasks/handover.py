@@ -14,10 +14,9 @@ from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.events import Event, Message, Receive, Send, Timeout
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare, ViewChange, proposals
@@ -26,8 +25,7 @@ from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import number_word
-from levels.stage.move_hint import Change, move_hint
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 
 OLD, NEW = "SELL", "KEEP"
 """What the first leader proposes, and what the next one proposes if he is free to choose."""

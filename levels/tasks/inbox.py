@@ -11,14 +11,13 @@ from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.configuration import Choice, Configuration, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.orders import ORDERS, Order
-from engine.model.owner import Owner
 from engine.model.run import Run
+from engine.oracle.epistemic.fewest_explaining_lies import reconstruct_run
 from engine.oracle.epistemic.nearest_worlds import possible_worlds
 from engine.oracle.epistemic.possible_traitors import Mark, classify_processes, consistent_sets
-from engine.oracle.epistemic.run_of_letters import reconstruct_run
 from engine.oracle.epistemic.worlds import PossibleWorld
 from engine.oracle.question import Explanation, SearchLimitExceeded, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages

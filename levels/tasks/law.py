@@ -17,19 +17,17 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.orders import ORDERS, RETREAT, Order, majority
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
 from levels.format.level import Stage
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
-from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution, amount
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 Law = tuple[Order, ...]

@@ -18,19 +18,16 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Orders
 from engine.model.actions import Choose
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
 from engine.util.grammar import join_names
-from levels.cards.drafts import Toggle, drafted, first_draft, starts_drafted, toggles
 from levels.cards.edits import Edit, edit_towards, edits, next_edit
 from levels.cards.explain.diagnosis import explain
 from levels.cards.line_order import order_note
-from levels.cards.moments import moment, order_to_reach
-from levels.cards.outcome_table import box_towards
-from levels.cards.tricks import Trick, runs_text, trick_towards, tricks
+from levels.cards.outcome_table import Toggle, box_towards, drafted, first_draft, starts_drafted, toggles
+from levels.cards.tricks import Trick, moment, order_to_reach, runs_text, trick_towards, tricks
 from levels.cards.verdicts import Verdicts, verdicts_of
 from levels.cards.worlds import giveaway
 from levels.format.io.problems import Problem

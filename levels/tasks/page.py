@@ -10,9 +10,8 @@ from functools import lru_cache, partial
 from typing import Any, ClassVar, Final, Self
 
 from engine.model.actions import Choose
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits
 from levels.format.io.problems import Problem
@@ -37,9 +36,9 @@ from levels.typed.attack.progress import AttackReplay, Progress, attack_text, is
 from levels.typed.attack.rematch import with_own_attack
 from levels.typed.briefing import bounds
 from levels.typed.certify import summary
-from levels.typed.judging.par import par_of, reaches_par
 from levels.typed.rulings import Ruling, fingerprint, rule, tidied
 from levels.typed.saved_tries import saves_result
+from levels.typed.wins import par_of, reaches_par
 
 RUN: Final = "run"
 

@@ -9,32 +9,43 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import product
 from math import prod
+from operator import ne
 from typing import Any, Final, Self
 
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.oracle.plans.adversary import Enemy
+from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits, stopped_after
 from engine.protocols import PROTOCOLS
 from engine.util.grammar import upper
 from levels.format.build_model import build
 from levels.format.io.problems import Problem, join_words
 from levels.format.level import Stage, StageTables
-from levels.format.network import keys_of
+from levels.format.network import KNOBS, keys_of
+from levels.format.parameter_values import current_parameters
 from levels.format.plan_tables import TICK, Knob, PlanTask
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import Reference
-from levels.phrases import amount
+from levels.phrases import amount, shown
 from levels.stage.agents import agents
-from levels.stage.solution import Solution
-from levels.stage.task import AudienceResult, Hint, Judgement, PendingJudgement, Rejection, Repaired, Task, Tier
+from levels.stage.solution import Pick, Solution
+from levels.stage.task import (
+    AudienceResult,
+    Change,
+    Hint,
+    Judgement,
+    PendingJudgement,
+    Rejection,
+    Repaired,
+    Task,
+    Tier,
+    move_hint,
+)
 from levels.stage.turns import Turns
 from levels.tasks.judges import Judge, Outcome, Setting, judge_class, judges
-from levels.tasks.support.plan_knobs import initial_option, setting_of
-from levels.tasks.support.plan_solver import cheapest_plan, closest_hint, plan_hint, solution
 
 MAX_SETTINGS: Final = 100_000
 """The maximum number of knob combinations. The oracle tries all of them."""
@@ -404,3 +415,152 @@ class Plan(Task[PlanState]):
 
 
 TASK = Plan
+
+
+# Where the knobs of a plan start, and how their options combine into a `Setting`.
+
+_ENEMY: Final = frozenset(Enemy.__dataclass_fields__)
+_NETWORK: Final = frozenset(knob.name for knob in KNOBS)
+
+
+def initial_option(task: "Plan", knob: Knob) -> int:
+    labels = knob.labels
+    if knob.start is not None:
+        return labels.index(str(knob.start))
+    given = {**task.stage.scenario.given, "protocol": task.stage.scenario.protocol, **task.terms.enemy}
+    if knob.sets is not None and str(given.get(knob.sets)) in labels:
+        return labels.index(str(given[knob.sets]))
+    for place, choice in enumerate(knob.choices):
+        if choice.set and all(given.get(key) == value for key, value in choice.set.items()):
+            return place
+    return 0
+
+
+def setting_of(task: "Plan", picks: tuple[int, ...]) -> Setting:
+    scenario = {"protocol": task.stage.scenario.protocol, **task.stage.scenario.given}
+    network = keys_of(task.stage.scenario.network)
+    enemy = dict(task.terms.enemy)
+    other: dict[str, Any] = {}
+    goods: dict[str, int] = {}
+
+    def home(key: str) -> dict[str, Any]:
+        for table in (scenario, enemy, network):
+            if key in table:
+                return table
+        known = PROTOCOLS[scenario["protocol"]]
+        if key == "protocol" or known.parameter(key) is not None:
+            return scenario
+        if key in _NETWORK:
+            return network
+        return enemy if key in _ENEMY else other
+
+    labels = tuple(each[pick] for each, pick in zip(task.labels, picks, strict=True))
+    for knob, label, pick in zip(task.knobs, labels, picks, strict=True):
+        chosen = knob.choices[pick] if knob.choices else knob
+        # How often the option applies: a choice once, a number or a checkbox as often as its value.
+        times = 1 if knob.choices and knob.from_ is None else (knob.from_ or 0) + pick
+        if knob.sets is not None:
+            home(knob.sets)[knob.sets] = int(label) if label.isdecimal() else label
+        if times:
+            # The protocol comes first, because it determines which table the other keys belong to.
+            for key, value in sorted(chosen.set.items(), key=lambda item: item[0] != "protocol"):
+                home(key)[key] = value
+        for key, values in chosen.add.items():
+            table = home(key)
+            table[key] = (*(table.get(key) or ()), *(tuple(values) * times))
+        for key, count in chosen.buy.items():
+            goods[key] = goods.get(key, 0) + count * times
+    scenario = current_parameters(scenario, task.stage.scenario.rules)
+    return Setting(scenario, network, enemy, other, goods, labels)
+
+
+# Finds the cheapest plan that works by trying each in turn, and gives it as a solution or a hint.
+
+
+def cheapest_plan(task: "Plan", limits: SearchLimits) -> tuple[tuple[int, ...] | None, bool, int]:
+    certain = True
+    for judged, (_, picks) in enumerate(task.settings, 1):
+        holds = task.outcome(picks, limits).holds
+        certain = certain and holds is not None
+        if holds or limits.stopped:
+            return (picks if holds else None), certain and not limits.stopped, judged
+    return None, certain, len(task.settings)
+
+
+def solution(task: "Plan", turns: Turns, start: "Run[PlanState]", limits: SearchLimits) -> Solution:
+    measure = task.stage.goal.measure
+    picks, certain, judged = task.best(limits)
+    if not certain:
+        because = stopped_after(judged, "time")
+        if not limits.stopped:
+            undecided = next(each for _, each in task.settings if each not in task._outcomes)
+            because = Explanation("limit", f"A plan was not judged. {task.outcome(undecided, limits).why}")
+        return Solution("unknown", measure, None, because, judged)
+    if picks is None:
+        text = f"None of the {judged:,} possible plans works."
+        return Solution(
+            "impossible", measure, None, Explanation("every plan tried", text), judged, argument=(text,)
+        )
+    labels = task._labels(picks)
+    end = turns.answered(start, labels)
+    cost = None if measure == "none" else task.cost(picks)
+    text = f"None of the cheaper plans works; {len(task.settings):,} plans are possible."
+    line = tuple(
+        Pick(task.owner, task.knobs[place].title, label, 0)
+        for place, label in labels.items()
+        if picks[place] != task.start[place]
+    )
+    return Solution(
+        "winnable", measure, cost, Explanation("every plan tried", text), judged, end, told=lambda: line
+    )
+
+
+def _nearest(task: "Plan", best: tuple[int, ...], current: tuple[int, ...]) -> tuple[int, ...]:
+    """A winning plan that keeps the player's value of each knob that does not matter."""
+    for place, pick in enumerate(current):
+        if task.outcome(kept := (*best[:place], pick, *best[place + 1 :])).holds:
+            best = kept
+    return best
+
+
+def _changes(task: "Plan", current: tuple[int, ...], wanted: tuple[int, ...]) -> list[Change]:
+    return [
+        Change(place, label, f"{upper(task.knobs[place].title)}: {shown(label)}.")
+        for place, label in task._labels(wanted).items()
+        if wanted[place] != current[place]
+    ]
+
+
+def closest_hint(task: "Plan", current: tuple[int, ...], tier: Tier) -> Hint | None:
+    """The way to the nearest plan that shows why none works; None if there is no such plan."""
+    plans = sorted(
+        (picks for _, picks in task.settings), key=lambda each: sum(map(ne, each, current, strict=False))
+    )
+    if (wanted := task.closest(plans)) is None:
+        return None
+    changes = _changes(task, current, wanted)
+    if tier == 2 and changes:
+        return Hint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
+    return replace(
+        move_hint(changes, "Nothing comes closer than this. Run it, and see why it fails."), tier=tier
+    )
+
+
+def plan_hint(task: "Plan", current: tuple[int, ...], tier: Tier, *, judged: bool = False) -> Hint:
+    """`judged` means that the player has seen the verdict on the `current` plan."""
+    best = task.best()[0]
+    if tier == 1:
+        found = task.outcome(current)
+        works = "This plan works." + (" Is there a cheaper one?" if task.terms.price else "")
+        return Hint(1, works if found.holds else found.why, free=judged)
+    if best is None:
+        ways = "Every combination fails." if tier == 2 else "No plan works: it is impossible."
+        return Hint(tier, f"{ways} Claim it." if tier == 3 and task.stage.claim else ways)
+    if not (task.terms.price or task.judge_.slow):
+        best = _nearest(task, best, current)
+    changes = _changes(task, current, best)
+    if tier == 2 and changes:
+        return Hint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
+    # The cursor may have left the answer to a single question.
+    plan = f"“{shown(task.labels[0][best[0]])}”" if tier == 3 and len(best) == 1 else "This plan"
+    return replace(move_hint(changes, f"{plan} is right. Submit it."), tier=tier)

@@ -12,9 +12,8 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.configuration import Choice, Configuration, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.model.signatures.chain import Chain
 from engine.model.signatures.evidence import evidence
@@ -26,9 +25,8 @@ from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
-from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 TICKS = ("no", "yes")

@@ -10,13 +10,19 @@ from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.configuration import Choice, Configuration, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.owner import Owner
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.protocols.asynchronous.double_spend_odds import Theft, theft
-from engine.protocols.asynchronous.longest_chain import ATTACKER, KEEP_MINING, PUBLISH, LongestChain, Race
+from engine.protocols.asynchronous.longest_chain import (
+    ATTACKER,
+    KEEP_MINING,
+    PUBLISH,
+    LongestChain,
+    Race,
+    Theft,
+    theft,
+)
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables

@@ -9,10 +9,9 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Final, Literal, Self
 
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.orders import ATTACK
-from engine.model.owner import Owner
 from engine.model.run import Run
 from engine.oracle.two_generals.world_chain import Link, chain, who_cannot_tell
 from levels.format.build_model import build

@@ -10,20 +10,17 @@ from typing import Any, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.model.ballot import Ballot
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.nicknames import label_of
-from engine.model.orders import ORDERS
-from engine.model.owner import Owner
+from engine.model.orders import ORDERS, Ballot
 from engine.model.run import Run
 from levels.format.io.problems import Problem
 from levels.format.level import Stage, StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import number_word, shown, upper
-from levels.stage.move_hint import Change, move_hint
-from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
+from levels.stage.task import AudienceResult, Change, Hint, Judgement, Task, Tier, move_hint
 from levels.tasks.support.stories import loyal_lieutenants, run_with_stories
 
 Phase = Literal["send", "column", "accuse", "decide", "count", "done"]

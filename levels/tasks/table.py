@@ -8,14 +8,12 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.model.ballot import Ballot
-from engine.model.configuration import Choice, Configuration, Option, Subject
+from engine.model.configuration import Choice, Configuration, Option, Owner, Subject
 from engine.model.journal import Entry
-from engine.model.orders import ATTACK, ORDERS, RETREAT
-from engine.model.owner import Owner
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.protocols.oral.relaying import RelayingMachine
+from engine.protocols.oral.eig_tree import RelayingMachine
 from engine.util.grammar import upper
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem, process_number_problems
@@ -24,9 +22,8 @@ from levels.format.stage_checks import lieutenant_problems
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import TIE, join_names, shown
-from levels.stage.move_hint import Change, move_hint
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Hint, Judgement, Rejection, Task, Tier
+from levels.stage.task import Change, Hint, Judgement, Rejection, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 TRAITOR_ROW_VALUES = ("x", ATTACK, RETREAT, "silence")

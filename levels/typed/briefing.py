@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from engine.checker.liveness.fault_free import MAX_TIMEOUTS, PATIENCE
 from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY
-from engine.checker.replay.paths import MAX_WAITING, allows_bursts
+from engine.checker.replay.run import MAX_WAITING, allows_bursts
 from engine.checker.search.costs import TIMEOUT_HOURS
 from engine.checker.search.rounds.forgery import FORGERY_DETAILS
 from engine.language.setup import Service
@@ -14,10 +14,10 @@ from engine.language.values import brief
 from engine.util.grammar import join_names, quantity, upper, with_article
 from levels.format.page.page import Page, Weather
 from levels.format.page.service import TICKET
-from levels.typed.attack import hidden_flaws
-from levels.typed.judging.par import par_of
-from levels.typed.notes.inputs import counted_inputs, inputs_note, proved_inputs
+from levels.typed import proofs
+from levels.typed.caveats import counted_inputs, inputs_note, proved_inputs
 from levels.typed.proofs import RULE_TEXTS
+from levels.typed.wins import par_of
 
 MEASURES: Final = {
     "letters": "letters between different processes",
@@ -76,7 +76,7 @@ def _records(page: Page) -> tuple[tuple[str, str], ...]:
     if file.attack:
         par = f"one for an attack of at most {file.attack.length(file.attack.par, file.page.rounds or 0)}"
         stars = f"one star for the fix, {par}, and one for an attack without the enemy's hints"
-        return (("", f"You earn {stars}. Hints for the fix are free."), ("", hidden_flaws.RULE))
+        return (("", f"You earn {stars}. Hints for the fix are free."), ("", proofs.RULE))
     if not best:
         return (("", "This level has no records. A win earns all three stars, and hints are free."),)
     records = ((amount(name, score), measure_meanings(page)[name]) for name, score in best.items())

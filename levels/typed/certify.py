@@ -1,27 +1,30 @@
 """Checks a page's claims: each protocol gets its stated verdict, each record is achieved, and no cheat wins."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import permutations
 
 from engine.checker.search.costs import Cost, ServiceCost
+from engine.checker.world.goals import JAM, TIMER_FLOOD, UNASKED
 from engine.checker.world.trace import Trace
 from engine.language.parse.syntax import CodeError
 from engine.language.program import Program
 from engine.language.run.typed_machine import IN_PROTOCOL
 from engine.language.seals import parts_of
+from engine.language.setup import CRASHES, HISTORY_NAMES
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.format.io.problems import Problem
+from levels.format.io.toml_positions import Path
 from levels.format.orders.reader import problem_of
 from levels.format.page.page import Page
+from levels.format.page.tables import PageFile
 from levels.stage.turns import Stopped
-from levels.typed.attack.certify import attack_problems
+from levels.typed.attack.random_play import attack_problems
 from levels.typed.cheats import calm_runs, cheats
 from levels.typed.finale import blocking_runs, finale_run
-from levels.typed.notes.name_clashes import name_clashes
 from levels.typed.odd_deeds import goal_errors
 from levels.typed.rulings import Ruling, final, name_for, rule, tidied
 
@@ -189,3 +192,33 @@ def _finale_problems(page: Page, winners: Sequence[Ruling], limits: SearchLimits
 def _finale_fails(ruling: Ruling, limits: SearchLimits) -> bool:
     run = finale_run(ruling, limits)
     return run is not None and bool(run.failure or list(blocking_runs(ruling, run)))
+
+
+# Finds the names of a page that the game would mistake for its own.
+#
+# `check` reports them. The reader does not, so that packs that are handed out still open.
+
+
+def name_clashes(file: PageFile) -> Iterator[Problem]:
+    page = file.page
+    in_goals = {"it", "traitors", CRASHES, *(HISTORY_NAMES if file.service else ())}
+    taken = {*in_goals, *(f"{role}s" for role in file.roles), "me", "sender"}
+    taken.update(["round"] if page.rounds else [], ["number"] if file.service else [])
+    for key, names in (("cast", page.cast), ("constants", page.constants), ("inputs", page.inputs)):
+        yield from _clashes(("page", key), names, taken)
+    yield from _clashes(("goals",), file.goals, (JAM, TIMER_FLOOD, UNASKED))
+    for id_, role in file.roles.items():
+        if f"{id_}s" in in_goals:
+            yield Problem(("roles", id_), f"in a goal, “{id_}s” already means something else: rename this role")
+        yield from _clashes(("roles", id_, "deeds"), role.deeds, ("start_timer", "cancel_timer"))
+        for name, deed in role.deeds.items() if file.service else ():
+            for field in (each for each in deed.fields if each in ("kind", "process")):
+                yield Problem(("roles", id_, "deeds", name, "fields"), _message(field))
+
+
+def _clashes(path: Path, names: Collection[str], taken: Collection[str]) -> Iterator[Problem]:
+    return (Problem((*path, name), _message(name)) for name in names if name in taken)
+
+
+def _message(name: str) -> str:
+    return f"“{name}” already means something else: rename it"

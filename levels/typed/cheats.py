@@ -8,8 +8,8 @@ from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.program import Program
-from engine.language.run.booleans import unboxed
 from engine.language.setup import DONE, REPLY, REQUEST, START, Letter
+from engine.language.values import unboxed
 from levels.format.page.page import Page
 from levels.typed.rulings import without_comments
 

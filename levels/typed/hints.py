@@ -3,7 +3,7 @@
 from typing import Final
 
 from levels.format.level import Level
-from levels.format.page.page import Page
+from levels.format.page.page import Page, page_of
 from levels.typed.rulings import Ruling
 
 NO_HINT: Final = "No hint applies at this point."
@@ -19,3 +19,16 @@ def hints_to_take(page: Page, passed: int, last: Ruling | None, taken: int, leve
         if hint.until not in survived and (not failure or hint.goal in (None, failure.goal)):
             return count
     return 0
+
+
+# Names a hint on a page by how many follow. Numbers would jump, since irrelevant hints are skipped.
+
+
+def hint_title(level: Level, passed: int, last: Ruling | None, taken: int) -> str:
+    """The title of the newest of the `taken` hints."""
+    if taken == len(level.hints_for(0)):
+        return "Hint (the last)"
+    left = 0
+    while count := hints_to_take(page_of(level), passed, last, taken, level):
+        left, taken = left + 1, taken + count
+    return f"Hint ({left} more)" if left else "Hint (the last for now)"

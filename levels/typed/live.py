@@ -1,27 +1,24 @@
 """The runs of a typed protocol in the cluster: live, under a known attack, or in the storm after a win."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from engine.checker.live.clock import ProtocolClock
+from engine.checker.live.clock import ProtocolClock, protocol_model
 from engine.checker.live.machine import LiveProtocol
-from engine.checker.live.script import STEP, Cue, Performance, time_of
-from engine.checker.live.storm import calm, storm, unmet
-from engine.checker.live.surroundings import protocol_model
+from engine.checker.live.script import STEP, Cue, Performance, calm, storm, time_of, unmet
 from engine.checker.search.rounds.forgery import situations
 from engine.language.program import Program
 from engine.language.setup import Setup
 from engine.model.cluster.moment import Caption, Moment
-from engine.model.owner import Owner
+from engine.model.configuration import Owner
 from engine.util.grammar import quantity, upper
 from levels.explain.edits import difference
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.format.page.page import Page
-from levels.typed.reruns.attack_clock import AttackClock, EditedClock
-from levels.typed.reruns.last_edit import compared, cues_of
+from levels.typed.last_edit import compared, cues_of
 
 MAX_CRASH_POINTS: Final = 16
 """The number of positions in an edited handler at which a crash from an attack is also tried."""
@@ -164,3 +161,24 @@ def _outcome(performance: Performance, missing: str) -> tuple[str, Caption]:
         outcome = f"it does not fit from step {steps[0]} on"
         return outcome, Caption(f"Your code now acts differently, and this run breaks no goal. {no_proof}")
     return "it breaks no goal now", Caption(f"These steps break no goal now. {no_proof}")
+
+
+# The clocks of films that replay an attack.
+
+
+@dataclass(frozen=True)
+class AttackClock(ProtocolClock):
+    """Plays the enemy's attack as a film.
+
+    `narrator` knows the run's turning point, and the steps that concern it.
+    """
+
+    narrator: Narrator = field(kw_only=True)
+
+
+@dataclass(frozen=True, kw_only=True)
+class EditedClock(ProtocolClock):
+    """Plays an attack on edited code. `change` says what the edit does, and `changed_at` when, or is 0."""
+
+    change: str
+    changed_at: int

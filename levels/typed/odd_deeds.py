@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from random import Random
 from typing import Any, Final, NamedTuple
 
-from engine.checker.world.history_records import Entry
+from engine.checker.world.history import Entry
 from engine.checker.world.state import Failure, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

@@ -1,4 +1,4 @@
-"""Decides what a weather earns if it is tested but not proved. A pack chooses one of three rules.
+"""Decides what counts as a win: what an unproved weather earns, and which tested wins are withheld.
 
 - "optional": it counts like a proved one. This is the rule outside packs, and the default from format 4.
 - "required": only proved weathers count.
@@ -8,13 +8,19 @@
 A calm run that was cut has no proof of its own. It counts once the next weather is proved, even within bounds.
 """
 
-from collections.abc import Sequence
+import re
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from itertools import takewhile
+from math import prod
 from typing import Final
 
+from engine.checker.search.fault_models import is_calm
 from engine.checker.search.verdicts import Verdict
+from engine.language.parse.syntax import CodeError
 from engine.oracle.question import Result
+from engine.simulator.attacker import Weather
+from engine.simulator.schedule import steps_of_a_tested_win
 from levels.format.level import Level
 from levels.format.page.page import ProofRule, page_of, with_page
 
@@ -55,3 +61,57 @@ def _proved(results: Sequence[Result]) -> int:
     if tuple(results[:2]) == ("tested", "proved"):
         results = ("proved", *results[1:])
     return len(list(takewhile(lambda result: result == "proved", results)))
+
+
+# Withholds a tested win from code so expensive that it was hardly tested. Padding could hide any bug.
+
+MIN_SHARE: Final = 0.004
+"""The part of the planned steps that a tested win must have had."""
+
+
+def require_enough_steps(verdict: Verdict, weathers: Sequence[Weather]) -> None:
+    """Raise `CodeError` if a win rests on too few simulated steps."""
+    if not verdict.holds:
+        return
+    results = zip(verdict.results, weathers, strict=False)
+    is_tested = any(result == "tested" and not is_calm(weather[0]) for result, weather in results)
+    if is_tested and 0 < verdict.simulated < (needed := int(MIN_SHARE * steps_of_a_tested_win(weathers, 1))):
+        raise CodeError(
+            f"this code is too expensive to test: it used up the budget in {verdict.simulated:,} steps, and a "
+            f"win needs {needed:,}. Shorten its longest loops"
+        )
+
+
+# Rejects a fix that only moves the flaw beyond the enemy's reach, as by raising a limit from 4 to 1000.
+#
+# This catches the usual ways to do that. A determined player can still hide a flaw from any test.
+
+_FAR: Final = 50
+_MAY_BE_LIMIT: Final = re.compile(r"[<>]|[=!]=|^\s*\w+ = [\d\s*_]+$")
+"""A line with a comparison, or one that gives a number a name."""
+_PRODUCT: Final = re.compile(r"\b\d[\d_]*(?:\s*\*\s*\d[\d_]*)*")
+
+RULE: Final = (
+    f"Raising a limit only hides a flaw. So a fix is rejected if it adds a limit above {_FAR}, or if it keeps "
+    "a call from the original code that no test reaches."
+)
+
+
+def hidden_flaw(starter: str, fix: str, never_ran: Collection[int]) -> CodeError | None:
+    """The error for the first line that breaks the `RULE`. The texts have no comments."""
+    calls = tuple(each.strip() for each in starter.split("\n") if each.endswith(")"))
+    for number, line in enumerate(fix.split("\n"), 1):
+        if far := _far_numbers(line) - _far_numbers(starter):
+            why = f"a flaw could hide beyond the limit {min(far):,}, where no test may reach"
+            return CodeError(f"{why}. A real fix needs no new limit, large or small", number)
+        if number in never_ran and line.endswith(calls):
+            why = "no test reached this line, so the flaw may only be harder to reach"
+            return CodeError(f"{why}. If it must never run, delete it", number)
+    return None
+
+
+def _far_numbers(code: str) -> set[int]:
+    lines = filter(_MAY_BE_LIMIT.search, code.split("\n"))
+    products = (each.replace("_", "").split("*") for line in lines for each in _PRODUCT.findall(line))
+    numbers = (prod(int(factor.strip()[:12]) for factor in each[:4]) for each in products)
+    return {each for each in numbers if each > _FAR}

@@ -8,15 +8,15 @@ from levels.cards import orders_code
 from levels.cards.puzzle import NoPuzzleError
 from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
 from levels.format.io.toml_text import toml_text
-from levels.typed.attack import dare_code
+from levels.typed.attack import dare
 from levels.typed.puzzle import typed_puzzle_file
 
 
 def puzzle_text(code: OrdersCode, limits: SearchLimits = DEFAULT_LIMITS) -> str:
     """The level file for a code. Raises `FriendCodeError`, or `Stopped` if the search is cancelled."""
     level = orders_code.level_of(code)
-    if level.is_page and code.night == dare_code.DARE_NIGHT:
-        return dare_code.dare_text(level, _text_in(code.lines, dare_code.MAX_BYTES, 4 * MAX_CHARACTERS))
+    if level.is_page and code.night == dare.DARE_NIGHT:
+        return dare.dare_text(level, _text_in(code.lines, dare.MAX_BYTES, 4 * MAX_CHARACTERS))
     if code.night or not level.is_page:
         return orders_code.puzzle_text(code, limits)
     try:
@@ -31,7 +31,7 @@ def _text_in(number: int, max_bytes: int, max_characters: int) -> str:
     try:
         text = reader.decompress(packed, 4 * max_characters).decode()
     except zlib.error, UnicodeDecodeError:
-        raise FriendCodeError(dare_code.FORGED) from None
+        raise FriendCodeError(dare.FORGED) from None
     if not reader.eof or len(packed) > max_bytes or len(text) > max_characters:
-        raise FriendCodeError(dare_code.FORGED)
+        raise FriendCodeError(dare.FORGED)
     return text

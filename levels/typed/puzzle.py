@@ -15,7 +15,7 @@ from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import Page, page_of
-from levels.format.upgrade.old_syntax import needs_old_syntax
+from levels.format.page.puzzle import needs_old_syntax
 from levels.typed.certify import level_mistake
 from levels.typed.rulings import Ruling, rule, tidied, without_comments
 

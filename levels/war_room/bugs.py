@@ -6,7 +6,7 @@ from typing import Any, Final, NamedTuple
 from engine.model.cluster.simulation import Simulation
 from engine.model.transitions import Model
 from engine.oracle.question import SearchLimits
-from levels.format.poke_text import poke_text
+from levels.format.clock_table import poke_text
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.setting import Setting
 

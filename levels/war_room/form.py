@@ -23,12 +23,18 @@ from levels.format.field_types import Table
 from levels.format.io.problems import Problem
 from levels.format.network import KNOBS
 from levels.format.scenario import NETWORK, Scenario
-from levels.format.validation_messages import problems_of
-from levels.war_room.examples import example
-from levels.war_room.roles import Controller, PartField, parts
-from levels.war_room.setting import Setting
-from levels.war_room.typed import format_value, parse_value, placeholder, takes_names
-from levels.war_room.wording import advice, example_text, field_label
+from levels.format.validate import problems_of
+from levels.war_room.ready_made import example
+from levels.war_room.setting import Controller, PartField, Setting, parts
+from levels.war_room.typed import (
+    advice,
+    example_text,
+    field_label,
+    format_value,
+    parse_value,
+    placeholder,
+    takes_names,
+)
 
 Values = Mapping[str, Any]
 

@@ -11,10 +11,8 @@ from engine.util.grammar import quantity
 from levels.game.debrief import Debrief
 from levels.game.position import Position
 from levels.stage.snapshot import Snapshot
-from levels.war_room.advice import Advice
-from levels.war_room.game import WarRoomGame
-from levels.war_room.roles import Controller
-from levels.war_room.setting import Setting
+from levels.war_room.game import Advice, WarRoomGame
+from levels.war_room.setting import Controller, Setting
 
 TITLE: Final = "Free play"
 LOYAL, LIEUTENANTS, CAESAR = "a loyal lieutenant", "the traitors, without Caesar", "the traitors, with Caesar"

@@ -1,18 +1,52 @@
 """Starts, resumes and replays war room games."""
 
 import os
+from collections.abc import Callable
 from dataclasses import replace
-from typing import Final
+from typing import Any, Final, cast
 
 from engine.model.machine import LEVEL_RULES, RULES
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.game.move_rules import Refused
 from levels.game.opening import Replayed, recording_session, replay_session
+from levels.game.recording import RecordedPlay
+from levels.game.session import Record, Session, Shorthand
 from levels.stage.turns import Stopped
 from levels.store.home import Home
 from levels.store.transcript import Header, Transcript, TranscriptError, read_transcript
-from levels.war_room.session import Sandbox
+from levels.war_room import free_play
+from levels.war_room.cluster import ClusterGame
+from levels.war_room.game import WarRoomGame
 from levels.war_room.setting import InvalidSetting, Setting
+
+# A session that starts at the first position of a war room setting.
+
+TITLE = "War room"
+
+
+class Sandbox(Session):
+    """A game in the war room. Raises `NotASetting` if the setting is invalid.
+
+    See `Session` for `chapter` and `record`. `limits` limits slow agents.
+    """
+
+    setting = Shorthand(lambda now: cast("WarRoomGame", now.game).setting)
+    model = Shorthand(lambda now: cast("WarRoomGame", now.game).model)
+
+    def __init__(
+        self,
+        setting: Setting,
+        chapter: str = TITLE,
+        record: Callable[[dict[str, Any]], None] | None = None,
+        limits: SearchLimits = DEFAULT_LIMITS,
+    ) -> None:
+        by_turns = free_play.FreePlayGame if free_play.is_free_play(setting) else WarRoomGame
+        game = by_turns(setting) if setting.clock is None else ClusterGame(setting)
+        game.set_default_limits(limits)
+        super().__init__(record=record, position=game.start(chapter))
+
+
+# Starts, resumes and replays war room games.
 
 ID: Final = "war-room"
 """The level id in transcripts of the war room."""
@@ -40,7 +74,7 @@ def resume_war_room(path: str | os.PathLike[str], home: Home, limits: SearchLimi
     Raises:
         levels.stage.turns.Stopped: `limits.stop` cancelled an agent's move.
         Refused: the rules have changed since, or a recorded move cannot be made.
-        levels.store.recorder.Busy: the game is open in another window.
+        levels.store.transcript.Busy: the game is open in another window.
         levels.store.transcript.TranscriptError: the transcript cannot be read.
     """
     if limits.stopped:
@@ -96,3 +130,18 @@ def _setting(header: Header) -> Setting:
 def _seed(setting: Setting) -> int:
     seed = setting.scenario.get("seed", 0)
     return seed if isinstance(seed, int) and seed >= 0 else 0
+
+
+# Read-only replays of war room games.
+
+
+class RecordedSandbox(RecordedPlay, Sandbox):
+    """A replay of `moves` in the new session `played`. There is no goal, so no step is marked as losing."""
+
+    def __init__(self, played: Sandbox, moves: list[Record]) -> None:
+        self.load_recording(played, moves)
+
+
+def watch_war_room(transcript: Transcript) -> RecordedSandbox:
+    """Open a saved game as a read-only replay. Raises `Refused` as `replay_war_room` does."""
+    return RecordedSandbox(initial_session(transcript), list(transcript.moves))

@@ -9,12 +9,12 @@ from engine.model.machine import Timing
 from engine.model.properties import find_property
 from engine.oracle.question import SearchLimits
 from levels.certification.certificate import check_rules
-from levels.certification.solved_reference import MAX_LABEL_LENGTH, MAX_PICKS
+from levels.certification.reference_play import MAX_LABEL_LENGTH, MAX_PICKS
+from levels.format.field_types import id_and_title
 from levels.format.io.errors import LevelErrors
 from levels.format.io.toml_text import toml_value
 from levels.format.level import Level
 from levels.format.load import loads
-from levels.format.new_id import id_and_title
 from levels.format.placeholders import IDEA, THEOREM, WON
 from levels.format.stage_tables import Claim
 from levels.format.task_tables import task_form

@@ -5,8 +5,8 @@ from contextlib import AsyncExitStack
 import pytest
 from playwright.async_api import async_playwright, expect
 
+from levels.lecture.room.lecture import restore, save
 from levels.lecture.room.room import MAX_PLAYERS, Room
-from levels.lecture.room.saving import restore, save
 from tui.web.phones.address import Address
 from tui.web.phones.server import Server
 

@@ -4,7 +4,7 @@ from collections.abc import Hashable
 from random import Random
 
 from engine.oracle.question import SearchLimits
-from levels.certification.guessing import (
+from levels.certification.random_plays import (
     MAX_DRAWS,
     MAX_TURNS,
     first_try_won,

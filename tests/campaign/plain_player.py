@@ -5,8 +5,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from random import Random
 
-from levels.cards.drafts import Toggle
-from levels.cards.lie_switches import switches
+from levels.cards.outcome_table import Toggle, switches
 from levels.cards.tricks import Trick, trick_menu
 from levels.format.campaign import shipped
 from levels.game.move_rules import Refused
@@ -15,8 +14,7 @@ from levels.tasks.orders import CLAIM, RUN, label_of
 from tests.levels.stages import at_stage
 from tests.levels.typed.ids import ON_A_BOARD
 from tui.plain import Ended, PlainGame
-from tui.plain.menu import Menu
-from tui.plain.options import Option
+from tui.plain.options import Menu, Option
 from tui.view.game_board import board_of
 from tui.view.stages.tasks.orders import block_letter
 

@@ -11,17 +11,17 @@ from engine.checker.liveness.typed_runs import board_run
 from engine.language.run.interpreter import Meter, evaluate
 from engine.language.setup import Orders
 from engine.oracle.question import SearchLimits
-from levels.cards.drafts import toggles
 from levels.cards.explain.diagnosis import MAX_WORK, explain, names_of
+from levels.cards.outcome_table import toggles
 from levels.cards.tricks import tricks
-from levels.cards.winners.candidates import random_walk
+from levels.cards.winners.audit import random_walk
 from levels.cards.worlds import giveaway
 from levels.format.campaign import file_of
 from levels.format.load import load
 from levels.format.orders.night import NEAR_MISS
 from levels.format.orders.stages import nights_of
 from levels.tasks.orders import StandingOrders
-from tui.view.orders_file.run_text import run_text
+from tui.view.orders_file import run_text
 from tui.view.stages.scenes.orders.run import NightRun
 
 QUICK = SearchLimits(states=1_000)

@@ -4,7 +4,7 @@ import io
 import re
 
 from engine.protocols import PROTOCOLS
-from levels.codex.entries import entries
+from levels.codex import entries
 from levels.format.campaign import shipped
 from tui.cli.commands.codex import print_codex
 from tui.cli.commands.list_levels import list_levels

@@ -6,8 +6,7 @@ import json
 import pytest
 
 from engine.protocols import PROTOCOLS
-from levels.codex.entries import Entry, entries, entry_about, papers, search
-from levels.codex.page import level_titles, lines, page, wrapped
+from levels.codex import Entry, entries, entry_about, level_titles, lines, page, papers, search, wrapped
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from tui.capture.screenshots import MemoryHome

@@ -15,7 +15,7 @@ from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage
 from levels.tasks.day import DayTask
 from tests.soak import soak
-from tui.view.stages.scenes.schedule.narrators import narrator
+from tui.view.stages.scenes.schedule.narrator import narrator
 
 SAMPLE = 40
 """How many days of each stage are checked outside `make soak`, fewest faults first."""

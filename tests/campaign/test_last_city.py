@@ -11,8 +11,7 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.edits import edits
-from levels.cards.explain.causes import facts_of
-from levels.cards.explain.diagnosis import diagnose, steps_of
+from levels.cards.explain.diagnosis import diagnose, facts_of, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import FOLDER
 from levels.format.load import load, loads

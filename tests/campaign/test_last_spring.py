@@ -4,9 +4,8 @@ from itertools import permutations
 
 import pytest
 
-from levels.cards.drafts import Toggle
 from levels.cards.explain.diagnosis import explain
-from levels.cards.outcome_table import tally
+from levels.cards.outcome_table import Toggle, tally
 from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of

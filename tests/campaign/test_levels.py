@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from levels.certification.reference_play import follow
-from levels.codex.entries import entries
+from levels.codex import entries
 from levels.explain.story import Story
 from levels.format.campaign import FIRST_LESSON, SCRIPTED_LESSON, shipped
 from levels.format.io.sanitize import is_clean

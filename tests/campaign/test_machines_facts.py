@@ -7,7 +7,7 @@ from itertools import combinations, product
 import pytest
 
 from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
-from engine.protocols.asynchronous.double_spend_odds import best_theft, exact, theft
+from engine.protocols.asynchronous.longest_chain import best_theft, exact, theft
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage

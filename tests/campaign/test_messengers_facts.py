@@ -15,7 +15,7 @@ from levels.game.session import LevelSession
 from levels.tasks.day import DayState, FaultInjectionTask
 from levels.tasks.judges.offices import inject_fault
 from tests.campaign.test_machines_facts import holding, plan
-from tui.view.stages.scenes.schedule.narrators import narrator
+from tui.view.stages.scenes.schedule.narrator import narrator
 
 
 def task(level: str, stage: int) -> FaultInjectionTask:

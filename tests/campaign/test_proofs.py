@@ -14,7 +14,7 @@ from levels.format.load import loads
 from levels.format.scenario import Scenario
 from levels.game import moves
 from levels.game.move_rules import Refused
-from levels.stage.advice.claim_texts import NOT_SHOWN
+from levels.stage.advice.claims import NOT_SHOWN
 from levels.tasks.support.three_worlds import evenly, three_worlds
 from tests.levels.stages import at_stage
 from tests.soak import soak

@@ -13,8 +13,7 @@ import pytest
 from engine.protocols.paxos.messages import Accepted
 from levels.format.campaign import shipped
 from levels.format.placeholders import fill_outcome
-from levels.stage.playable import PlayableStage
-from levels.stage.repair import repaired_run
+from levels.stage.playable import PlayableStage, repaired_run
 from tests.campaign.lines import End, ends
 from tests.soak import soak
 

@@ -6,7 +6,7 @@ import pytest
 
 from engine.model.orders import ORDERS
 from engine.model.signatures.chain import TODAY, countersign, signed_chain
-from engine.oracle.epistemic.obligations import duty
+from engine.oracle.epistemic.possible_traitors import duty
 from engine.oracle.epistemic.worlds import behaviours
 from engine.protocols.graph import neighbours
 from levels.format.campaign import shipped

@@ -17,8 +17,8 @@ from tests.soak import soak
 from tests.tui.app.screens.player import player
 from tui.view.board.cards.orders import spare_cards
 from tui.view.pages.campaign.cards import complete
-from tui.view.pages.campaign.lesson_end import best_stars, lesson_won
 from tui.view.pages.campaign.navigation import counted_in, next_in_track, track_ids
+from tui.view.pages.campaign.summaries import best_stars, lesson_won
 
 PACK = shipped()
 WITH_CARDS = (

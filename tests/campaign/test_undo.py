@@ -9,7 +9,7 @@ from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.soak import seeds_for, soak_except
-from tui.plain.menu import Menu
+from tui.plain.options import Menu
 from tui.view.game_board import board_of
 from tui.view.stages.panels.as_text import panel_lines
 

@@ -7,14 +7,14 @@ from random import Random
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from levels.cards.winners.candidates import random_walk
+from levels.cards.winners.audit import random_walk
 from levels.cards.winners.judge import Budget, Judge
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.store.progress import Progress
 from tests.soak import scaled
 from tests.tui.app.screens.player import player
-from tui.view.pages.campaign import path_end
+from tui.view.pages.campaign import summaries
 from tui.view.pages.campaign.cards import main_path
 
 LEVEL = shipped().level("vote-again")
@@ -101,5 +101,5 @@ def test_flp_is_neither_given_away_nor_credited_before_it_is_played():
     assert path[path.index("two-emperors") + 1] == "vote-again"
     assert "FLP" not in shipped().source("two-emperors").read_text("utf-8")
     progress = Progress(_stars={id: 3 for id in path if id != "vote-again"})
-    assert "resign" in path_end.farewell(shipped(), progress)
-    assert not any("FLP" in name for _, name in path_end.achievements(shipped(), progress))
+    assert "resign" in summaries.farewell(shipped(), progress)
+    assert not any("FLP" in name for _, name in summaries.achievements(shipped(), progress))

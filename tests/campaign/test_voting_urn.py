@@ -6,10 +6,9 @@ import pytest
 
 from engine.language.setup import Orders
 from levels.cards.certify import problems_of
-from levels.cards.drafts import Toggle
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.explain.victory import victory_runs
-from levels.cards.outcome_table import tally
+from levels.cards.outcome_table import Toggle, tally
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads

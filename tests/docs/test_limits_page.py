@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from engine.checker.by_hand import literals, rules
+from engine.checker.by_hand import naming, rules
 from engine.checker.liveness import fault_free, recovery
-from engine.checker.replay import paths
+from engine.checker.replay import run
 from engine.checker.replay import run as _run
 from engine.checker.search import prover, reliable_links, verdicts
 from engine.checker.search.asynchronous import exact_search
@@ -19,7 +19,7 @@ from engine.oracle.question import MAX_STATES
 from engine.simulator import schedule
 from levels.format.orders import setups
 from levels.format.page import reader, service
-from levels.typed.judging import too_expensive as _too_expensive
+from levels.typed import proofs as _too_expensive
 from tests.docs.pages import text
 
 
@@ -58,7 +58,7 @@ LIMITS = {
     "Steps of the first attack": schedule.GLANCE_STEPS + schedule.TEST_STEPS,
     "Steps of the longer attack": 2 * schedule.LONGER_STEPS,
     "Clients in a run of a service": len(service.TICKETS),
-    "Clients waiting at once": paths.MAX_WAITING,
+    "Clients waiting at once": run.MAX_WAITING,
     "Steps before a value may grow too large": _run.LONG_RUN,
     "Least share of the planned steps": _too_expensive.MIN_SHARE,
     "States for one verdict": MAX_STATES * verdicts.STATE_FACTOR,
@@ -68,9 +68,9 @@ LIMITS = {
     "Timeouts after an asynchronous enemy stops": fault_free.MAX_TIMEOUTS,
     "Letters after each of those timeouts": fault_free.MAX_LETTERS,
     "Letters in one `talk`": rules.MAX_TALK,
-    "Characters in a lie": literals.MAX_LENGTH,
-    "Nesting in a lie": literals._MAX_DEPTH,
-    "Largest number in a lie": literals.MAX_NUMBER,
+    "Characters in a lie": naming.MAX_LENGTH,
+    "Nesting in a lie": naming._MAX_DEPTH,
+    "Largest number in a lie": naming.MAX_NUMBER,
     "Steps after your last move on cards": fault_free.MAX_STEPS,
     "Choices of traitors and inputs in a night": setups.MAX_SITUATIONS,
     "Different lies in a night": lies.MAX_LIES,

@@ -7,12 +7,12 @@ import tomli
 
 from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
-from levels.war_room.examples import FOLDER
+from levels.war_room.ready_made import EXAMPLES_FOLDER
 
 
 def example(id: str) -> str:
     """The `[scenario]` of a protocol as a file of its own, a key a line, the protocol in the second."""
-    file = FOLDER / f"{id}.toml"
+    file = EXAMPLES_FOLDER / f"{id}.toml"
     if not file.exists():
         return least(PROTOCOLS[id])
     tables = tomli.loads(file.read_text(encoding="utf-8"))

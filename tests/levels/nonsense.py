@@ -9,10 +9,9 @@ import sys
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from engine.model.configuration import Option, Subject
+from engine.model.configuration import Option, Owner, Subject
 from engine.model.day import TimeoutAction
 from engine.model.machine import Machine
-from engine.model.owner import Owner
 from engine.model.properties import Property, Verdict
 from engine.oracle.question import Explanation
 from levels import option_text, phrases
@@ -36,7 +35,7 @@ FIELDS = {
 }
 METHODS = ("message_text", "message_effect", "decision_text", "round_subtitle", "round_name")
 PARSERS = "startswith endswith removeprefix removesuffix partition rpartition split rsplit find __contains__"
-FILE_READERS = {"engine.model.owner", "engine.model.scripted_agents", "levels.game.drafts"}
+FILE_READERS = {"engine.model.configuration", "engine.model.scripted_agents", "levels.game.drafts"}
 """They resolve names from files: owners, abbreviations in scripts, and labels of older releases."""
 
 GAMES = sorted((DATA["d6e8fee8"] / "games").iterdir())

@@ -20,7 +20,7 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.war_room import Sandbox, Setting, open_war_room
 from levels.war_room.opening import replay_war_room, resume_war_room
-from levels.war_room.roles import controllers_by_owner
+from levels.war_room.setting import controllers_by_owner
 from tests.levels.samples import TWO_ROUNDS
 from tui.cli.commands.simulate import simulate
 

@@ -83,9 +83,9 @@ THREE_TENTS: list[dict[str, Any]] = [
 
 HELPER = """\
 import json, os, resource, signal, sys, traceback
-from levels.game.opening import open_match, resume
+from levels.game.opening import open_session, resume
 from levels.store.home import Home
-from levels.store.recorder import Busy
+from levels.store.transcript import Busy
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
 
@@ -106,7 +106,7 @@ def play(order):
     if order["room"]:
         resource.setrlimit(resource.RLIMIT_FSIZE, (order["room"], order["room"]))
     try:
-        match = resume(order["path"], level, home) if order["path"] else open_match(level, home=home)
+        match = resume(order["path"], level, home) if order["path"] else open_session(level, home=home)
     except Busy as busy:
         say(busy=str(busy))
         return

@@ -9,7 +9,7 @@ import pytest
 
 from engine.protocols import PROTOCOLS
 from levels.format.level_schema import schema
-from levels.war_room.examples import FOLDER
+from levels.war_room.ready_made import EXAMPLES_FOLDER
 from tests.levels.examples import example
 from tui.cli.commands.solve import solve_files
 
@@ -127,7 +127,7 @@ SAFE = {
 
 @pytest.mark.parametrize("id", list(PROTOCOLS))
 def test_the_verdict_on_the_first_property_of_every_example(tmp_path: Path, id: str) -> None:
-    scenario = (FOLDER / f"{id}.toml").read_text(encoding="utf-8")
+    scenario = (EXAMPLES_FOLDER / f"{id}.toml").read_text(encoding="utf-8")
     code, answer = solved(tmp_path, f'{scenario}[goal]\nbreak = "{PROTOCOLS[id].promises[0]}"\n')
     if id in ("information-levels", "longest-chain"):
         assert (code, answer["verdict"], answer["because"]["rule"]) == (1, "unknown", "chance")

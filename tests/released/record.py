@@ -18,8 +18,7 @@ from functools import partial
 from pathlib import Path
 
 from levels.cards.puzzle import NoPuzzleError
-from levels.cards.text.file import text_of
-from levels.cards.text.nights import writable
+from levels.cards.text.file import text_of, writable
 from levels.cards.text.program import check
 from levels.cards.text.writing import file_text
 from levels.certification.reference_play import follow
@@ -30,19 +29,18 @@ from levels.format.page.page import page_of
 from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.opening import open_session
+from levels.lecture.room.lecture import save
 from levels.lecture.room.room import Room
-from levels.lecture.room.saving import save
 from levels.stage.solution import batch_along
 from levels.store.backup import save_backup
 from levels.store.home import Home
-from levels.typed.attack.dare import ruling_on
-from levels.typed.attack.dare_code import dare_code
+from levels.typed.attack.dare import dare_code, ruling_on
 from levels.typed.attack.progress import attack_text
 from levels.typed.protocol_code import puzzle_text
 from levels.war_room import ready_made
 from levels.war_room.cluster import moment_of
-from levels.war_room.examples import FOLDER, example
 from levels.war_room.opening import open_war_room
+from levels.war_room.ready_made import EXAMPLES_FOLDER, example
 from tests.levels.cards.examples import SUPPER
 from tests.levels.course.grading.plays import win
 
@@ -123,7 +121,7 @@ def record_wins(out, scratch):
 def record_war_room(out, scratch):
     """Up to 40 random moves in each example scenario, and where they lead."""
     outcomes = {}
-    for protocol in sorted(file.stem for file in FOLDER.glob("*.toml")):
+    for protocol in sorted(file.stem for file in EXAMPLES_FOLDER.glob("*.toml")):
         setting = example(protocol).setting
         if "you" not in setting.plays.values():
             setting = replace(setting, plays={**setting.plays, "network": "you"})

@@ -8,8 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.codex.entries import entries, entry_about
-from levels.codex.page import page
+from levels.codex import entries, entry_about, page
 from levels.course.assignment import assignment_of
 from levels.course.grading.homework import homework_of
 from levels.course.grading.ownership.submissions import Submission
@@ -19,12 +18,11 @@ from levels.course.grading.reports.insights import CommonLosingMove, board_of
 from levels.course.homework import select_homework
 from levels.course.pack import open_pack
 from levels.format.campaign import shipped
-from levels.format.friend_code import parse_friend_code
-from levels.format.friend_code_level import letters_text
+from levels.format.exam_file import short_level, today_id
+from levels.format.friend_code import letters_text, parse_friend_code
 from levels.format.load import loads
-from levels.format.today_file import short_level, today_id
 from levels.format.upgrade import archived_levels
-from levels.format.upgrade.splits import SPLIT_FROM
+from levels.format.upgrade.formats import SPLIT_FROM
 from levels.game.opening import resume
 from levels.game.today import result_of
 from levels.store.home import Home

@@ -9,12 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from levels.course.exchange import Exchange
-from levels.course.seat_tables import NotExchangeable
+from levels.course.exchange import Exchange, NotExchangeable
 from levels.format.campaign import shipped
 from levels.format.io.toml_text import toml_text
+from levels.format.play_digest import wording_of
 from levels.format.upgrade.archived_levels import FOLDER, RELEASED_FILE, played_version
-from levels.format.wording import wording_of
 
 pytestmark = pytest.mark.slow
 

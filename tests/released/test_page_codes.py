@@ -10,7 +10,7 @@ import pytest
 
 from engine.checker.liveness.typed_runs import board_run
 from engine.language.setup import Orders
-from levels.cards import par
+from levels.cards import puzzle as par
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import tricks

@@ -19,7 +19,7 @@ from levels.course.pack import digest_of, open_pack
 from levels.course.variants import variants
 from levels.format import campaign
 from levels.format.campaign import Chapter, Pack, shipped
-from levels.format.io.text_file import TextFile
+from levels.format.io.files import TextFile
 from levels.format.io.toml_text import toml_text
 from levels.format.upgrade.archived_levels import FOLDER, played_version, released_versions
 from levels.game.opening import replay, resume

@@ -19,7 +19,7 @@ from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.page.page import page_of
 from levels.game.opening import replay, resume
-from levels.lecture.room.saving import restore
+from levels.lecture.room.lecture import restore
 from levels.store.backup import load_backup
 from levels.store.home import Home
 from levels.store.transcript import read_transcript

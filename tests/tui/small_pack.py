@@ -1,7 +1,7 @@
 """Three real levels for tests of the screens: a gate, three notes of which one lie wins, and a decision."""
 
 from levels.format.campaign import Chapter, Pack, shipped
-from levels.format.io.text_file import TextFile
+from levels.format.io.files import TextFile
 from levels.game.opening import open_session
 from levels.store.home import Home
 

@@ -7,7 +7,7 @@ import pytest
 from levels.store.home import Home
 from tests.soak import soak
 from tests.tui.app.screens.player import player
-from tui.app.screens.confirm import Confirm
+from tui.app.screens.dialogs import Confirm
 from tui.app.screens.hall.present import PresentScreen
 
 pytestmark = pytest.mark.slow

@@ -12,9 +12,8 @@ from engine.challenge.catalog import CHALLENGES
 from engine.challenge.search import search
 from levels.format.campaign import shipped
 from levels.lab.child import Child
-from levels.lab.report import Result
+from levels.lab.report import Result, starter
 from levels.lab.runner import check
-from levels.lab.statement import starter
 from levels.store.home import Home
 from tests.tui.pseudo_terminal import PseudoTerminal
 from tui.app.modes.challenge import ChallengeApp

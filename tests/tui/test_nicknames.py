@@ -19,7 +19,7 @@ from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
 from levels.war_room.free_play import CAESAR, LOYAL, Dials
-from levels.war_room.session import Sandbox
+from levels.war_room.opening import Sandbox
 from tests.released.versions import released_level
 from tests.soak import soak_except
 from tests.tui.readable.moments import steps

@@ -11,9 +11,8 @@ from levels.format.campaign import shipped
 from levels.game.session import Session
 from levels.store.home import Home
 from tests.tui.test_app import SMALL, settled, status
-from tui.app.modes.watch import MAX_MISSING_POLLS, WatchingApp
+from tui.app.modes.watch import MAX_MISSING_POLLS, FileErrors, WatchingApp
 from tui.app.screens.campaign.screen import CampaignScreen
-from tui.app.screens.file_errors import FileErrors
 from tui.app.screens.generals.briefing import BriefingScreen
 from tui.app.screens.generals.play import PlayScreen
 from tui.cli.commands.new_level import TEMPLATE

@@ -6,6 +6,7 @@ Only the campaign screen is imported at startup. The others need the engine, whi
 import gc
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
+from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from textual import events
@@ -14,7 +15,7 @@ from textual.geometry import Size
 from textual.screen import Screen
 from textual.worker import Worker
 
-from levels.format.exam_file import EXAM
+from levels.format.exam_file import EXAM, exam_seed, today_day
 from levels.format.io.errors import LevelErrors
 from levels.format.nicknames import with_nicknames
 from tui.app.input.guard import InputGuard
@@ -23,12 +24,11 @@ from tui.app.input.order import OrderedInput
 from tui.app.preferences import Preferences
 from tui.app.screens import too_small
 from tui.app.screens.campaign.screen import CampaignScreen
-from tui.app.startup import import_level_modules, offer_resume, open_first
 from tui.app.stylesheets import STYLES
-from tui.platform import jobs_block_input, run_job
-from tui.view.pages.campaign.cards import chapter_name
+from tui.platform import jobs_block_input, run_job, yield_to_ui
+from tui.view.pages.campaign.cards import card_of, chapter_name
 from tui.view.pages.campaign.navigation import retirement
-from tui.view.pages.campaign.tracks import choose_track
+from tui.view.pages.campaign.tracks import begin, choose_track
 
 if TYPE_CHECKING:
     from textual.command import Provider
@@ -238,7 +238,7 @@ class StrategikonApp(Preferences, OrderedInput):
 
         An empty `id` means the latest unfinished exam, or else a new one.
         """
-        from levels.game.exams import new_exam, unfinished_exam
+        from levels.game.today import new_exam, unfinished_exam
 
         left = None if anew else unfinished_exam(self.home, id)
         if left is None:
@@ -427,3 +427,59 @@ class StrategikonApp(Preferences, OrderedInput):
     def room(self) -> Size:
         """The size to draw at: the terminal's, but no smaller than the minimum."""
         return Size(max(too_small.WIDTH, self.size.width), max(too_small.HEIGHT, self.size.height))
+
+
+# What the app does first: open the game that it was started with, or preload the modules of a level.
+
+_OPENING_MOVES = 2
+"""A stage that begins with an attack makes these by itself: a draft, and its dispatch."""
+
+_LEVEL_MODULES = (
+    "levels.format.field_types",
+    "levels.format.load",
+    "levels.stage.advice.solver",
+    "levels.game.opening",
+    "tui.app.screens.generals.briefing",
+    "tui.app.screens.generals.play",
+)
+"""The modules that a level needs, in similar-sized steps: a browser reads keys only between imports."""
+
+
+def import_level_modules() -> None:
+    for module in _LEVEL_MODULES:
+        yield_to_ui()
+        import_module(module)
+
+
+def open_first(app: "StrategikonApp", setting: "Setting | None", level: "Level | None", start: str) -> None:
+    begin(app.home, app.pack)
+    if setting is not None:
+        from levels.war_room import ready_made
+
+        app.situation = ready_made.id_of(setting)
+        app.play_setting(setting)
+    elif level is not None:
+        if app.pack.exams and (exam_seed(level.id) is not None or today_day(level.id)):
+            app.open_exam(level.id)
+        elif not offer_resume(app, level.id):
+            app.open_level(level)
+    elif start == "lesson":
+        progress = app.home.progress()
+        app.select_level(next((id for id in app.lesson if not progress.won(id)), app.lesson[0]))
+    else:
+        app.select_level(start)
+
+
+def offer_resume(app: "StrategikonApp", id: str) -> bool:
+    """If a level has an unfinished game, select it in the campaign and return True.
+
+    A game that was only opened has nothing to choose about, so it is resumed at once.
+    """
+    left = next((play for play in app.home.progress().unfinished if play.level_id == id), None)
+    if left is None or card_of(app.pack, id) is None:
+        return False
+    if left.moves > _OPENING_MOVES:
+        app.show_campaign(id)
+    else:
+        app.resume(left, lambda _: app.show_campaign(id))
+    return True

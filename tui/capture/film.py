@@ -15,7 +15,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.typed.live import Film
 from tui.app.look.theme import NIGHT, Ink, palette
 from tui.view.debugger.board.animation import shots
-from tui.view.debugger.board.pins import Pins
+from tui.view.debugger.board.frame import Pins
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import InkLine, fill, wrap
 

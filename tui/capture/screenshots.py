@@ -28,14 +28,10 @@ from levels.game.session import LevelSession, Session
 from levels.stage.task import Task
 from levels.store.drafts import Draft
 from levels.store.home import Home
-from levels.store.known_symbols import KnownSymbols
 from levels.store.outputs import Outputs
 from levels.store.progress import Progress
-from levels.store.recorder import Recorder
-from levels.store.sent_letters import SentLetters, Truth
-from levels.store.settings import Setting
-from levels.store.students import Students
-from levels.store.transcript import Header
+from levels.store.records import KnownSymbols, SentLetters, Setting, Students, Truth
+from levels.store.transcript import Header, Recorder
 from levels.typed.live import attack_film
 from levels.typed.rulings import rule, tidied
 from levels.war_room import Sandbox, example, open_war_room, ready_made
@@ -46,7 +42,7 @@ from tui.app.screens.animator import TICK
 from tui.app.screens.generals.play import PlayScreen
 from tui.capture.film import animated_svg, animation_of, clean_svg
 from tui.view.pages.campaign.cards import cards, chapter_name, main_ids
-from tui.view.pages.campaign.new_levels import SEEN_SETTING
+from tui.view.pages.campaign.tracks import SEEN_SETTING
 from tui.view.pages.hall.show import Show
 
 SIZE = (120, 36)

@@ -39,7 +39,7 @@ def prepare_terminal() -> bool | None:
     from tui.app.input.terminal import set_escape_delay
 
     set_escape_delay(os.environ)
-    from tui.app.look.glyphs import supports_unicode
+    from tui.app.input.terminal import supports_unicode
 
     return None if supports_unicode(os.environ) else True
 
@@ -57,3 +57,15 @@ def save_on_leaving(home: "Home") -> bool:
     if problem := home.save_again():
         print(f"{NAME}: your latest work is lost. {problem}", file=sys.stderr)
     return not problem
+
+
+# Leads from the ID of a retired level to its successor. The old level is only for saved games and packs.
+
+
+def current_id(name: str) -> str:
+    """Any other name stays as it is."""
+    from levels.format.campaign import shipped
+
+    if new := shipped().successors.get(name):
+        print(f"{name} is retired, so this is its successor, {new}.", file=sys.stderr)
+    return new or name

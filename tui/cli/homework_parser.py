@@ -181,7 +181,7 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
     from tui.cli.commands.grade import autograder as write_autograder
     from tui.cli.commands.grade import grade as grade_all
     from tui.cli.commands.grade import grade_options
-    from tui.web.page.site_folder import refuse_inside_site
+    from tui.web.page.build import refuse_inside_site
 
     refuse_inside_site(*map(options.get, ("output", "html", "decisions", "feedback")))
     if autograder is not None:
@@ -218,7 +218,7 @@ def oral(submissions: tuple[str, ...], **options: Any) -> int:
     """
     from tui.cli.commands.class_work import with_course
     from tui.cli.commands.oral import oral as write_sheets
-    from tui.web.page.site_folder import refuse_inside_site
+    from tui.web.page.build import refuse_inside_site
 
     options, course, id = with_course(submissions, options)
     if options["output"] is None:

@@ -5,16 +5,15 @@ import sys
 from pathlib import Path
 
 from levels.format.campaign import shipped
-from levels.lecture.room.lecture import Lecture
+from levels.lecture.room.lecture import Lecture, SaveError, restore
 from levels.lecture.room.room import Room
-from levels.lecture.room.saving import SaveError, restore
 from levels.store.home import Home
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
 from tui.plain.console import Console, Ended
 from tui.view.pages.hall.presentation import Presentation
 from tui.web.phones import demo
 from tui.web.phones.address import DEFAULT_PORT, LOOPBACK, Address, AddressError, check_host, local_addresses
-from tui.web.phones.polling import Polling
+from tui.web.phones.server import Polling
 
 
 def host(address: str | None, port: int | None, new: bool) -> int:
@@ -25,8 +24,7 @@ def host(address: str | None, port: int | None, new: bool) -> int:
     room, file = _open_room(home, new)
     accepted = accepted_address(address, port)
     ascii = prepare_terminal()
-    from tui.app.modes.room import RoomApp
-    from tui.app.modes.room_activities import Games
+    from tui.app.modes.room import Games, RoomApp
 
     app = RoomApp(Games(Lecture(room)), accepted, file, home=home, pack=shipped(), ascii=ascii)
     return _checked(run_app(app), app.error)
@@ -42,8 +40,7 @@ def host_demo(port: int | None) -> int:
             raise CommandError(str(error)) from None
         return 0
     ascii = prepare_terminal()
-    from tui.app.modes.room import RoomApp
-    from tui.app.modes.room_activities import Demo
+    from tui.app.modes.room import Demo, RoomApp
 
     app = RoomApp(Demo(lecture), address, None, home=open_home(), pack=shipped(), ascii=ascii)
     return _checked(run_app(app), app.error)
@@ -54,8 +51,7 @@ def present_to_phones(show: Presentation, home: Home, address: str | None, port:
     room, file = _open_room(home)
     accepted = accepted_address(address, port)
     ascii = prepare_terminal()
-    from tui.app.modes.room import RoomApp
-    from tui.app.modes.room_activities import Votes
+    from tui.app.modes.room import RoomApp, Votes
 
     app = RoomApp(Votes(Polling(show, room)), accepted, file, home=home, pack=shipped(), ascii=ascii)
     return _checked(run_app(app), app.error)

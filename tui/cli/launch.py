@@ -11,9 +11,16 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app, save_on_leaving
+from tui.cli.common import (
+    CommandError,
+    current_id,
+    no_terminal,
+    open_home,
+    prepare_terminal,
+    run_app,
+    save_on_leaving,
+)
 from tui.cli.progress import status
-from tui.cli.retired import current_id
 
 if TYPE_CHECKING:
     from levels.course.pack import Pack as Homework
@@ -117,7 +124,7 @@ def open_game(
 def play_exam(seed: int | None, *, plain: bool = False, student: str = "") -> int:
     """Play the exam with this number. Without one, resume the unfinished exam or start a new one."""
     from levels.format.exam_file import exam_id
-    from levels.game.exams import new_exam, unfinished_exam
+    from levels.game.today import new_exam, unfinished_exam
 
     if seed is not None:
         return play_game(exam_id(seed), plain=plain, student=student)
@@ -182,14 +189,14 @@ def _is_report(name: str) -> bool:
 
 
 def _show_of_report(file: str) -> "Presentation":
-    from levels.course.grading.reports.lecture_data import read_mistakes
+    from levels.course.grading.reports.mistake_report import read_mistakes
     from tui.view.pages.hall.mistakes import MistakeShow
 
     return MistakeShow(read_mistakes(file))
 
 
 def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
-    from levels.codex.entries import entries
+    from levels.codex import entries
     from tui.view.pages.hall.show import NothingToVoteOn, show_for
     from tui.view.pages.hall.talk import Talk
 
@@ -231,7 +238,7 @@ def _present_cluster(name: str, home: "Home", pack: "Pack", plain: bool) -> int:
 def play_today(*, plain: bool = False, student: str = "") -> int:
     """Ask the question of the day, or print the result if it was already answered."""
     from levels.format.campaign import shipped
-    from levels.format.today_file import today_id
+    from levels.format.exam_file import today_id
     from levels.game.today import result_of, today
 
     home = open_home(student)
@@ -276,7 +283,7 @@ def _watch_challenge(watcher: "FileWatcher") -> int:
 
 def _watch_page(level: "Level", file: str) -> int:
     options = _watch_options()
-    from tui.app.modes.page_watch import PageWatchApp
+    from tui.app.modes.challenge import PageWatchApp
 
     return run_app(PageWatchApp(level, file, **options))
 
@@ -308,8 +315,7 @@ def is_path(name: str | None, pack: "Pack") -> bool:
 
 def open_friend_code(name: str, home: "Home") -> "Level | tuple[str, ...] | None":
     """Open `name` if it is a friend's code; see `levels.game.fooled.open_sent`."""
-    from levels.format.friend_code import FriendCodeError
-    from levels.format.friend_code_level import find_letters
+    from levels.format.friend_code import FriendCodeError, find_letters
 
     try:
         if find_letters(name) is None:
@@ -324,7 +330,7 @@ def open_friend_code(name: str, home: "Home") -> "Level | tuple[str, ...] | None
 def _homework(file: str, student: str) -> "Homework":
     """Open a pack, assignment or level file, unless it is another student's."""
     from levels.course.homework import open_homework
-    from levels.store.students import same_student
+    from levels.store.records import same_student
 
     with status("Reading the levels...", sys.stderr):
         homework = open_homework(file)
@@ -335,7 +341,7 @@ def _homework(file: str, student: str) -> "Homework":
 
 def _level(id: str, pack: "Pack") -> "Level":
     """Load a built-in level for a new game, unless it is a future day's question."""
-    from levels.format.today_file import day_in_words, today_day
+    from levels.format.exam_file import day_in_words, today_day
 
     if not pack.has(id):
         raise CommandError(pack.unknown_level_message(id))

@@ -9,25 +9,45 @@ import re
 import sys
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 import click
 
 from tui.cli import homework_parser
-from tui.cli.common import NAME, CommandError
-from tui.cli.help import SectionedGroup
+from tui.cli.common import NAME, CommandError, current_id
 from tui.cli.launch import _watch_challenge, _watch_page, play_exam, play_game, play_today, replay_on_screen
 from tui.cli.launch import present as present_level
-from tui.cli.options import (
-    flag,
-    json_flag,
-    path_option,
-    seconds_option,
-    states_option,
-    student_option,
-)
+from tui.cli.options import flag, json_flag, path_option, seconds_option, states_option, student_option
 from tui.cli.progress import show_progress, with_status
-from tui.cli.retired import current_id
+
+# Lists the commands in `--help` by what they are for.
+
+SECTIONS: Final = {
+    "Play": "play levels codex today exam replay",
+    "Submit homework": "whoami export",
+    "Set and grade homework": "pack assign grade oral puzzles page",
+    "Give a lecture": "present host",
+    "Write a level": "new check schema selftest",
+    "Study a protocol": "challenge simulate solve verify",
+}
+
+
+class SectionedGroup(click.Group):
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Commands that a program has added come last."""
+        sections = {title: names.split() for title, names in SECTIONS.items()}
+        sections["Other commands"] = sorted(set(self.commands).difference(*sections.values()))
+        width = max(map(len, self.commands))
+        for title, names in sections.items():
+            shown = [name for name in names if name in self.commands and not self.commands[name].hidden]
+            if shown:
+                with formatter.section(title):
+                    formatter.write_dl(
+                        [(name.ljust(width), self.commands[name].get_short_help_str(100)) for name in shown]
+                    )
+
+
+# The `strategikon` subcommands and their options.
 
 _plain = flag("--plain", help="Use line-by-line text mode, for pipes and screen readers.")
 _address = click.option("--address", metavar="HOST", help="The address that phones connect to. [detected]")

@@ -6,13 +6,15 @@ from threading import Event, Thread
 from typing import Final
 
 from engine.checker.by_hand.decisions import USAGE, Decision, DecisionError, parse_decision
-from engine.checker.by_hand.literals import message_text
+from engine.checker.by_hand.naming import message_text
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import HarmlessCalmError, verbs
 from engine.language.parse.syntax import CodeError
 from engine.simulator.host import EnemyUnavailableError
+from engine.util.grammar import upper
 from levels.explain.attack_story import AttackStory
 from levels.explain.narrator import Narrator
+from levels.format.io.sanitize import clean
 from levels.format.page.attack import Target
 from levels.format.page.page import page_of
 from levels.game import moves
@@ -20,17 +22,14 @@ from levels.game.move_rules import Refused
 from levels.game.position import Step
 from levels.game.session import Session
 from levels.typed.attack import words
-from levels.typed.attack.dead_ends import Lookout
-from levels.typed.attack.forging import blank_forms
-from levels.typed.attack.hints import Adviser, Attack
-from levels.typed.attack.options import items, options
+from levels.typed.attack.dead_ends import Adviser, Attack, Lookout
+from levels.typed.attack.options import blank_forms, items, options
 from levels.typed.attack.progress import advanced, attack_text, position_after
 from levels.typed.attack.random_play import samples
 from levels.typed.certify import level_mistake
-from tui.plain.console import Console, Ended
-from tui.plain.screenful import Rank
-from tui.plain.why import WHY_HELP, PlainWhy
+from tui.plain.console import Console, Ended, Rank, parse_number
 from tui.view.debugger.board.attack import board_for, frame_of
+from tui.view.debugger.why import NoSuchLinkError, finding_lines, follow, promise_answer
 
 
 class PlainAttack:
@@ -252,3 +251,45 @@ class WatchfulPrompt:
         self._console._notify(f"\n{text}")
         # Until the first key, libedit still has the previous line.
         print(">", "" if typed.endswith("\n") else typed, end="", file=self._console._out, flush=True)
+
+
+# Plain mode's command `why`, which asks about a run.
+
+WHY_HELP: Final = (
+    "Type why 1 to ask about [#1], why step 1 for a step, why back to return, or why to start over."
+)
+
+
+class PlainWhy:
+    """Remembers the answers that the player has followed. The first is the summary, or that about `step`."""
+
+    def __init__(self, console: Console, narrator: Narrator, step: int = 0) -> None:
+        self._console, self._inquiry, self._steps = console, narrator.inquiry, len(narrator.story.steps)
+        self._answers = [self._inquiry.about(step) if step else promise_answer(narrator)]
+
+    def ask(self, words: str) -> None:
+        """Print the answer to what was typed after "why". Raises `Refused`."""
+        match words.lower().replace("#", "").split():
+            case []:
+                del self._answers[1:]
+            case ["back"] if self._answers[1:]:
+                self._answers.pop()
+            case ["back"]:
+                raise Refused("This is the first answer. Type why to read it again.")
+            case ["step", number] if 1 <= parse_number(number) <= self._steps:
+                self._answers.append(self._inquiry.about(parse_number(number)))
+            case ["step", *_]:
+                raise Refused(f"Choose a step from 1 to {self._steps}, as in why step {self._steps}.")
+            case [number] if parse_number(number) >= 0:
+                self._follow(parse_number(number))
+            case _:
+                raise Refused(f"“{clean(words, 40)}” is not the number of a link. {WHY_HELP}")
+        self._console.say(self._answers[-1].title)
+        for margin, text in finding_lines(self._answers[-1]):
+            self._console.item(f"  {margin}", text)
+
+    def _follow(self, number: int) -> None:
+        try:
+            self._answers.append(follow(self._inquiry, self._answers[-1], [number]))
+        except NoSuchLinkError as error:
+            raise Refused(f"{upper(str(error))}.") from None

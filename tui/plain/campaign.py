@@ -10,49 +10,56 @@ from engine.util.grammar import quantity
 from levels.course.numbers import out_of
 from levels.format import campaign as packs
 from levels.format.campaign import Card, Pack
-from levels.format.exam_file import EXAM, exam_seed
+from levels.format.exam_file import EXAM, exam_seed, today_id
 from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
-from levels.format.today_file import today_id
 from levels.format.tracks import Track
 from levels.game.encore import before_encore, encore_nights, skip_to_encore
-from levels.game.exams import new_exam
 from levels.game.fooled import open_sent
 from levels.game.move_rules import Refused
 from levels.game.session import Session
-from levels.game.today import result_of, today
+from levels.game.today import new_exam, result_of, today
 from levels.phrases import format_sentence
 from levels.store.home import Home
 from levels.store.progress import SELECTED, Progress, Unfinished, marks_of, on_path
-from levels.store.recorder import Busy
-from levels.store.transcript import TranscriptError
+from levels.store.transcript import Busy, TranscriptError
 from levels.war_room import open_war_room, ready_made
 from tui.matches import Matches
 from tui.plain.game import PlainGame
-from tui.plain.level_lists import choose_by_search, choose_from_lecture, choose_from_second_path, query_in
-from tui.plain.page_list import choose_page
+from tui.plain.level_lists import (
+    choose_by_search,
+    choose_from_lecture,
+    choose_from_second_path,
+    choose_page,
+    query_in,
+)
 from tui.plain.present import pick_and_present
-from tui.view.pages.campaign import path_end
+from tui.view.pages.campaign import summaries
 from tui.view.pages.campaign.cards import (
+    MARKING,
     chapter_name,
     exam_card,
+    heading,
+    homework_of,
     main_path,
     next_level,
     numbered_cards,
+    score_summary,
     title_of,
 )
-from tui.view.pages.campaign.chapter_end import chapter_won, heading_of, summary_rows
-from tui.view.pages.campaign.homework import MARKING, heading, homework_of, score_summary
-from tui.view.pages.campaign.lesson_end import (
-    TITLE,
+from tui.view.pages.campaign.navigation import next_in_track, retirement, switch_track
+from tui.view.pages.campaign.path_attack import is_path_attack, record_attack
+from tui.view.pages.campaign.summaries import (
+    LESSON_TITLE,
+    chapter_won,
+    heading_of,
     is_summary_due,
     lesson_end,
     level_after,
     mark_shown,
+    summary_rows,
     total_stars,
 )
-from tui.view.pages.campaign.navigation import next_in_track, retirement, switch_track
-from tui.view.pages.campaign.path_attack import is_path_attack, record_attack
 from tui.view.pages.campaign.tracks import level_after_win, next_page
 
 if TYPE_CHECKING:
@@ -214,7 +221,7 @@ def campaign(
 
 
 def _marked_progress(game: PlainGame, home: Home) -> Progress:
-    from levels.course.own_marks import marked_progress
+    from levels.course.export import marked_progress
 
     return marked_progress(home, DEFAULT_LIMITS if game.scripted else game.progress_limits(MARKING))
 
@@ -317,7 +324,7 @@ def _print_summaries(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
     _print_chapter_end(game, home, pack, won)
     if not pack.title and is_summary_due(packs.FIRST_LESSON, home, won):
         _print_lesson_end(game, home, pack, packs.FIRST_LESSON)
-    if path_end.is_ending_due(pack, home, won):
+    if summaries.is_ending_due(pack, home, won):
         _print_path_end(game, home, pack)
     if not game.scripted and (
         following := level_after_win(pack, home, () if pack.title else packs.FIRST_LESSON, won)
@@ -326,14 +333,14 @@ def _print_summaries(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
 
 
 def _print_path_end(game: PlainGame, home: Home, pack: Pack) -> None:
-    path_end.mark_ending_shown(pack, home)
+    summaries.mark_ending_shown(pack, home)
     progress = home.progress()
     game.line()
-    game.line(path_end.TITLE)
-    game.say(f"{path_end.farewell(pack, progress)} {path_end.tally(pack, progress)}")
-    for stars, name in path_end.achievements(pack, progress):
+    game.line(summaries.PATH_TITLE)
+    game.say(f"{summaries.farewell(pack, progress)} {summaries.tally(pack, progress)}")
+    for stars, name in summaries.achievements(pack, progress):
         game.line(f"{name}: {stars} of 3 stars" if stars else f"{name}: not won yet")
-    game.say((path_end.still_to_play if game.scripted else path_end.what_next)(pack, progress))
+    game.say((summaries.still_to_play if game.scripted else summaries.what_next)(pack, progress))
 
 
 def _print_chapter_end(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
@@ -356,7 +363,7 @@ def _print_chapter_end(game: PlainGame, home: Home, pack: Pack, won: str) -> Non
 def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str, ...]) -> None:
     mark_shown(home)
     game.line()
-    game.line(TITLE)
+    game.line(LESSON_TITLE)
     for title, text in lesson_end(pack, lesson, game.width):
         game.line(title + text)
     progress = home.progress()

@@ -11,10 +11,9 @@ from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.session import Session
 from levels.option_text import option_text
-from levels.war_room import cluster, cluster_moves, open_war_room
+from levels.war_room import cluster, open_war_room
 from levels.war_room.bugs import CORRECT, bugs_of, find_bug
-from tui.plain.console import Console, Ended
-from tui.plain.screenful import Rank
+from tui.plain.console import Console, Ended, Rank
 from tui.view.board.model import Panel
 from tui.view.cluster import details_of
 from tui.view.cluster.board import IN_WORDS, LIES, story_of
@@ -116,16 +115,16 @@ class PlainCluster:
             case ["bug"]:
                 self._find_bug()
             case ["undo"]:
-                self._session.play(cluster_moves.before_last_poke(position))
+                self._session.play(cluster.before_last_poke(position))
             case ["branch"]:
                 self._console.say(
-                    cluster_moves.branch_text(self._session.play(cluster_moves.next_branch(position)).position)
+                    cluster.branch_text(self._session.play(cluster.next_branch(position)).position)
                 )
             case _ if not self._look(answer):
                 self._session.play(simple.get(answer) or moves.Interfere(answer))
 
     def _step(self) -> None:
-        for move in cluster_moves.to_next_event(self._session.step.position):
+        for move in cluster.to_next_event(self._session.step.position):
             self._session.play(move)
 
     def _halted(self) -> bool:

@@ -1,7 +1,6 @@
 """The codex, in plain mode."""
 
-from levels.codex.entries import entries
-from levels.codex.page import ShownEntry, page
+from levels.codex import ShownEntry, entries, page
 from levels.format.campaign import Pack, shipped
 from levels.game.session import Session
 from levels.store.home import Home

@@ -7,6 +7,7 @@ from typing import TextIO
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Prediction
 from levels.game import moves, par
+from levels.game.debrief import as_sentence
 from levels.game.fooled import friend_message
 from levels.game.position import Step
 from levels.game.run_moves import displaced_draft
@@ -17,16 +18,14 @@ from levels.key_text import template
 from levels.stage.advice.claims import CLAIM_TERMS
 from levels.stage.snapshot import MoveKind
 from levels.store.home import Home
-from tui.plain.console import Ended, parse_number, without_pointing
-from tui.plain.interlude import interlude
-from tui.plain.menu import Menu, actions
+from tui.plain.console import Ended, Rank, parse_number, without_pointing
 from tui.plain.narrator import Narrator
-from tui.plain.options import Option
-from tui.plain.screenful import Rank
+from tui.plain.options import Menu, Option, actions
 from tui.view.board.key_action import KeyAction
 from tui.view.board.model import Board, Panel
 from tui.view.board_queries import next_blank, only_place, step_from
 from tui.view.draw.pair import Pair
+from tui.view.ending import ending
 from tui.view.game_board import board_of
 from tui.view.stages.panels.letter_keys import letter_for
 
@@ -548,3 +547,14 @@ def _pair(board: Board) -> Panel | None:
 def _hint_may_halve(session: Session) -> bool:
     by_night = session.level is not None and session.level.is_marked_by_night
     return by_night and session.asking_costs and not session.step.position.next_hint_is_free
+
+
+# The text between two stages, for plain mode.
+
+
+def interlude(session: Session) -> tuple[str, list[str]]:
+    """A title, and lines that explain how this stage was won."""
+    end = ending(session.step)
+    lines = [line for paragraph in (*end.notes, *end.paragraphs) for line in ("", *paragraph.splitlines())]
+    praise = as_sentence(par.short_orders(session.step.position))
+    return f"Stage {session.stage + 1} is won", [f"{end.headline} {praise}".strip(), *lines]

@@ -11,8 +11,7 @@ from levels.format.nicknames import has_nicknames
 from levels.game.session import Session
 from levels.phrases import format_sentence
 from levels.store.home import Home
-from tui.plain.console import KEY_WORDS, Console, without_pointing
-from tui.plain.screenful import Rank
+from tui.plain.console import KEY_WORDS, Console, Rank, without_pointing
 from tui.view.board.model import Board, Panel
 from tui.view.draw.body import Body
 from tui.view.draw.chronicle import Chronicle, Event

@@ -116,7 +116,7 @@ class OrdersCommands:
         self._console.line(line)
 
     def _go_live(self) -> None:
-        from levels.war_room.orders_cluster import known_attack, open_cluster
+        from levels.war_room.own_clusters import known_attack, open_cluster
         from tui.plain.cluster import PlainOrdersCluster
 
         if why := self._task.why_not_live():

@@ -26,25 +26,20 @@ from levels.typed.attack.words import rematch_words
 from levels.typed.briefing import sections
 from levels.typed.caveats import caveats
 from levels.typed.finale import finale_mistake, finale_run, with_death
-from levels.typed.hints import NO_HINT, SKIPPED, hints_to_take
-from levels.typed.judging.late_proofs import awaits_proof, with_proof
+from levels.typed.hints import NO_HINT, SKIPPED, hint_title, hints_to_take
+from levels.typed.last_edit import last_edit
 from levels.typed.live import live_clock
-from levels.typed.notes.hint_titles import hint_title
-from levels.typed.reruns.last_edit import last_edit
 from levels.typed.rulings import LONGER, Ruling, as_typed, read, rule, tidied
 from levels.typed.versions import is_stored_whole
-from levels.war_room.protocol_cluster import open_protocol
+from levels.typed.wins import awaits_proof, with_proof
+from levels.war_room.own_clusters import open_protocol
 from tui.external_editor import edit_file
-from tui.plain.attack import PlainAttack
+from tui.plain.attack import WHY_HELP, PlainAttack, PlainWhy
 from tui.plain.cluster import PlainProtocolCluster
-from tui.plain.console import Console, Ended
-from tui.plain.screenful import Rank
-from tui.plain.why import WHY_HELP, PlainWhy
-from tui.view.debugger.marks import FIX_ALONE, attack_mark
+from tui.plain.console import Console, Ended, Rank
 from tui.view.debugger.notes import failure_note, overturned_note, proof_note
-from tui.view.debugger.progress import Progress, following
 from tui.view.debugger.report import report, steps
-from tui.view.debugger.results import narrator_of, saved_texts
+from tui.view.debugger.results import FIX_ALONE, Progress, attack_mark, following, narrator_of, saved_texts
 
 _TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}

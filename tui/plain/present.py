@@ -3,8 +3,7 @@
 from typing import TYPE_CHECKING
 
 from levels.store.home import Home
-from tui.plain.console import Console, Ended, parse_number
-from tui.plain.screenful import Rank
+from tui.plain.console import Console, Ended, Rank, parse_number
 from tui.view.pages.campaign.cards import numbered_cards
 
 if TYPE_CHECKING:

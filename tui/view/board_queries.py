@@ -6,9 +6,11 @@ from dataclasses import dataclass, field
 from engine.model.actions import Say
 from engine.model.configuration import Choice
 from engine.util.cached import cache_by_identity
+from levels.format.level import Level
 from levels.stage.tree import TimelineStep
 from tui.view.board.model import Board, Panel
-from tui.view.draw.body import Body, Row
+from tui.view.draw.body import Body, Prose, Row
+from tui.view.draw.goal import Goal
 from tui.view.draw.lines import Place
 from tui.view.lazy_panel import LazyPanel
 
@@ -102,3 +104,21 @@ def step_from(steps: Sequence[TimelineStep], by: int) -> int | None:
     rest = steps[:here][::-1] if by < 0 else steps[here + 1 :]
     near = next((step for step in rest if step.branch == current.branch), None)
     return near.node if near is not None else None
+
+
+# The story of a stage, for a player who wants to read it again.
+
+
+def story_text(board: Board, level: Level) -> list[str]:
+    """The story, then the goal and the rules. A stage without a story of its own has the level's."""
+    bodies = {panel.id: panel.body for panel in board.panels}
+    lines = [board.story or " ".join(level.text.before.split()), ""]
+    if board.scene and (cards := board.scene.cards) and cards.is_attack and cards.night.attack:
+        lines[1:1] = [] if cards.night.attack in lines[0] else [cards.night.attack]
+    if isinstance(goal := bodies.get("goal"), Goal):
+        lines.append(f"Goal: {goal.sentence}")
+    if board.rules:
+        lines += f"Rule: {board.rules}".splitlines()
+    if isinstance(details := bodies.get("story"), Prose):
+        lines += [each for each in details.text() if each not in board.story and each not in board.rules]
+    return lines

@@ -3,8 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from levels.lab.report import Result
-from levels.lab.statement import assumptions
+from levels.lab.report import Result, assumptions
 from levels.phrases import format_sentence
 from tui.view.board.model import Board, Header, Panel
 from tui.view.draw.body import Body, Prose, RenderContext

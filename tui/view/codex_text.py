@@ -2,7 +2,7 @@
 
 import textwrap
 
-from levels.codex.page import ShownEntry, lines, wrapped
+from levels.codex import ShownEntry, lines, wrapped
 
 
 def page_lines(shown: ShownEntry, width: int) -> list[str]:

@@ -9,7 +9,7 @@ from levels.phrases import amount, shown, upper
 from levels.stage.snapshot import Snapshot
 from levels.tasks.plan import Plan
 from tui.view.draw.body import Row
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.sketch import Sketch
 
 

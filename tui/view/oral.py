@@ -22,7 +22,7 @@ from levels.course.oral.questions import Answer, Arrow, Pool, Question, Step
 from levels.explain.narrator import Narrator
 from levels.explain.story import DEATH, Sent, Story
 from levels.format.page.page import page_of
-from levels.typed.attack.dare_code import dare_code
+from levels.typed.attack.dare import dare_code
 from levels.typed.rulings import read
 from tui.view.stages.scenes.orders.run import NightRun
 from tui.view.stages.tasks.orders import step_lines

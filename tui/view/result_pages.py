@@ -10,7 +10,7 @@ from levels.game.debrief import Debrief
 from levels.game.stars import Star
 from levels.stage.snapshot import PropertyStatus
 from levels.stage.task import Answered
-from tui.view import cards_as_code
+from tui.view import ending as cards_as_code
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body, Prose, RenderContext
 from tui.view.draw.cells import cell_len

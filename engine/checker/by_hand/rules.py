@@ -6,8 +6,13 @@ from dataclasses import replace
 from typing import Final
 
 from engine.checker.by_hand.decisions import USAGE, Decision, DecisionError
-from engine.checker.by_hand.literals import parse_message
-from engine.checker.by_hand.naming import client_choices, message_index, process_of, timer_choices
+from engine.checker.by_hand.naming import (
+    client_choices,
+    message_index,
+    parse_message,
+    process_of,
+    timer_choices,
+)
 from engine.checker.by_hand.position import Position
 from engine.checker.liveness.recovery import Recovery, calm_rest
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun

@@ -5,8 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final, NamedTuple
 
 from engine.checker.live.cards import MAX_IN_FLIGHT, LiveOrders, Local, Step
-from engine.checker.world.history import History
-from engine.checker.world.history_records import Entry
+from engine.checker.world.history import Entry, History
 from engine.checker.world.lies import overheard
 from engine.checker.world.state import Reaction
 from engine.language.parse.syntax import Template

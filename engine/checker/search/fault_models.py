@@ -1,8 +1,10 @@
-"""Compares the fault models of a page, so that what is known about one can save work on another."""
+"""Compares the fault models of a page, so that one can save work on another, and makes their edge cases."""
 
-from dataclasses import replace
+from collections.abc import Sequence
+from dataclasses import dataclass, fields, replace
 
-from engine.language.setup import Enemy, Setup
+from engine.checker.search.rounds.forgery import possible_letters
+from engine.language.setup import Enemy, Orders, Setup
 
 
 def is_calm(setup: Setup) -> bool:
@@ -54,3 +56,35 @@ def has_as_many_states(setup: Setup, other: Setup, ignoring_crashes: bool) -> bo
 
 def _crashes(enemy: Enemy) -> tuple[object, ...]:
     return (enemy.crashes, enemy.victims, enemy.restarts) if enemy.crashes else ()
+
+
+# Makes the setups for a level's edge cases: inputs with ties, repeats, zeros or empty values.
+#
+# They are attacked as a separate group, so the usual inputs keep their steps, their seeds and their lies.
+
+
+@dataclass(frozen=True, eq=False)
+class EdgeSetup(Setup):
+    """A setup with the level's edge case number `case`. It has this `index` in `edge_setups(weather)`."""
+
+    weather: Sequence[Setup] = ()
+    index: int = 0
+    case: int = 0
+
+
+def edge_setups(weather: Sequence[Setup]) -> list[EdgeSetup]:
+    """Combine each edge case with each of a fault model's choices of traitors."""
+    found = list[EdgeSetup]()
+    for number, case in enumerate(weather[0].simulation.edge_cases):
+        for usual in {each.enemy.traitors: each for each in weather}.values():
+            own = {each.name: getattr(usual, each.name) for each in fields(Setup)}
+            own |= {"constants": case.constants, "service": case.service}
+            found.append(EdgeSetup(**own, weather=weather, index=len(found), case=number))
+    return found
+
+
+def edge_weather(weather: Sequence[Setup], orders: Orders) -> list[EdgeSetup]:
+    """The `edge_setups`, with lies that are made of their own values. Raises `CodeError`."""
+    setups = edge_setups(weather)
+    forged = possible_letters(setups, orders) if setups and weather[0].forged else ()
+    return [replace(each, forged=forged) for each in setups]

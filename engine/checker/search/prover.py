@@ -15,16 +15,14 @@ from engine.checker.replay.counterexample import (
     translated,
     with_deaths,
 )
-from engine.checker.replay.paths import path_of_acts
-from engine.checker.replay.run import AbandonedRunError
+from engine.checker.replay.run import AbandonedRunError, path_of_acts
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH, WITHOUT_GRAPH, ExactSearch
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.search.giving_up import grew_without_crashing, is_exhausted, largest_variable
 from engine.checker.search.reliable_links import ReliableSearch
-from engine.checker.search.renamed_inputs import is_renaming
 from engine.checker.search.rounds.typed_search import verdict_in_rounds
-from engine.checker.search.slicing import sliced, unsliced
+from engine.checker.search.slicing import is_renaming, sliced, unsliced
 from engine.checker.world.acts import DEATH, Act, Event, act_of
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CARD_LIMITS, Code

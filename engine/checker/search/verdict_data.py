@@ -5,18 +5,16 @@ from dataclasses import replace
 from typing import Any, Final, get_args
 
 from engine.checker.liveness.typed_runs import FewClients, with_clients
-from engine.checker.search.edge_cases import EdgeSetup, edge_weather
-from engine.checker.search.reach import Reach
-from engine.checker.search.verdicts import Verdict
+from engine.checker.search.fault_models import EdgeSetup, edge_weather
+from engine.checker.search.verdicts import Reach, Verdict
 from engine.checker.world.state import Failure, Move
 from engine.checker.world.trace import IDLE, Ending, Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.run.booleans import unboxed
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import Seal
 from engine.language.setup import Letter, Narrow, Orders, Setup
-from engine.language.values import FrozenDict, items_of
+from engine.language.values import FrozenDict, items_of, unboxed
 from engine.oracle.question import Result
 
 _TYPES: Final[Mapping[str, Any]] = {

@@ -5,13 +5,12 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import Final
+from typing import Final, NamedTuple
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
 from engine.checker.search.helpers import Helpers
 from engine.checker.search.random_runs import random_attack
-from engine.checker.search.reach import Reach
 from engine.checker.search.rounds.tallies import TallySearch, only_tallies
 from engine.checker.search.simplest_attack import SimplestSearch
 from engine.checker.search.symmetry import is_mirror_image
@@ -20,6 +19,23 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Narrow, Orders, Setup
 from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
+
+# How far the simulator's runs have got.
+
+
+class Reach(NamedTuple):
+    """The most steps, clients, crashes and deaths in any one run. They may be from different runs."""
+
+    steps: int = 0
+    clients: int = 0
+    crashes: int = 0
+    deaths: int = 0
+
+    def joined(self, other: Reach) -> Reach:
+        return Reach(*map(max, self, other, strict=False))
+
+
+# Decides whether a protocol of cards meets its goals in every run. Typed protocols share its `Verdict`.
 
 STATE_FACTOR: Final = 5
 """The factor on a limit in states, since the checker's states are smaller and quicker than the oracle's."""

@@ -9,8 +9,7 @@ from collections.abc import Callable, Sequence
 from functools import cache, cached_property
 from typing import NamedTuple
 
-from engine.checker.world.history import History
-from engine.checker.world.history_records import Entry
+from engine.checker.world.history import Entry, History
 from engine.checker.world.state import Envelope, Move, State
 from engine.language.run.machine import OrdersMachine
 from engine.language.setup import (

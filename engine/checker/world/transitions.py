@@ -4,33 +4,213 @@ It differs from the engine's other models in its faults: a crash can come betwee
 runs out while messages are in flight counts as a fault.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Hashable, Sequence
 from functools import cache, cached_property
+from typing import Final, get_args
 
+from engine.checker.world.clients import Clients
 from engine.checker.world.goals import Goals
 from engine.checker.world.history import History
-from engine.checker.world.moves import Moves
-from engine.checker.world.reactions import Cause
-from engine.checker.world.state import (
-    ON_ROAD,
-    Move,
-    Reaction,
-    State,
-)
-from engine.language.setup import (
-    DAWN,
-    RESTART,
-    START,
-    Block,
-    Narrow,
-    Orders,
-    Setup,
-)
+from engine.checker.world.lies import possible_lies, writable
+from engine.checker.world.reactions import Cause, Reactions
+from engine.checker.world.state import ON_ROAD, Kind, Move, Reaction, State
+from engine.language.run.interpreter import evaluate
+from engine.language.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Block, Letter, Narrow, Orders, Setup
 from engine.model.actions import Choose
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import SCHEDULER, Choice, Option, Subject
 from engine.model.journal import Entry
-from engine.model.owner import SCHEDULER
 from engine.model.transitions import Transitions
+
+# The moves that are possible in a state of a world, and whom they concern.
+
+_KINDS: Final = get_args(Kind)
+
+
+class Moves(Reactions, Clients):
+    """The part of `World` that lists the possible moves: ordinary steps, and the faults that are allowed."""
+
+    def __init__(self, setup: Setup, orders: Orders, whole: Reactions | None) -> None:
+        super().__init__(setup, orders, whole)
+        self._alone = tuple(map(self.machine.names.index, setup.alone))
+        self._victims = frozenset(map(self.machine.names.index, self.enemy.victims))
+        self._lies, self._is_target = cache(self._possible_lies), cache(self._is_target_of)
+        self.invented: tuple[Letter, ...] = ()
+        """Lies that the traitors can send besides the `forged` ones. Set it before any move."""
+
+    def moves(self, state: State) -> list[Move]:
+        """All possible moves. If the run goes on by itself, the first is what happens without faults."""
+        moves = self.plain_moves(state)
+        moves += self.crashes(state, moves)
+        if self.enemy.asynchronous and not state.agenda:
+            moves += (Move(kind, at) for kind in ("hold", "copy") for at in self.places(state.road))
+        if (self.enemy.asynchronous or self.enemy.reliable or self.setup.service) and not state.agenda:
+            moves += (Move("kill", process) for process in self.mortals(state.down))
+            moves += (Move("partition", process) for process in self.isolable(state))
+        return moves
+
+    def plain_moves(self, state: State) -> list[Move]:
+        """The leading part of `moves`, without crashes, partitions, and asynchronous delays and duplicates."""
+        places = self.places(state.road)
+        moves = [*(move for at in places for move in self.letter_moves(state, at)), *self.other_moves(state)]
+        moves.sort(key=lambda move: _KINDS.index(move.kind))
+        if state.held and 0 < len(state.asleep) < len(self.setup.latecomers):
+            # A held letter waits for the first latecomer, but not for the later ones.
+            moves.sort(key=lambda move: move.kind not in ("deliver", "release"))
+        return moves
+
+    def mortals(self, down: Collection[int]) -> list[int]:
+        """The processes that the enemy can still stop for good, by its `deaths`."""
+        roles, most = self.machine.role_ids, dict(self.enemy.deaths)
+        dead = [roles[each] for each in down]
+        return [p for p, role in enumerate(roles) if p not in down and dead.count(role) < most.get(role, 0)]
+
+    def isolable(self, state: State) -> list[int]:
+        """The processes that the enemy can still cut off."""
+        if len(state.cut_off) >= self.enemy.partitions:
+            return []
+        return [p for p in range(self.machine.processes) if p not in state.down | state.cut_off]
+
+    def places(self, road: tuple[int, ...]) -> Sequence[int]:
+        """The positions of the messages in flight that may arrive next."""
+        if self.enemy.channels and not self.enemy.reorders:
+            channels = [self.envelope(each)[:2] for each in road]
+            return [at for at, each in enumerate(channels) if channels.index(each) == at]
+        return range(len(road) if self.enemy.reorders else min(1, len(road)))
+
+    def traffic(self, road: tuple[int, ...]) -> Hashable:
+        """A cache key for the messages in flight, which has all that `other_moves` reads of them.
+
+        It is not enough in an asynchronous fault model.
+        """
+        return self._timeline.deadline(road) if self._timeline else bool(road)
+
+    def letter_moves(self, state: State, at: int) -> list[Move]:
+        """The moves that deliver, drop or delay the message at a position, which must be one of `places`."""
+        if state.agenda:
+            return []
+        enemy, moves = self.enemy, [Move("deliver", at)]
+        has_captures = enemy.captures is None or state.captures < enemy.captures
+        if has_captures and self._is_target("capture", state.road[at]):
+            moves.append(Move("capture", at))
+        if state.holds < enemy.holds and self._is_target("hold", state.road[at]):
+            moves.append(Move("hold", at))
+        return moves
+
+    def _is_target_of(self, trick: str, number: int, round_: int = 0) -> bool:
+        (sender, receiver, letter), people = self.envelope(number), self.machine.names
+        names = {"sender": people[sender], "receiver": people[receiver], "kind": letter.kind, "round": round_}
+        names[SEALS] = self.machine.fields_of(sender, letter).get(SEALS, ())
+        code = self.setup.targets.get(trick)
+        return code is None or bool(evaluate(code, {**self.setup.constants, **names}, self.machine.meter))
+
+    def other_moves(self, state: State) -> list[Move]:
+        """The moves that concern no message in flight, such as timeouts, requests and lies, without crashes."""
+        if state.agenda:
+            return [Move("event")]
+        moves = []
+        if not state.road or self.enemy.any_time:
+            waiting = self._alone if state.road or state.held else ()
+            moves += [Move("wake", process) for process in state.asleep[:1] if process not in waiting]
+            moves += [Move("release", at) for at in range(len(state.held))]
+        # To do this more often, an asynchronous enemy holds letters back. It could otherwise jam the road.
+        has_room = (self.enemy.asynchronous or self.enemy.reliable) and 2 * len(state.road) <= self.setup.road
+        if not state.road or has_room or self._timeline or state.delays < self.enemy.delays:
+            moves += [Move("timeout", each) for each in self._timers_that_may_run_out(state)]
+        if self.setup.service:
+            moves += [Move("request", at) for at in range(len(self.requests(state)))]
+            moves += [Move("heal")] if state.cut_off else []
+        round_is_over = not state.road and 0 < state.round <= self.setup.rounds
+        if round_is_over or (self._timeline and self._timeline.can_pass(state)):
+            moves.append(Move("bell"))
+        may_lie = state.lies < self.enemy.lies or (self.setup.typed and self.enemy.lies == ANY)
+        if may_lie and (self._timeline or state.round <= self.setup.rounds):
+            moves += [
+                Move("lie", at)
+                for at, number in enumerate(self.lies(state))
+                if self._is_target("lie", number, state.round)
+                and self.envelope(number).receiver not in state.lied_to
+                and ~number not in state.lied_to
+            ]
+        return moves
+
+    def _timers_that_may_run_out(self, state: State) -> Sequence[int]:
+        if not self.setup.service:
+            return state.timers
+        return range(len(state.timers if self.enemy.asynchronous or self.enemy.reliable else state.timers[:1]))
+
+    def crashes(self, state: State, moves: Sequence[Move]) -> list[Move]:
+        """The variants of these moves with a crash at each point of their handlers, where one is allowed."""
+        causes = ((move, self._cause(state, move)) for move in moves if state.crashes < self.enemy.crashes)
+        return [
+            move._replace(crash=crash)
+            for move, cause in causes
+            if cause and cause[0] in self._victims
+            for crash in (
+                *range(self.line_count(cause) + 1),
+                *(self._react(*cause).cuts() if self.enemy.cuts else []),
+            )
+        ]
+
+    def lies(self, state: State) -> tuple[int, ...]:
+        """The envelopes that the traitors can send."""
+        return self._lies(state.seen, state.down, min(state.round, self.setup.rounds))
+
+    def _possible_lies(self, seen: frozenset[Letter], down: frozenset[int], round_: int) -> tuple[int, ...]:
+        return tuple(map(self.envelope_number, possible_lies(self.machine, seen, down, round_, self.invented)))
+
+    def can_write(self, state: State, letter: Letter) -> bool:
+        """Whether the traitors can make or copy all the signatures in a message."""
+        return bool(writable(self.setup, [letter], state.seen, state.round))
+
+    def tricks(self, state: State, move: Move) -> int:
+        """The number of faults in a move. Reordering messages does not count."""
+        trick = move.kind in ("capture", "hold", "lie", "copy", "kill", "partition")
+        trick = trick or self.is_delay(state, move)
+        return trick + (move.crash is not None)
+
+    def is_delay(self, state: State, move: Move) -> bool:
+        """Whether a move fires a timer, or advances the clock if there is one, while messages are in flight."""
+        return bool(state.road) and move.kind == ("bell" if self._timeline else "timeout")
+
+    def letters_for(self, state: State, move: Move) -> tuple[int, ...]:
+        """The envelope numbers that `move.subject` is an index into; () if the move concerns no envelope."""
+        if move.kind == "lie":
+            return self.lies(state)
+        if self.setup.service and move.kind in ("request", "timeout"):
+            return self.requests(state) if move.kind == "request" else state.timers
+        return state.held if move.kind == "release" else (state.road if move.kind in (*ON_ROAD, "copy") else ())
+
+    def _cause(self, state: State, move: Move) -> Cause | None:
+        """The process that reacts in a move, with its local state, event and time; None if nobody reacts."""
+        event: str | int
+        match move.kind:
+            case "deliver" | "release" | "lie":
+                event = (state.road if move.kind == "deliver" else self.letters_for(state, move))[move.subject]
+                process = self.envelope(event).receiver
+            case "request" | "timeout" if self.setup.service:
+                event = self.letters_for(state, move)[move.subject]
+                process = self.envelope(event).receiver
+            case "timeout" | "wake":
+                process, event = move.subject, TIMER if move.kind == "timeout" else START
+            case "event":
+                process, event = state.agenda[0]
+            case _:
+                return None
+        time = state.round if self._timeline else min(state.round, self.setup.rounds)
+        return process, state.locals[process], event, time
+
+    def actor(self, state: State, move: Move) -> int | None:
+        """The process that reacts in a move."""
+        cause = self._cause(state, move)
+        return cause and cause[0]
+
+    def reaction(self, state: State, move: Move) -> Reaction | None:
+        """What a move makes a process do, if no crash interrupts it."""
+        cause = self._cause(state, move)
+        return cause and self._react(*cause)
+
+
+# The transition relation of a protocol under a fault model. The player, the search and replay all use it.
 
 
 def _without(items: tuple[int, ...], at: int) -> tuple[int, ...]:

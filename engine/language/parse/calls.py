@@ -7,21 +7,18 @@ from typing import Final
 
 from engine.language.library import ARGUMENTS, CHANGES, FIND_SEALER, FUNCTIONS, MAKE_SEAL, QUERIES, TYPES
 from engine.language.parse import advice
-from engine.language.parse.changes import root_of
 from engine.language.parse.expressions import (
     ExpressionChecker,
     Scope,
+    Words,
     _by_position,
     at,
     has_star,
     refuse_name,
 )
-from engine.language.parse.syntax import (
-    Invoke,
-    IsInstance,
-    refuse,
-    refuse_unknown,
-)
+from engine.language.parse.outline import Outline
+from engine.language.parse.syntax import Invoke, IsInstance, Vocabulary, refuse, refuse_unknown
+from engine.language.parse.views import root_of
 from engine.language.setup import START, TIMER
 
 _OPTIONS: Final = {
@@ -200,3 +197,50 @@ class CallChecker(ExpressionChecker):
         name = root_of(node)
         if name and name not in (*scope.bound, *scope.locals, *self._words.variables):
             refuse(node, f"“{name}” cannot be changed: put a .copy() of it in a variable of your own")
+
+
+# Checks a level's own expressions, such as its goals, in the language of typed protocols.
+
+
+class LevelChecker(CallChecker):
+    """Checks an expression in a level file.
+
+    Unlike a protocol, it may read attributes, but it changes nothing, and cannot tell `True` from `1`.
+    """
+
+    def __init__(self, words: Vocabulary) -> None:
+        super().__init__(Outline(), Words("", words.names, (), {}, {}, ()))
+        self._attributes = words.attributes
+
+    def expression(self, node: ast.expr) -> ast.expr:
+        return self._value(node, Scope())
+
+    def _function(self, body: Sequence[ast.stmt], scope: Scope) -> list[ast.stmt]:
+        raise AssertionError("a level's code has no helper functions")
+
+    def _expression(self, node: ast.AST, scope: Scope) -> ast.expr:
+        match node:
+            case ast.Attribute(owner, name) if self._attributes:
+                if name not in self._attributes:
+                    refuse_unknown(node, "attribute", name, self._attributes)
+                return ast.Attribute(self._value(owner, scope), name)
+            case ast.Attribute(_, name):
+                names = ", ".join(sorted(self._names)[:20]) or "plain values"
+                refuse(node, f"only a goal can read .{name[:60]}: here, use {names}")
+            case ast.Name(name) if name not in (*scope.bound, *self._names):
+                refuse_unknown(node, "name", name, (*self._names, *scope.bound))
+            case ast.Call(ast.Attribute(_, name)) if name in CHANGES:
+                refuse(node, f"a level's code cannot change a value with .{name}: compute a new one")
+            case ast.Call(ast.Name("next"), [items, default], []) if not _calls(items, "iter"):
+                # It also takes a list.
+                return ast.Call(ast.Name("next"), self._values([items, default], scope), [])
+            case ast.Subscript(items, index) if _calls(items, "tuple"):  # Even of a dictionary.
+                return ast.Subscript(self._value(items, scope), self._value(index, scope))
+        checked = super()._expression(node, scope)
+        if _calls(checked, "str") or (isinstance(checked, IsInstance) and "bool" in checked.types):
+            refuse(node, "a level's code cannot tell True from 1, as str and bool would: use the value itself")
+        return checked
+
+
+def _calls(node: ast.expr, function: str) -> bool:
+    return isinstance(node, ast.Call) and getattr(node.func, "id", "") == function

@@ -8,12 +8,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from engine.language.library import EARLIER_SEALING
-from engine.language.parse.calls import CallChecker
-from engine.language.parse.changes import root_of
+from engine.language.parse.calls import CallChecker, LevelChecker
 from engine.language.parse.expressions import Scope, at
-from engine.language.parse.level_checker import LevelChecker
 from engine.language.parse.statements import Checker
 from engine.language.parse.syntax import FUNCTIONS, CodeError, Vocabulary, refuse
+from engine.language.parse.views import root_of
 
 
 class _EarlierExpressions(CallChecker):

@@ -10,7 +10,7 @@ from textwrap import dedent
 from typing import Final, NamedTuple
 
 from engine.language.parse import advice, portable
-from engine.language.parse.spelling import straightened
+from engine.language.parse.advice import straightened
 from engine.language.parse.syntax import CodeError, IndentError, parse_python, refuse
 from engine.language.setup import CLIENT_EVENTS, REQUEST, RESTART, START, TIMER, Block
 

@@ -9,20 +9,21 @@ from typing import Any, Final
 
 from engine.language.library import CHANGES
 from engine.language.parse.calls import CallChecker
-from engine.language.parse.changes import Extend, root_of
 from engine.language.parse.expressions import (
     Scope,
     at,
     check_stars,
     has_effect,
     refuse_construct,
+    simpler_statements,
 )
 from engine.language.parse.outline import Handler
-from engine.language.parse.sugar import simpler_statements
 from engine.language.parse.syntax import Action, Print, refuse
 from engine.language.parse.views import (
+    Extend,
     as_set,
     check_conditions,
+    root_of,
     view_name,
     written,
 )

@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, NoReturn
 
 from engine.language.parse import portable
-from engine.language.parse.spelling import CardSynonyms, syntax_message
+from engine.language.parse.advice import CardSynonyms, syntax_message
 
 MAX_LENGTH: Final = 2_000
 MAX_DEPTH: Final = 24

@@ -1,4 +1,4 @@
-"""Python's views and iterators, which the language computes as lists and sets."""
+"""The parts of the checked tree that describe changes to a value, views and iterators."""
 
 import ast
 from typing import Final
@@ -80,3 +80,20 @@ def _compared(node: ast.expr) -> ast.expr:
     if _kind(node) and not is_like_a_set(node):
         refuse(node, cannot_be_compared(_kind(node)))
     return as_set(node) if view_name(node) == "items" else node
+
+
+# The parts of the checked tree that describe changes to a value.
+
+
+class Extend(ast.Add):
+    """The operator of `+=` in a typed protocol. Unlike `+`, it adds the items of any collection to a list."""
+
+
+def root_of(place: ast.expr) -> str:
+    """The variable that a chain of keys and calls of `setdefault` begins with; "" if there is none."""
+    match place:
+        case ast.Subscript(owner, index) if not isinstance(index, ast.Slice):
+            return root_of(owner)
+        case ast.Call(ast.Attribute(owner, "setdefault"), [_, _]):
+            return root_of(owner)
+    return place.id if isinstance(place, ast.Name) else ""

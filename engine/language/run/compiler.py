@@ -13,10 +13,10 @@ from functools import partial
 from typing import Any, Final
 
 from engine.language.library import CHANGES, FUNCTIONS, OPERATORS, TYPES
-from engine.language.parse.changes import Extend
 from engine.language.parse.expressions import has_star
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let, LoadCells
 from engine.language.parse.syntax import MAX_NUMBER, Action, CodeError, Invoke, IsInstance
+from engine.language.parse.views import Extend
 from engine.language.run import cells, operations
 from engine.language.run.call_frame import FREE_TEXT, Frame, Statement, Stop
 from engine.language.run.function_writer import FunctionWriter

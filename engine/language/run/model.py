@@ -6,10 +6,10 @@ from functools import lru_cache
 from typing import Any, Final
 
 from engine.language.parse.syntax import CodeError
-from engine.language.run.booleans import unboxed
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import CLIENT, ERROR, REQUEST, Letter, Model
+from engine.language.values import unboxed
 from engine.model.events import Send
 
 CACHED_OPERATIONS: Final = 20_000

@@ -9,11 +9,16 @@ from typing import Any, Final, NamedTuple
 
 from engine.language.parse.syntax import Action, Code, CodeError
 from engine.language.readable import field_texts
-from engine.language.run.booleans import boxed, unboxed
 from engine.language.run.call_frame import Frame, Meter, Statement, _new_tuple, is_out_of_room
 from engine.language.run.counters import crash_limit, repeat_limit
-from engine.language.run.handler_cache import HandlerRun, run_boxed_handler, run_handler
-from engine.language.run.interpreter import Record, evaluate, run_statements
+from engine.language.run.interpreter import (
+    HandlerRun,
+    Record,
+    evaluate,
+    run_boxed_handler,
+    run_handler,
+    run_statements,
+)
 from engine.language.run.machine import LineResult, OrdersMachine, Variables
 from engine.language.setup import (
     CLIENT,
@@ -32,7 +37,7 @@ from engine.language.setup import (
     level_variables,
 )
 from engine.language.setup import IN_PROTOCOL as IN_PROTOCOL
-from engine.language.values import brief, items_of
+from engine.language.values import boxed, brief, items_of, unboxed
 from engine.model.events import CancelTimer, Command, RestartTimer, Send
 
 MAX_TOTAL_WORK: Final = 30_000_000

@@ -7,9 +7,8 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.model.cluster.clock import Clock
+from engine.model.cluster.clock import Clock, poke, run_script
 from engine.model.cluster.moment import RECENT_POKES, ImpossiblePoke, Moment, Poke, TimedPoke
-from engine.model.cluster.pokes import poke, run_script
 from engine.model.configuration import Configuration
 from engine.model.machine import Machine
 from engine.oracle.question import SearchLimits

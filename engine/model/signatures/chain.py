@@ -10,6 +10,7 @@ no other module makes them. Ed25519 signatures are real. Their keys are derived 
 the same game produces the same bytes on every machine.
 """
 
+import sys
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -18,8 +19,7 @@ from hashlib import sha256
 from typing import ClassVar, Final
 
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.model.signatures import ed25519 as pure_ed25519
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 TODAY: Final = 3
 """The day of the battle. Earlier days have smaller numbers."""
@@ -106,7 +106,7 @@ class Ed25519(SignatureScheme):
         self._checked = lru_cache(maxsize=65_536)(self._check)
 
     def _make_key(self, general: int) -> tuple[Callable[[bytes], bytes], str]:
-        return pure_ed25519.key_pair(sha256(f"{self.seed}|{general}".encode()).digest())
+        return key_pair(sha256(f"{self.seed}|{general}".encode()).digest())
 
     def _sign(self, general: int, text: bytes) -> bytes:
         return self._key(general)[0](text)
@@ -126,7 +126,7 @@ class Ed25519(SignatureScheme):
 
 def is_valid_signature(public: str, text: bytes, seal: bytes) -> bool:
     """Whether an Ed25519 signature on a text was made with the private key of this hexadecimal public key."""
-    return pure_ed25519.is_valid(public, text, seal)
+    return is_valid(public, text, seal)
 
 
 SYMBOLIC: Final = Symbolic()
@@ -187,3 +187,42 @@ def verify(wax: SignatureScheme, chain: Chain, names: tuple[str, ...]) -> str | 
             return f"the seal of {names[signer]} does not match this letter"
         before = seal
     return None
+
+
+# Ed25519 from `cryptography`, or from the pure-Python `ecdsa` in a browser, where the former has no wheel.
+#
+# Both give the same keys and signatures. `ecdsa` is not constant-time, but the game's keys are no secret.
+
+IN_BROWSER = sys.platform == "emscripten"
+
+
+def key_pair(secret: bytes) -> tuple[Callable[[bytes], bytes], str]:
+    """The signing function and the hexadecimal public key for a 32-byte private key."""
+    if IN_BROWSER:
+        from ecdsa import Ed25519, SigningKey
+
+        signer = SigningKey.from_string(secret, Ed25519)
+        return lambda text: bytes(signer.sign(text)), signer.verifying_key.to_string().hex()
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+    key = Ed25519PrivateKey.from_private_bytes(secret)
+    return key.sign, key.public_key().public_bytes_raw().hex()
+
+
+def is_valid(public: str, text: bytes, signature: bytes) -> bool:
+    """Whether a signature is valid. A malformed key or signature is invalid."""
+    if IN_BROWSER:
+        from ecdsa import BadSignatureError, Ed25519, MalformedPointError, VerifyingKey
+
+        try:
+            return bool(VerifyingKey.from_string(bytes.fromhex(public), Ed25519).verify(signature, text))
+        except BadSignatureError, MalformedPointError, ValueError:
+            return False
+    from cryptography.exceptions import InvalidSignature
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
+
+    try:
+        Ed25519PublicKey.from_public_bytes(bytes.fromhex(public)).verify(signature, text)
+    except InvalidSignature, ValueError:
+        return False
+    return True

@@ -29,15 +29,20 @@ from functools import lru_cache
 from typing import Any, Protocol
 
 from engine.model.actions import Crash, Delivery, Expiry, Pass, Recovery, Say, SchedulerEvent
-from engine.model.configuration import Choice, Configuration, Option, Phase, Subject
+from engine.model.configuration import SCHEDULER, Choice, Configuration, Option, Owner, Phase, Subject
 from engine.model.events import Event, Message, Receive, Restart, Timeout
 from engine.model.journal import Entry
 from engine.model.machine import Machine
-from engine.model.owner import SCHEDULER, Owner
-from engine.model.timing.captures import capture, captures_left, fate_choice, group_fates
-from engine.model.timing.choices import question_choice, seat_choice
+from engine.model.timing.choices import (
+    capture,
+    captures_left,
+    fate_choice,
+    group_fates,
+    question_choice,
+    seat_choice,
+)
 from engine.model.transitions import MessageGroup, Model, OutgoingMessage
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 Events = Iterable[tuple[int, Any]]
 """(process, event) pairs."""

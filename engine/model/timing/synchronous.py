@@ -10,17 +10,16 @@ from itertools import combinations
 from typing import Any, cast
 
 from engine.model.actions import CrashSending, Pass
-from engine.model.configuration import Choice, Configuration, Option, Phase, Subject
+from engine.model.configuration import SCHEDULER, Choice, Configuration, Option, Phase, Subject
 from engine.model.events import Message, RoundEnd
 from engine.model.journal import Entry
 from engine.model.machine import Machine
 from engine.model.nicknames import label_of
-from engine.model.owner import SCHEDULER
 from engine.model.run import Run
 from engine.model.timing import links
 from engine.model.timing.choices import question_choice, seat_choice
 from engine.model.transitions import CrashCandidate, Model, OutgoingMessage
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 
 class Rounds(Model):

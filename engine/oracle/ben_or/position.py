@@ -13,8 +13,16 @@ from engine.model.orders import ORDERS, Order
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.transitions import Model
-from engine.oracle.ben_or.phase_graph import ActiveProcess, Graph, GraphNode, instant
-from engine.oracle.ben_or.phase_votes import NONE, Counts, Rules, add_counts
+from engine.oracle.ben_or.phase_graph import (
+    NONE,
+    ActiveProcess,
+    Counts,
+    Graph,
+    GraphNode,
+    Rules,
+    add_counts,
+    instant,
+)
 from engine.oracle.question import Unanswerable
 from engine.protocols.asynchronous.ben_or import DONE, UNSURE, BenOr, BenOrState, Vote
 

@@ -8,8 +8,7 @@ from engine.model.actions import Crash, Delivery
 from engine.model.configuration import Configuration, Phase
 from engine.model.orders import ORDERS
 from engine.model.transitions import Model
-from engine.oracle.ben_or.phase_graph import BOTH, Valence, graph
-from engine.oracle.ben_or.phase_votes import Rules
+from engine.oracle.ben_or.phase_graph import BOTH, Rules, Valence, graph
 from engine.oracle.ben_or.position import Board, Event, InTransit, rules_of
 from engine.oracle.possible_decisions import Valences
 from engine.oracle.question import Unanswerable

@@ -16,7 +16,7 @@ from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question
 from engine.oracle.staging import Plan, ScriptedRun, first_scripted_attack
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 LOST_COMMIT: Final = "a forgotten request"
 """The rule name: the next view does not know about a committed request."""

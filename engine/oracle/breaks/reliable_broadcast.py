@@ -15,7 +15,7 @@ from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.staging import Plan, ScriptedRun, first_scripted_attack
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast, Word
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 TOO_MANY_TRAITORS: Final = "too many traitors"
 """The rule name: f+1 traitors can make any general send READY."""

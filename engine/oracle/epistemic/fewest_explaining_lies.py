@@ -16,7 +16,7 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received, winnin
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
-from engine.oracle.epistemic.possible_traitors import Heard
+from engine.oracle.epistemic.possible_traitors import Heard, sets_explaining
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits
 from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
@@ -235,3 +235,27 @@ def _unanimous(told: Heard) -> dict[Path, Order | None]:
         if len(path) > 1 and alike[path] != told[path[:-1]]:
             alike[path[:-1]] = None
     return alike
+
+
+# Reconstruct a run from only the messages that one general received.
+
+
+def reconstruct_run(
+    machine: OralMessages, general: int, told: Heard, most: int, limits: SearchLimits = DEFAULT_LIMITS
+) -> Run[Configuration] | None:
+    """The run with the fewest traitors (up to `most`), then the fewest lies, that fits a loyal general's view.
+
+    Indistinguishable runs give the same result, so it reveals nothing more about the real run. `told` covers
+    all rounds; `limits` counts sets and tables.
+
+    Returns:
+        The finished run; None if that many traitors cannot explain the messages.
+
+    Raises:
+        SearchLimitExceeded: a limit was reached.
+    """
+    for traitors in sets_explaining(told, machine.processes, general, most, limits) or ():
+        story = LieExplainer(machine, general, None, told, machine.rounds, traitors, limits).fewest()
+        if story is not None:
+            return story.replay(machine, machine.rounds)
+    return None

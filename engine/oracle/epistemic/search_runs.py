@@ -21,7 +21,7 @@ from engine.model.run import Run, View
 from engine.model.transitions import MessageGroup, Model
 from engine.oracle.epistemic.knowledge import _until, completed_rounds
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 
 def view_until(run: Run[Any], general: int, rounds: int) -> View:

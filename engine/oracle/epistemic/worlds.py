@@ -26,10 +26,10 @@ from engine.model.run import Run, View
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.knowledge import _all_runs, completed_rounds
-from engine.oracle.epistemic.obligations import Duty, duty
+from engine.oracle.epistemic.possible_traitors import Duty, duty
 from engine.oracle.question import SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
 MAX_BEHAVIOURS = 20_000

@@ -31,7 +31,7 @@ from engine.oracle.minimize.named_picks import (
     message_key,
 )
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 Outcome = Callable[[Configuration], bool]
 

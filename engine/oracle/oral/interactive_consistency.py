@@ -19,11 +19,18 @@ from engine.model.configuration import Configuration, Phase, Slot
 from engine.model.network_faults import PERFECT
 from engine.model.properties import find_property
 from engine.model.scripted_agents import Says, Script
-from engine.oracle.answers import finish_run, first_lie, gave_up, impossible, not_applicable, reported_cost
-from engine.oracle.lazy_run import LazyRun
-from engine.oracle.oral.count_by_path import Tables, Violation
+from engine.oracle.answers import (
+    LazyRun,
+    finish_run,
+    first_lie,
+    gave_up,
+    impossible,
+    not_applicable,
+    reported_cost,
+    seatings,
+)
+from engine.oracle.oral.count_by_path import Tables, Violation, strategy_of
 from engine.oracle.oral.lemmas import Step, prove
-from engine.oracle.oral.other_traitors import strategy_of
 from engine.oracle.question import (
     DEFAULT_LIMITS,
     Answer,
@@ -33,11 +40,10 @@ from engine.oracle.question import (
     SearchLimits,
     Unanswerable,
 )
-from engine.oracle.seatings import seatings
 from engine.protocols.oral.eig_tree import Saying
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 
 def answer(question: Question, limits: SearchLimits = DEFAULT_LIMITS) -> Answer:

@@ -10,19 +10,25 @@ from typing import Final, Literal
 from weakref import WeakKeyDictionary
 
 from engine.model.agents import Agent, Cast, agent_for
-from engine.model.configuration import Configuration, Phase
+from engine.model.configuration import Configuration, Owner, Phase
 from engine.model.network_faults import PERFECT
-from engine.model.owner import Owner
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.transitions import Model
-from engine.oracle.answers import finish_run, first_lie, gave_up, impossible, not_applicable, reported_cost
-from engine.oracle.lazy_run import LazyRun
-from engine.oracle.oral.count_before_start import Condition
-from engine.oracle.oral.count_by_path import Tables
+from engine.oracle.answers import (
+    LazyRun,
+    finish_run,
+    first_lie,
+    gave_up,
+    impossible,
+    not_applicable,
+    reported_cost,
+    seatings,
+)
+from engine.oracle.oral.count_by_path import Tables, strategy_of
+from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.lemmas import Proof, Step, prove
-from engine.oracle.oral.other_traitors import strategy_of
 from engine.oracle.question import (
     DEFAULT_LIMITS,
     Answer,
@@ -32,9 +38,8 @@ from engine.oracle.question import (
     SearchLimits,
     Unanswerable,
 )
-from engine.oracle.seatings import seatings
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 CONDITIONS: Final[tuple[Condition, ...]] = ("agreement", "validity", "consistency")
 

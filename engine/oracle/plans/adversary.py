@@ -22,7 +22,7 @@ from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.synchronous.flood_set import FloodSet
 from engine.protocols.synchronous.majority_vote import MajorityVote
 from engine.protocols.synchronous.phase_king import PhaseKing
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 
 @dataclass(frozen=True, slots=True)

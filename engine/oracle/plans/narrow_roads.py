@@ -12,10 +12,10 @@ from engine.model.configuration import Configuration
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.oracle.plans.adversary import Case, Enemy, conditions_of, inputs
-from engine.oracle.plans.outcomes import Attack
+from engine.oracle.plans.attacks import Attack
 from engine.oracle.plans.plan import Plan
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 
 def max_link_load(machine: OralMessages) -> int:

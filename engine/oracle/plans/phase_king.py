@@ -15,7 +15,7 @@ from typing import Any, Literal
 from engine.model.events import Message, RoundEnd, Start
 from engine.model.orders import ORDERS, Order
 from engine.model.scripted_agents import Tells
-from engine.oracle.best_first import BestFirst
+from engine.oracle.explore import BestFirst
 from engine.oracle.question import SearchLimits
 from engine.protocols.synchronous.phase_king import NOTHING, PROPOSES, RULES, PhaseKing, PhaseKingState, Voice
 

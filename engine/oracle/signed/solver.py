@@ -11,21 +11,23 @@ from engine.model.network_faults import PERFECT
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import ScriptError
-from engine.oracle.answers import finish_run, gave_up, impossible, not_applicable, reported_cost
+from engine.oracle.answers import finish_run, gave_up, impossible, not_applicable, reported_cost, seatings
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
-from engine.oracle.seatings import seatings
-from engine.oracle.signed.final_orders import BOTH, GoalOutcomes, Mask, goal_outcomes, orders_in
 from engine.oracle.signed.position import (
+    BOTH,
     LABELS,
+    GoalOutcomes,
+    Mask,
     Roles,
     check_predictable,
+    goal_outcomes,
+    orders_in,
     position_of,
     roles_of,
     signed_machine,
 )
-from engine.oracle.signed.round_moves import Lies
-from engine.oracle.signed.search import SignedSearch
-from engine.util.fast_replace import replace
+from engine.oracle.signed.search import Lies, SignedSearch
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names
 
 

@@ -35,13 +35,12 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.model.versions import RulesVersion
 from engine.oracle.answers import gave_up, impossible
-from engine.oracle.best_first import BestFirst
+from engine.oracle.explore import BestFirst
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import EXHAUSTIVE_SEARCH, LEAST_COST
 from engine.protocols.paxos.machine import Paxos
-from engine.protocols.paxos.messages import Accepted
-from engine.protocols.paxos.properties import normalize_ballots
-from engine.util.fast_replace import replace
+from engine.protocols.paxos.messages import Accepted, normalize_ballots
+from engine.util.fast_dataclasses import replace
 
 
 def answer(question: Question, limits: SearchLimits = DEFAULT_LIMITS) -> Answer:

@@ -28,7 +28,7 @@ from engine.model.protocol_spec import (
 )
 from engine.model.transitions import Model
 from engine.protocols.peer_properties import unanimity
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity, with_verb
 
 Coin = Literal["fair", "zero", "parity", "keep"]

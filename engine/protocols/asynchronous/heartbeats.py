@@ -32,7 +32,7 @@ from engine.model.machine import Machine, Timing
 from engine.model.properties import Property, Verdict, termination
 from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, SEED, VERSION, Parameter, Protocol, generals
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, with_verb
 
 OUTPOST: Final = 0

@@ -25,7 +25,7 @@ from engine.model.protocol_spec import (
 )
 from engine.model.transitions import Faults, Model
 from engine.model.versions import RulesVersion
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity, with_verb
 
 Kind = Literal["send", "echo", "ready"]

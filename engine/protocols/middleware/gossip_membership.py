@@ -28,7 +28,7 @@ from engine.model.machine import Machine, Measure, Timing
 from engine.model.properties import Property, Verdict
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
 PROPERTY_NAMES: Final = ("accuracy", "completeness")

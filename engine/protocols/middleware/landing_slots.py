@@ -15,7 +15,7 @@ from engine.model.machine import Machine, Measure, Timing
 from engine.model.properties import Property, Verdict
 from engine.model.protocol_spec import CAPTURES, FAIR, FIFO, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 NORTH: Final = 0
 SOUTH: Final = 1

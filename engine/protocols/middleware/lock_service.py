@@ -27,7 +27,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
 FIRST_TOKEN: Final = 33

@@ -26,7 +26,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 CLIENT: Final = 0
 SERVER: Final = 1

@@ -9,11 +9,12 @@ Sources: Lamport, Shostak, Pease 1982 (OM); Bar-Noy, Dolev, Dwork, Strong 1987 (
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cached_property, lru_cache
+from typing import Any
 
-from engine.model.ballot import Ballot
-from engine.model.events import Message, Send
-from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, winning_order
+from engine.model.events import Message, Payload, Send
+from engine.model.machine import Machine, Timing, note_round
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot, Order, winning_order
 
 Path = tuple[int, ...]
 Levels = tuple[tuple[Order, ...], ...]
@@ -169,3 +170,59 @@ class Tree:
             return None
         where = self._place[process][len(path) - 1].get(path)
         return None if where is None else levels[len(path) - 1][where]
+
+
+# The base of the protocols in which every process relays the values it receives.
+
+
+class RelayingMachine(Machine):
+    """A machine whose messages are `Saying`s. Each process stores them in a tree of paths.
+
+    Args:
+        generals: the number of processes, at least 2.
+        depth: the number of relay rounds. Values above n-2 have the effect of n-2, since no receivers remain.
+        default: the order assumed for silence or a tie, as one value or one per process.
+        roots: the processes that send their own order in round 1.
+    """
+
+    timing = Timing.ROUNDS
+    measures = ("lies",)
+    relays_orders = True
+
+    def __init__(
+        self, generals: int, depth: int, default: Order | tuple[Order, ...], roots: tuple[int, ...]
+    ) -> None:
+        self.processes = generals
+        self.depth = min(depth, max(generals - 2, 0))
+        self.rounds = self.depth + 1
+        self.defaults = (default,) * generals if isinstance(default, str) else tuple(default)
+        self.roots = roots
+        self.values = len(roots) * values_sent(generals, self.depth)
+
+    @cached_property
+    def tree(self) -> Tree:
+        """The EIG tree. Built lazily, since that can take seconds with many generals."""
+        return Tree(self.processes, self.depth, self.roots, self.defaults)
+
+    def forgeries(self, process: int, payload: Payload, receiver: int) -> tuple[Saying | None, ...]:
+        assert isinstance(payload, Saying)
+        return (*possible_messages(payload.path), None)
+
+    def words(self, payload: Any) -> str:
+        order = str(payload.order).upper()
+        if not payload.path:
+            return order
+        return f"{' said '.join(self.names[p] for p in reversed(payload.path))} said {order}"
+
+    def round_name(self, round_: int) -> str:
+        return note_round(round_, self.rounds)
+
+    def label(self, payload: Any) -> str:
+        return "silence" if payload is None else str(payload.order)
+
+    def recode(self, payload: Any) -> Saying:
+        attack, retreat = possible_messages(payload.path)
+        return retreat if payload.order == attack.order else attack
+
+    def path(self, payload: Any) -> tuple[int, ...]:
+        return tuple(payload.path)

@@ -6,10 +6,9 @@ It runs one OM(m) with each process as the commander. Each process decides the m
 from dataclasses import replace
 from typing import Any
 
-from engine.model.ballot import Ballot
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Start
-from engine.model.orders import Order, majority
+from engine.model.orders import Ballot, Order, majority
 from engine.model.properties import Property, Verdict, split
 from engine.model.protocol_spec import (
     CAPTURES,
@@ -25,8 +24,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.protocols.oral.eig_tree import Levels, values_sent
-from engine.protocols.oral.relaying import RelayingMachine
+from engine.protocols.oral.eig_tree import Levels, RelayingMachine, values_sent
 
 State = tuple[Order | None, Levels]
 

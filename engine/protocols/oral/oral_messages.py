@@ -2,9 +2,8 @@
 
 from typing import Any
 
-from engine.model.ballot import Ballot
 from engine.model.events import Command, Decide, Event, RoundEnd, Start
-from engine.model.orders import Order
+from engine.model.orders import Ballot, Order
 from engine.model.properties import Property, agreement, consistency, lone_attacker, split, validity
 from engine.model.protocol_spec import (
     CAPTURES,
@@ -18,8 +17,7 @@ from engine.model.protocol_spec import (
     check_message_count,
     generals,
 )
-from engine.protocols.oral.eig_tree import values_sent
-from engine.protocols.oral.relaying import RelayingMachine
+from engine.protocols.oral.eig_tree import RelayingMachine, values_sent
 
 State = tuple[tuple[Order, ...], ...]
 

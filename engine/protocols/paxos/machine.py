@@ -58,17 +58,15 @@ from engine.protocols.paxos.messages import (
     Promise,
     Proposer,
     Reject,
-    words,
-)
-from engine.protocols.paxos.properties import (
     agreement,
     chosen,
     majorities,
     promises_kept,
     proposals_safe,
     validity,
+    words,
 )
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 RETRY_TIMER: Final = "patience"
 _CLIENT: Final = "client"

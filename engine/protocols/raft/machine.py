@@ -28,19 +28,21 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.protocols.raft.properties import PROPERTIES, compacted, records
 from engine.protocols.raft.state import (
+    PROPERTIES,
     Appended,
     AppendEntries,
     LogEntry,
     RequestVote,
     Server,
     Vote,
+    compacted,
     log_text,
     message_text,
+    records,
     term_at,
 )
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 MUTANTS: Final = (
     "none",

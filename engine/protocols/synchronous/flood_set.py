@@ -29,7 +29,7 @@ from engine.model.protocol_spec import (
 )
 from engine.model.transitions import Faults, Model
 from engine.protocols.peer_properties import unanimity, uniformity
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity
 
 MAX_PROCESSES = 10

@@ -28,7 +28,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
 READING: Final = "reading"

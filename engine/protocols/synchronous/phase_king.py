@@ -35,7 +35,7 @@ from engine.model.protocol_spec import (
 )
 from engine.model.transitions import Faults
 from engine.protocols.peer_properties import unanimity
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 NOTHING: Final = "nothing"
 """The proposal of a process that saw too few votes for either order."""

@@ -16,7 +16,7 @@ from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.properties import Property, Verdict, agreement, termination
 from engine.model.protocol_spec import CAPTURES, INPUTS, RETREAT_ONLY, SEED, SHARED_INPUT, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 MAX_ROUNDS = 20
 

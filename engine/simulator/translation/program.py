@@ -14,8 +14,7 @@ from engine.language.run.operations import ENDLESS_TURNS
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import MAX_SEALED
 from engine.language.setup import CRASHES, DEED_LOG, Setup, level_variables
-from engine.simulator.translation.expressions import ExpressionWriter
-from engine.simulator.translation.tables import Tables, place_of
+from engine.simulator.translation.expressions import ExpressionWriter, Tables, place_of
 
 
 @dataclass(frozen=True)

@@ -4,10 +4,13 @@ import re
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from engine.language.parse.spelling import straightened
+from engine.language.parse.advice import straightened
 from engine.language.parse.syntax import CodeError, IndentError
 from levels.format.io.errors import LevelErrors, error_at_line, file_error, read_file
-from levels.format.io.text_encoding import decode
+from levels.format.io.files import decode
+from levels.format.level import Level
+from levels.format.orders.night import Night
+from levels.format.orders.stages import nights_of
 
 MAX_BYTES: Final = 100_000
 
@@ -115,3 +118,34 @@ def text_of(text: str, name: str) -> OrdersText:
     spaced = (_INDENT.sub(lambda found: " " * len(found[0].expandtabs(4)), line, count=1) for line in lines)
     margins = tuple(line.removesuffix(line.lstrip()) for line in lines)
     return OrdersText(name, tuple(line.rstrip() for line in spaced), margins)
+
+
+# Chooses the night that a file is for. Nights that the player wins by attacking take no orders.
+
+
+def writable(level: Level) -> list[Night]:
+    """The nights for which the player writes orders. Raises `LevelErrors` if there is none."""
+    if nights := [night for night in nights_of(level) if not night.attack_wins]:
+        return nights
+    raise file_error("", f"{level.id} has no night that is won by writing orders")
+
+
+def night_of(level: Level, number: int | None) -> Night:
+    """The night with this number, which must take orders.
+
+    The default is the last that orders can win, if possible with several open blocks. Raises `LevelErrors`.
+    """
+    nights = writable(level)
+    if number is None:
+        return max(nights, key=lambda night: (not night.impossible, len(night.open) > 1, night.number))
+    if found := next((night for night in nights if night.number == number), None):
+        return found
+    why = "is won by attacking" if 1 <= number <= len(level.stages) else "does not exist"
+    numbers = ", ".join(str(night.number) for night in nights)
+    raise file_error("", f"night {number} of {level.id} {why}: choose one of {numbers}")
+
+
+def nearest(level: Level, night: Night) -> Night:
+    """This night if it takes orders, or else the last one before it that does. Raises `LevelErrors`."""
+    nights = writable(level)
+    return next((each for each in reversed(nights) if each.number <= night.number), nights[0])

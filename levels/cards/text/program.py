@@ -6,21 +6,87 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from typing import Final
+from typing import Final, NamedTuple
 
 from engine.checker.search.verdicts import Verdict
 from engine.language.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
 from engine.language.setup import Block, Line, Orders
 from engine.oracle.question import MAX_STATES, SearchLimits
 from levels.cards.text.access import Access, assignments
-from levels.cards.text.file import MAX_BYTES, OrdersText, Section
-from levels.cards.text.nights import night_of
-from levels.cards.text.steps import Step, steps_of
+from levels.cards.text.file import MAX_BYTES, OrdersText, Section, night_of
 from levels.cards.text.writing import heading
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
 from levels.format.orders.night import Card, Night
+
+# Splits the code of a block into steps, so that a crash can come between any two of its statements.
+#
+# Otherwise `if True:` or a semicolon would be a transaction. Only the unchanged code of a card stays one step.
+
+
+class Step(NamedTuple):
+    """A statement, the test of an `if`, or the code of a `card`. `lines` are the numbers of its lines.
+
+    A `nested` step is inside an `if`, and its `body` does nothing unless that branch was taken.
+    """
+
+    lines: range
+    body: tuple[ast.stmt, ...]
+    card: Line | None
+    nested: bool
+
+
+def steps_of(code: Sequence[ast.stmt], cards: Mapping[Line, Code]) -> tuple[Step, ...]:
+    longest_first = sorted(cards.items(), key=lambda each: -len(each[1].body))
+    return tuple(_steps(code, longest_first, ()))
+
+
+def _steps(
+    code: Sequence[ast.stmt], cards: Sequence[tuple[Line, Code]], guards: tuple[ast.expr, ...]
+) -> Iterator[Step]:
+    """Split statements into steps, each of which runs only if all the `guards` are true."""
+
+    def step(lines: range, body: Sequence[ast.stmt], card: Line | None = None) -> Step:
+        for guard in reversed(guards):
+            body = [ast.copy_location(ast.If(guard, list(body), []), body[0])]
+        return Step(lines, tuple(body), card, bool(guards))
+
+    while code:
+        node, size = code[0], 1
+        if isinstance(node, ast.Pass):
+            pass
+        elif found := next((each for each in cards if _begins_with(code, each[1])), None):
+            size = len(found[1].body)
+            yield step(_span(code[:size]), code[:size], found[0])
+        elif isinstance(node, ast.If):
+            # The result is kept under a name that no variable can have, until the block ends.
+            name = f"if {node.lineno}:{node.col_offset}"
+            test = ast.copy_location(ast.Assign([ast.Name(name, ast.Store())], node.test), node)
+            yield step(_span([node.test]), [test])
+            taken = ast.Name(name, ast.Load())
+            yield from _steps(node.body, cards, (*guards, taken))
+            yield from _steps(node.orelse, cards, (*guards, ast.UnaryOp(ast.Not(), taken)))
+        else:
+            yield step(_span([node]), [node])
+        code = code[size:]
+
+
+def _begins_with(code: Sequence[ast.stmt], card: Code) -> bool:
+    """Whether statements begin with a card's code.
+
+    Two cards with a comment between them are not a third card that has the code of both.
+    """
+    start = code[: len(card.body)]
+    same = bool(start) and list(map(ast.dump, start)) == list(map(ast.dump, card.body))
+    return same and (len(start) == 1 or len(_span(start)) <= len(card.source.strip().splitlines()))
+
+
+def _span(nodes: Sequence[ast.stmt | ast.expr]) -> range:
+    return range(nodes[0].lineno, (nodes[-1].end_lineno or nodes[-1].lineno) + 1)
+
+
+# Turns a player's file into orders that the enemy can search.
 
 MAX_STEPS: Final = 100
 MAX_VARIABLES: Final = 20

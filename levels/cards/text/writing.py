@@ -10,7 +10,7 @@ from engine.language.parse.syntax import FUNCTIONS
 from engine.language.run.interpreter import items_of
 from engine.language.setup import Block, Line, Orders, Setup
 from levels.cards.text.access import Access
-from levels.cards.text.nights import nearest
+from levels.cards.text.file import nearest
 from levels.cards.tricks import powers_text
 from levels.format.campaign import shipped
 from levels.format.io.errors import file_error

@@ -3,6 +3,8 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import product
+from math import prod
 from random import Random
 from typing import Final, Literal
 
@@ -10,11 +12,73 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Orders, Setup
-from levels.cards.winners import candidates
 from levels.cards.winners.enemies import stronger_enemies
-from levels.cards.winners.equivalence import Trial, sliced
-from levels.cards.winners.judge import Budget, Judge, search, without_goal
-from levels.format.orders.night import Night
+from levels.cards.winners.judge import Budget, Judge, Trial, search, sliced, without_goal
+from levels.format.orders.night import MAX_LINES, Night
+
+# The arrangements of a night's open blocks: all of them, or a sample.
+
+EXTRA_LINES: Final = 2
+"""How much longer than the solution an arrangement may be."""
+_STEPS: Final = (1, 1, 2, 2, 3, 5)
+
+
+def longest(night: Night) -> int:
+    return night.length(night.solution) + EXTRA_LINES
+
+
+def _splits(lines: int, blocks: int) -> Iterator[tuple[int, ...]]:
+    """Each way to share out a number of lines."""
+    if blocks == 0:
+        yield from [()] if lines == 0 else []
+        return
+    for first in range(min(lines, MAX_LINES) + 1):
+        yield from ((first, *rest) for rest in _splits(lines - first, blocks - 1))
+
+
+def count(night: Night, lines: int) -> int:
+    """The number of `arrangements`."""
+    offered = [len(night.offered(block)) for block in night.open]
+    return sum(prod(map(pow, offered, split, strict=False)) for split in _splits(lines, len(offered)))
+
+
+def arrangements(night: Night, lines: int) -> Iterator[Orders]:
+    """All orders with this many lines in the open blocks."""
+    for split in _splits(lines, len(night.open)):
+        choices = (product(night.offered(b), repeat=n) for b, n in zip(night.open, split, strict=True))
+        yield from (night.solution | dict(zip(night.open, each, strict=True)) for each in product(*choices))
+
+
+def random_walk(night: Night, winners: Sequence[Orders], rng: Random) -> Orders:
+    """A winner or a wrong design after a few edits. Uniformly drawn orders almost all fail at once."""
+    starts = [night.solution, *night.wrong.values()]
+    orders = rng.choice(winners if winners and rng.random() < 0.7 else starts)
+    for _ in range(rng.choice(_STEPS)):
+        block = rng.choice(night.open)
+        lines, offered = list(orders[block]), night.offered(block)
+        kind = rng.choice(("add", "delete", "replace", "move", "rewrite")) if lines else "add"
+        if kind == "rewrite" and offered:
+            lines = rng.choices(offered, k=rng.randint(1, len(lines)))
+        elif kind != "add":
+            at = rng.randrange(len(lines))
+            line = lines.pop(at)
+            if kind == "move":
+                lines.insert(rng.randint(0, len(lines)), line)
+            elif kind == "replace" and offered:
+                lines.insert(at, rng.choice(offered))
+        elif offered and len(lines) < MAX_LINES:
+            lines.insert(rng.randint(0, len(lines)), rng.choice(offered))
+        orders |= {block: tuple(lines)}
+    return orders
+
+
+def one_line_shorter(night: Night, orders: Orders) -> Iterator[Orders]:
+    for block in night.open:
+        lines = orders[block]
+        yield from (orders | {block: lines[:at] + lines[at + 1 :]} for at in range(len(lines)))
+
+
+# Finds the winners of a night, and those among them that fall where its solution holds.
 
 CANDIDATES: Final = 25_000
 STATES: Final = 1_000_000
@@ -100,17 +164,17 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
         kept = essence(orders)
         return tonight.holds(orders | {block: kept[block] for block in night.open})
 
-    sizes = [candidates.count(night, lines) for lines in range(candidates.longest(night) + 1)]
+    sizes = [count(night, lines) for lines in range(longest(night) + 1)]
     share = tries if sum(sizes) <= tries else tries // 2
     all_up_to = max(lines for lines in range(len(sizes)) if lines == 0 or sum(sizes[: lines + 1]) <= share)
     results = {night.solution: solved.result.holds}
     for lines in range(all_up_to + 1):
-        results |= {each: wins(each) for each in candidates.arrangements(night, lines)}
+        results |= {each: wins(each) for each in arrangements(night, lines)}
     rng = Random(night.title)
     for _ in range(0 if sum(sizes) <= tries else 4 * tries):
         if len(results) >= tries or budget.states <= 0:
             break
-        if night.length(each := candidates.random_walk(night, tonight.searched, rng)) < len(sizes):
+        if night.length(each := random_walk(night, tonight.searched, rng)) < len(sizes):
             results[each] = wins(each)
 
     distinct = sorted({_shortest(night, tonight, each): None for each in tonight.searched}, key=night.length)
@@ -118,7 +182,7 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     winners = sorted((each for each, holds in results.items() if holds), key=night.length)
     left, sieges, falling = states // 2 + max(0, budget.states), [], set[Orders]()
     budget.states = states // 10  # For shrinking.
-    minimal = [each for each in distinct if not any(map(wins, candidates.one_line_shorter(night, each)))]
+    minimal = [each for each in distinct if not any(map(wins, one_line_shorter(night, each)))]
     for at, (name, setups) in enumerate(enemies):
         own = Budget(allowed := left // (len(enemies) - at))
         sieges.append(_besiege(night, name, setups, own, [*minimal, *distinct, *winners], wins, falling))
@@ -144,7 +208,7 @@ def _shortest(night: Night, tonight: Judge, orders: Orders) -> Orders:
 
 
 def _shrunk(night: Night, orders: Orders, is_alike: Callable[[Orders], object]) -> Orders:
-    while (shorter := next(filter(is_alike, candidates.one_line_shorter(night, orders)), None)) is not None:
+    while (shorter := next(filter(is_alike, one_line_shorter(night, orders)), None)) is not None:
         orders = shorter
     return orders
 

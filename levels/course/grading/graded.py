@@ -4,12 +4,12 @@ from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
 from engine.language.setup import Orders
-from levels.course.attack_marks import ATTACK
-from levels.course.grading.matching.edit_history import Signature
+from levels.course.grading.matching.signatures import Signature
 from levels.course.grading.ownership.owners import Source
 from levels.course.grading.replaying.attempt_analysis import AttemptAnalysis
-from levels.course.grading.replaying.last_try import LastTry
+from levels.course.grading.replaying.failed_tries import LastTry
 from levels.course.identity import Identifier
+from levels.course.night_marks import ATTACK
 from levels.game.stars import NightWin
 
 Verdict = Literal[

@@ -6,10 +6,10 @@ from typing import Literal, NamedTuple
 
 from pydantic import BaseModel
 
+from levels.course.assignment_folder import versions
 from levels.course.grading.graded import Attempt, Winner
 from levels.course.grading.homework import Homework
 from levels.course.oral.flaws import QUESTIONS, Protocol
-from levels.course.versions import versions
 from levels.typed.rulings import without_comments
 
 

@@ -5,7 +5,6 @@ from typing import Final
 
 from engine.language.setup import TIMER
 from levels.explain.story import DEATH, Sent
-from levels.explain.why.answers import Answer, Finding, Part, Question
 from levels.explain.why.omissions import (
     afterwards,
     handled_events,
@@ -16,7 +15,7 @@ from levels.explain.why.omissions import (
 )
 from levels.explain.why.parts import in_part
 from levels.explain.why.phrases import Phrase, Phrases, finding, indented, joined, step_links, steps_named
-from levels.explain.why.questions import Awaited, Never, Ran
+from levels.explain.why.questions import Answer, Awaited, Finding, Never, Part, Question, Ran
 from levels.explain.why.record import is_idle
 
 _MAX_LETTERS: Final = 4

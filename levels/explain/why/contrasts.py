@@ -9,9 +9,7 @@ from engine.language.run.recording.executions import ABSENT
 from engine.language.run.recording.sites import is_local
 from engine.language.seals import words_in
 from engine.language.setup import level_variables
-from levels.explain.why.answers import Answer, Finding, Part
-from levels.explain.why.copies import trail
-from levels.explain.why.dataflow import all_inputs, inputs, producer, source
+from levels.explain.why.dataflow import all_inputs, inputs, producer, source, trail
 from levels.explain.why.histories import effect, origin
 from levels.explain.why.paths import differences, overlap
 from levels.explain.why.phrases import (
@@ -24,7 +22,7 @@ from levels.explain.why.phrases import (
     shown,
     steps_named,
 )
-from levels.explain.why.questions import Differ, Value
+from levels.explain.why.questions import Answer, Differ, Finding, Part, Value
 from levels.explain.why.record import Record, is_lie
 
 _MAX_DIFFERENCES: Final = 6

@@ -13,7 +13,7 @@ from engine.language.seals import words_in
 from engine.language.setup import CLIENT, REPLY, Letter
 from engine.model.events import Send
 from levels.explain.clients import ClientView
-from levels.explain.facts.deeds import breaks_goal
+from levels.explain.facts import breaks_goal
 from levels.explain.story import Story, StoryStep
 from levels.explain.why.record import Record
 

@@ -9,9 +9,7 @@ from typing import Any, Final
 from engine.language.run.recording.executions import ABSENT
 from engine.language.run.recording.sites import is_local
 from engine.language.setup import RESTART, START, level_variables
-from levels.explain.why.answers import Answer, Finding, Part
-from levels.explain.why.copies import Trail, trail
-from levels.explain.why.dataflow import is_field, source
+from levels.explain.why.dataflow import Trail, is_field, source, trail
 from levels.explain.why.omissions import more_events, skipped
 from levels.explain.why.parts import events_of
 from levels.explain.why.paths import Member, is_collection, keys_of, lookup
@@ -29,7 +27,7 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
-from levels.explain.why.questions import Never, Ran, Trigger, Value
+from levels.explain.why.questions import Answer, Finding, Never, Part, Ran, Trigger, Value
 from levels.explain.why.record import Change, is_lie
 from levels.explain.why.statements import reasons, why_trigger
 

@@ -9,13 +9,24 @@ from engine.language.run.recording.sites import Site, is_local
 from engine.language.setup import TIMER
 from levels.explain.clients import ClientView
 from levels.explain.story import Story, StoryStep
-from levels.explain.why.answers import Answer, Finding, Part, Question
 from levels.explain.why.arrivals import why_awaited
 from levels.explain.why.contrasts import why_differ
 from levels.explain.why.histories import why_value
 from levels.explain.why.omissions import stopping_point, why_idle, why_never
 from levels.explain.why.phrases import Phrases, finding, joined, shortened
-from levels.explain.why.questions import AboutStep, Awaited, Differ, Never, Ran, Trigger, Value
+from levels.explain.why.questions import (
+    AboutStep,
+    Answer,
+    Awaited,
+    Differ,
+    Finding,
+    Never,
+    Part,
+    Question,
+    Ran,
+    Trigger,
+    Value,
+)
 from levels.explain.why.record import Record
 from levels.explain.why.statements import lines_in, why_ran, why_trigger
 from levels.explain.why.summary import Summary, summarise

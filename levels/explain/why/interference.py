@@ -6,12 +6,11 @@ from typing import Final
 
 from engine.language.run.recording.executions import Execution
 from levels.explain.counterfactuals import counterfactuals
-from levels.explain.facts.faults import overtakings
+from levels.explain.facts import overtakings
 from levels.explain.story import DEATH, HEAL, PARTITION, Sent, Story, StoryStep
-from levels.explain.why.answers import Finding, Part, Question
 from levels.explain.why.omissions import deaths, stopping_point, trigger_of, why_idle
 from levels.explain.why.phrases import Phrase, Phrases, finding, joined, step_links, steps_named
-from levels.explain.why.questions import AboutStep, Ran, Trigger
+from levels.explain.why.questions import AboutStep, Finding, Part, Question, Ran, Trigger
 from levels.explain.why.record import is_idle, is_lie
 from levels.explain.why.statements import shared_seals
 

@@ -6,12 +6,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
-from engine.language.run.recording.control import deciding, has_run, obstacles
-from engine.language.run.recording.executions import ABSENT, Execution
+from engine.language.run.recording.executions import ABSENT, Execution, deciding, has_run, obstacles
 from engine.language.run.recording.sites import Site, is_local
 from engine.language.setup import DAWN, RESTART, START, TIMER
 from levels.explain.story import DEATH, StoryStep
-from levels.explain.why.answers import Answer, Finding, Part
 from levels.explain.why.dataflow import inputs, reads, resolved
 from levels.explain.why.parts import events_of
 from levels.explain.why.paths import is_collection
@@ -26,7 +24,7 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
-from levels.explain.why.questions import Awaited, Never, Ran, Value
+from levels.explain.why.questions import Answer, Awaited, Finding, Never, Part, Ran, Value
 from levels.explain.why.statements import behind, pass_of, result_of, test_of, with_values
 
 _MAX_INDIRECT = 3

@@ -10,7 +10,6 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from engine.checker.world.transitions import World
-from engine.language.run.booleans import boxed, unboxed
 from engine.language.run.machine import Variables
 from engine.language.run.recording.executions import ABSENT, Execution, Recording, Write
 from engine.language.run.recording.recorder import recorder_of
@@ -18,6 +17,7 @@ from engine.language.run.recording.sites import Site, is_local
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import seals_in
 from engine.language.setup import CLIENT, ERROR, TIMER, Block
+from engine.language.values import boxed, unboxed
 from engine.model.events import Send
 from engine.util.cached import cache_by_identity
 from levels.explain.story import Sent, Story, StoryStep

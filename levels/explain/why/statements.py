@@ -4,15 +4,13 @@ import ast
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from engine.language.run.recording.control import deciding, guards, has_run
-from engine.language.run.recording.executions import Evaluation, Execution
+from engine.language.run.recording.executions import Evaluation, Execution, deciding, guards, has_run
 from engine.language.seals import seals_in
 from engine.language.setup import TIMER
 from levels.explain.story import StoryStep
-from levels.explain.why.answers import Answer, Finding, Part
 from levels.explain.why.dataflow import inputs, operands_of
 from levels.explain.why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named
-from levels.explain.why.questions import Ran, Trigger
+from levels.explain.why.questions import Answer, Finding, Part, Ran, Trigger
 from levels.explain.why.record import is_idle, is_lie
 
 _MAX_BEHIND: Final = 6

@@ -7,17 +7,14 @@ from typing import Any, Final
 
 from engine.checker.world.goals import JAM, TIMER_FLOOD
 from engine.language.parse.syntax import Template
-from engine.language.run.recording.control import guards
-from engine.language.run.recording.executions import ABSENT, Execution
+from engine.language.run.recording.executions import ABSENT, Execution, guards
 from engine.language.setup import REPLY, RESTART, START
 from levels.explain.clients import ClientView
 from levels.explain.counterfactuals import counterfactuals
 from levels.explain.story import StoryStep
 from levels.explain.why import interference
-from levels.explain.why.answers import Finding, Part
 from levels.explain.why.contrasts import contrast, differing_inputs, origins, parting_step
-from levels.explain.why.copies import copied_from, trail
-from levels.explain.why.dataflow import all_inputs, backward_slice, reads
+from levels.explain.why.dataflow import all_inputs, backward_slice, copied_from, reads, trail
 from levels.explain.why.goals import Missing, breaking_outputs, given_by_others, living, missing_in
 from levels.explain.why.histories import origin
 from levels.explain.why.omissions import handled_events, more_events, not_run
@@ -34,12 +31,10 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
-from levels.explain.why.questions import END, Differ, Never, Ran, Value
-from levels.explain.why.recoveries import bad_recovery
-from levels.explain.why.reversals import lost_entry, setbacks
+from levels.explain.why.questions import END, Differ, Finding, Never, Part, Ran, Value
+from levels.explain.why.reversals import bad_recovery, lost_entry, setbacks
 from levels.explain.why.statements import copied_seals, statement, test_of, with_values
-from levels.explain.why.stoppages import dropped_messages, shelved_request, stoppage
-from levels.explain.why.waits import dead_senders, missing_messages
+from levels.explain.why.waits import dead_senders, dropped_messages, missing_messages, shelved_request, stoppage
 
 _MAX_VALUES: Final = 3
 _MAX_OUTPUTS: Final = 3

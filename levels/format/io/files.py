@@ -1,9 +1,15 @@
-"""Reads files without hanging on pipes and devices, and replaces files atomically."""
+"""Reads, decodes and locks files without hanging on pipes and devices, and replaces files atomically."""
 
 import os
+import re
 import stat
+import sys
+from collections.abc import Iterator
 from contextlib import suppress
+from importlib.resources.abc import Traversable
+from io import BytesIO, StringIO
 from pathlib import Path
+from typing import IO, Any, Final
 
 
 class Unreadable(Exception):
@@ -110,3 +116,100 @@ def reason(error: OSError) -> str:
     """The system's message for an error, starting in lower case."""
     text = error.strerror or "no reason given"
     return text[:1].lower() + text[1:]
+
+
+# Turns the bytes of a file that somebody has saved into text.
+
+_ENCODINGS: Final = ("ascii", "utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
+"""What editors, shells and spreadsheets write. More candidates would cause wrong guesses in short files."""
+
+
+def encoding_of(raw: bytes) -> str:
+    """The name of a file's codec. ASCII and binary files count as UTF-8."""
+    import chardet  # The first frame does not need it.
+
+    found = chardet.detect(raw, max_bytes=len(raw) + 1, include_encodings=_ENCODINGS, compat_names=False)
+    return "utf-8" if found["encoding"] in (None, "ascii") else str(found["encoding"])
+
+
+def decode(raw: bytes) -> str:
+    """A file's text, without a byte-order mark. Invalid bytes become U+FFFD."""
+    return raw.decode(encoding_of(raw), "replace")
+
+
+def newline_of(text: str) -> str:
+    """The first line ending in a text."""
+    found = re.search("\r\n|\r|\n", text)
+    return found[0] if found else "\n"
+
+
+def with_plain_newlines(text: str) -> str:
+    r"""Leave `\n` as the only line break for `str.splitlines`. Form feeds and the like become spaces."""
+    return re.sub("[\v\f\x1c-\x1e]", " ", re.sub("\r\n?|[\x85\u2028\u2029]", "\n", text))
+
+
+# An in-memory text file, for code that expects a `Traversable`.
+
+
+class TextFile(Traversable):
+    def __init__(self, name: str, text: str) -> None:
+        self._name, self.text = name, text
+
+    @property
+    def name(self) -> str:
+        return self._name
+
+    def is_file(self) -> bool:
+        return True
+
+    def is_dir(self) -> bool:
+        return False
+
+    def iterdir(self) -> Iterator[Traversable]:
+        raise NotADirectoryError(self._name)
+
+    def joinpath(self, *descendants: Any) -> Traversable:
+        raise NotADirectoryError(self._name)
+
+    def open(self, mode: str = "r", *args: Any, **kwargs: Any) -> IO[Any]:
+        return BytesIO(self.read_bytes()) if "b" in mode else StringIO(self.text)
+
+    def read_bytes(self) -> bytes:
+        return self.text.encode()
+
+    def read_text(self, encoding: str | None = None, errors: str | None = None) -> str:
+        return self.text
+
+
+# A lock on an open file. The system releases it when the process ends, even if it is killed.
+
+if sys.platform == "win32":
+    import msvcrt
+
+    _LOCK_OFFSET = 2**30
+    """The offset of the locked byte. Windows blocks reads of it, so it is past the end of any transcript."""
+
+    def try_lock(descriptor: int) -> bool:
+        """Lock an open file for this process. Returns False if another process holds the lock."""
+        here = os.lseek(descriptor, 0, os.SEEK_CUR)
+        os.lseek(descriptor, _LOCK_OFFSET, os.SEEK_SET)
+        try:
+            msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
+        except OSError:
+            return False
+        finally:
+            os.lseek(descriptor, here, os.SEEK_SET)
+        return True
+
+else:
+    import errno
+    import fcntl
+
+    def try_lock(descriptor: int) -> bool:
+        """Lock an open file for this process. Returns False if another process holds the lock."""
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except OSError as error:
+            # Some network file systems have no locks. The game then works without one.
+            return error.errno not in (errno.EWOULDBLOCK, errno.EACCES)
+        return True

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from engine.checker.search import random_runs
-from engine.checker.search.asynchronous import long_runs
+from engine.checker.search.asynchronous import card_search
 from engine.language.run.interpreter import evaluate, items_of, text_of
 from engine.language.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
 from engine.util.grammar import join_names, quantity, upper
@@ -202,7 +202,7 @@ def details_of(night: Night) -> Iterator[str]:
     if setup.prompt and _has_timer(night):
         yield f"If {words.enemy} does nothing, the orders must not wait for the {words.timer}."
     if bounds := bounds_text(night):
-        runs = long_runs.RUNS if faults.asynchronous else random_runs.RUNS
+        runs = card_search.RUNS if faults.asynchronous else random_runs.RUNS
         yield f"The search covers every run {bounds}. Beyond that limit, it only tries {runs} random runs."
 
 

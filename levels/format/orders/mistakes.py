@@ -1,11 +1,13 @@
 """Reports a mistake in a file of standing orders at its key, as a `CodeError`."""
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from difflib import get_close_matches
-from typing import NoReturn
+from typing import Any, NoReturn
 
-from engine.language.parse.syntax import CodeError, Vocabulary
+from engine.language.parse.old_syntax import PageVocabulary
+from engine.language.parse.syntax import CodeError, Vocabulary, parse_expression
+from engine.language.run.interpreter import evaluate
 from levels.format.io.toml_positions import Path
 
 
@@ -33,3 +35,15 @@ def _at(path: Path) -> Iterator[None]:
 def parsed[T](parse: Callable[[str, Vocabulary, Path], T], source: str, words: Vocabulary, path: Path) -> T:
     with _at(path):
         return parse(source, words, path)
+
+
+# Computes a level's constants and inputs.
+
+
+def constants_of(
+    sources: Mapping[str, str], people: Mapping[str, str], path: Path, is_page: bool
+) -> dict[str, Any]:
+    """The value of each piece of code, which can read the names of `people`. Raises `CodeError`."""
+    words = PageVocabulary(people) if is_page else Vocabulary(people)
+    codes = {name: parsed(parse_expression, sources[name], words, (*path, name)) for name in sources}
+    return {name: evaluate(code, people) for name, code in codes.items()}

@@ -9,8 +9,7 @@ from typing import Any, Final
 from engine.language.parse.syntax import Code, Vocabulary, parse_expression
 from engine.language.setup import ANY, Clock, Enemy, Narrow, Setup
 from levels.format.io.toml_positions import Path
-from levels.format.orders.constants import constants_of
-from levels.format.orders.mistakes import known, parsed, refuse
+from levels.format.orders.mistakes import constants_of, known, parsed, refuse
 from levels.format.orders.tables import CaseTable, EnemyTable, FaultsTable, NightTable
 
 MAX_SITUATIONS: Final = 64

@@ -1,13 +1,18 @@
 """Presents the `[[night]]` of a blank page's file as a night of standing orders, which the player attacks."""
 
+from collections.abc import Collection
+from contextlib import suppress
+
+from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.search.rounds.forgery import situations
+from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.program import program_of
+from engine.language.setup import Setup
 from levels.format.io.sanitize import clean
 from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import Card, Night, Par, Typed
 from levels.format.page.page import Page
-from levels.format.upgrade.old_syntax import needs_old_syntax
 
 
 def puzzle_night(page: Page) -> Night:
@@ -58,3 +63,16 @@ def puzzle_night(page: Page) -> Night:
         par=Par(table.par, table.proven),
         typed=Typed(page, program),
     )
+
+
+# Tells whether a puzzle's protocol is in the language of 0.5.0, in which it may have been shared.
+
+
+def needs_old_syntax(text: str, calm: Setup, public: Collection[str]) -> bool:
+    """Whether only that language lets it pass in calm weather."""
+    for old_syntax in (False, True):
+        with suppress(CodeError):
+            program = program_of(text, calm, public, old_syntax=old_syntax)
+            if not judged_run(World(program.within(calm), program.orders)).failure:
+                return old_syntax
+    return False

@@ -1,11 +1,14 @@
 """Turns the file of a blank page into a level, and reports each mistake at its place in the file."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Final, Literal, get_args
+from random import Random
+from typing import Any, Final, Literal, get_args
 
+from engine.checker.replay.playbook import parse_play
 from engine.checker.search.costs import SILENT_HOURS
-from engine.checker.search.edge_cases import edge_setups
+from engine.checker.search.fault_models import edge_setups
+from engine.checker.search.rounds.forgery import FORGERY_RULE
 from engine.checker.world.transitions import World
 from engine.language.parse.old_syntax import PageVocabulary
 from engine.language.parse.syntax import (
@@ -30,7 +33,9 @@ from engine.language.setup import (
     Goal,
     Orders,
     Role,
+    Service,
     Setup,
+    Simulation,
 )
 from engine.language.values import brief, items_of
 from levels.format.io.errors import LevelErrors
@@ -38,20 +43,17 @@ from levels.format.io.sanitize import clean
 from levels.format.io.toml_positions import Path
 from levels.format.io.toml_source import Source
 from levels.format.level import Level, level_with
-from levels.format.orders.constants import constants_of
 from levels.format.orders.definitions import goal_of
-from levels.format.orders.mistakes import known, parsed, refuse
+from levels.format.orders.faults import rule_of
+from levels.format.orders.mistakes import constants_of, known, parsed, refuse
 from levels.format.orders.reader import problem_of
 from levels.format.orders.setups import Situations
 from levels.format.orders.stages import stage_of, stage_with
-from levels.format.orders.tables import FaultsTable, NightTable
+from levels.format.orders.tables import FaultsTable, NightTable, Words
 from levels.format.page.attack import Target, target_of
-from levels.format.page.edge_cases import edge_cases_of
 from levels.format.page.page import Page, PageTask, Weather
 from levels.format.page.puzzle import puzzle_night
-from levels.format.page.rules import weather_rule
-from levels.format.page.service import RECORD_FIELDS, scored_service, service_of, with_script
-from levels.format.page.simulation import simulation_of
+from levels.format.page.service import RECORD_FIELDS, edge_cases_of, scored_service, service_of, with_script
 from levels.format.page.tables import Measure, PageFile, PageRoleTable, SituationTable, WeatherTable
 from levels.format.play_digest import play_digest
 from levels.format.stage_tables import StageText
@@ -337,3 +339,91 @@ class _Reader:
 
 def _reads_crashes(goal: Goal) -> bool:
     return any(CRASHES in code.attributes for code in (goal.fails, goal.each) if code)
+
+
+# Puts a weather into words, so that the rule on the screen always agrees with the enemy.
+
+_CLIENTS: Final = {
+    "anywhere": "Up to {count} clients ask anywhere, at any time, and may ask again.",
+    "one server": "Up to {count} clients ask anywhere, at any time, and may ask the same {role} again.",
+    "once": "Up to {count} clients ask anywhere, at any time.",
+}
+
+
+def weather_rule(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> str:
+    return " ".join(_sentences(faults, setups, words))
+
+
+def _most_clients(setup: Setup) -> int:
+    return max(len(each.service.requests) for each in (setup, *setup.simulation.edge_cases) if each.service)
+
+
+def _sentences(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> Iterator[str]:
+    enemy, service = setups[0].enemy, setups[0].service
+    if service:
+        yield _CLIENTS[service.asks].format(count=_most_clients(setups[0]), role=service.role)
+    if enemy.reliable:
+        yield "Every letter arrives once, but may be late."
+        yield (
+            "Letters may overtake each other." if enemy.reorders else "Those on the same road keep their order."
+        )
+    elif service and not enemy.asynchronous:
+        yield "Letters arrive in order, before any timeout."
+    if service or enemy.reliable:
+        faults = faults.model_copy(update={"order": "channel"})  # Then `rule_of` does not mention the order.
+    if enemy.traitors and (enemy.twins or not enemy.lies):
+        yield _mild_treason(enemy, words)
+    elif enemy.asynchronous or enemy.deaths or enemy.traitors:
+        yield rule_of(faults, setups, words)
+        if enemy.traitors:
+            yield FORGERY_RULE
+    if enemy.keeps_lying:
+        yield "After the weather clears, lies may go on, but each reaches everybody."
+    if service and enemy.partitions:
+        servers = (
+            f"one {service.role}" if enemy.partitions == 1 else f"up to {enemy.partitions} {service.role}s"
+        )
+        until = ", until its own clients have their replies" if enemy.outlasts else " for a while"
+        yield f"A partition may cut {servers} off from the others{until}."
+
+
+def _mild_treason(enemy: Enemy, words: Words) -> str:
+    count = len(enemy.traitors)
+    who = f"One {words.traitor}" if count == 1 else f"Each of {count} {words.traitor}s"
+    if enemy.twins:
+        return f"{who} runs two copies of your code, with different inputs, and chooses who hears which."
+    return f"{who} sends nothing at all. Every other letter arrives once, and on time."
+
+
+# Reads the `[simulation]` table of a blank page: its playbook, and the inputs that it generates.
+
+GENERATED_INPUTS: Final = 24
+"""How often the inputs are generated. Equal results count once."""
+DICE: Final = 12
+"""How many seeded numbers from 0 to 59 the code gets each time."""
+
+
+def simulation_of(file: PageFile, constants: Mapping[str, Any], service: Service | None) -> Simulation:
+    """Raises `CodeError`."""
+    table = file.simulation
+    for at, play in enumerate(table.plays):
+        if file.page.rounds:
+            refuse(("simulation", "plays"), "a page with rounds has no plays: remove them")
+        try:
+            parse_play(play, tuple(file.page.cast), service)
+        except CodeError as error:
+            refuse(("simulation", "plays", at), str(error))
+    codes, words = {}, PageVocabulary({*constants, "dice"})
+    for name, source in table.inputs.items():
+        path = "simulation", "inputs", name
+        codes[known(name, file.page.inputs, "input", path)] = parsed(parse_expression, source, words, path)
+    rng, inputs = Random(0), list[dict[str, Any]]()
+    for _ in range(GENERATED_INPUTS if codes else 0):
+        names = {**constants, "dice": tuple(rng.randrange(60) for _ in range(DICE))}
+        values = {name: evaluate(code, names) for name, code in codes.items()}
+        if values not in inputs:
+            inputs.append(values)
+    has_open_lies = any(each.traitors and each.links for each in file.weather)
+    people = {name: name for name in file.page.cast}
+    choices = constants_of(file.page.inputs, people, ("page", "inputs"), is_page=True)
+    return Simulation(tuple(inputs), table.plays, choices if has_open_lies else None)

@@ -1,21 +1,23 @@
-"""Reads the `[service]` table of a blank page: what its clients ask, and the service on one machine."""
+"""Reads the `[service]` and `[[edge_case]]` tables of a blank page: its requests, and its odd inputs."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from itertools import cycle
 from typing import Any, Final
 
 from engine.checker.replay.playbook import INSTRUCTIONS
+from engine.checker.world.transitions import World
 from engine.language.parse.old_syntax import PageVocabulary
 from engine.language.parse.syntax import CodeError, parse_expression
 from engine.language.program import program_of
 from engine.language.run.interpreter import evaluate
 from engine.language.run.model import model_of
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Service, Setup
+from engine.language.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Orders, Service, Setup
 from levels.format.io.toml_positions import Path
-from levels.format.orders.mistakes import known, parsed, refuse
-from levels.format.page.tables import ServiceTable
+from levels.format.orders.mistakes import constants_of, known, parsed, refuse
+from levels.format.page.tables import EdgeCaseTable, PageFile, ServiceTable
 
 TICKETS: Final = (47, 12, 83, 29, 65, 31, 98, 14, 56, 73, 20, 112, 38, 1071, 17, 94)
 """One for each client of a run. Their order says nothing."""
@@ -134,3 +136,65 @@ def _request(table: ServiceTable, ticket: int, values: Any, path: Path) -> Lette
         example = f"({', '.join(table.request)}{',' if len(table.request) == 1 else ''})"
         refuse(path, f"a request is a tuple with a value for each name in “request”, as in {example}")
     return Letter(REQUEST, (ticket, *values))
+
+
+# Reads the `[[edge_case]]` tables of a blank page.
+
+
+def edge_cases_of(file: PageFile, calm: Setup, first: Setup) -> Iterator[Setup]:
+    """A calm setup for each table. Raises `CodeError`.
+
+    `calm` has no inputs and no service yet, and `first` has the first value of each input.
+    """
+    people = {name: name for name in file.page.cast}
+    for at, table in enumerate(file.edge_case):
+        path = "edge_case", at
+        for name in table.inputs:
+            known(name, file.page.inputs, "input", (*path, "inputs", name))
+        has_requests = table.operations or table.script or table.ticket_zero or table.clients
+        if not (table.inputs or has_requests):
+            refuse(
+                path, "this changes nothing: add “inputs”, “operations”, “script”, “ticket_zero” or “clients”"
+            )
+        if has_requests and not file.service:
+            refuse(path, "only a service has “operations”, “script”, “ticket_zero” and “clients”: remove them")
+        if table.clients and file.service and file.service.model:
+            refuse((*path, "clients"), "a “model” cannot check the replies to so many clients: remove this")
+        inputs = constants_of(table.inputs, people, (*path, "inputs"), is_page=True)
+        setup = replace(calm, constants={**first.constants, **inputs})
+        try:
+            setup = replace(setup, service=_service(file.service, table, calm) if file.service else None)
+            World(setup, Orders()).initial()
+        except CodeError as error:
+            if error.origin[:2] in (("service", "operations"), ("service", "script")):
+                refuse((*path, *error.origin[1:]), str(error))
+            refuse(path, f"in {'.'.join(map(str, error.origin))}, {error}: correct that code or this edge case")
+        yield setup
+
+
+def _service(usual: ServiceTable, table: EdgeCaseTable, calm: Setup) -> Service:
+    for name in table.operations:
+        known(name, usual.operations, "operation", ("service", "operations", name))
+    own = {"operations": usual.operations | table.operations, "script": table.script or usual.script}
+    service = service_of(usual.model_copy(update=own), calm, calm.constants)
+    if table.clients:
+        service = _with_clients(service, table.clients)
+    if table.ticket_zero is None:
+        return service
+    ticket = service.requests[table.ticket_zero - 1][0].values[0]
+
+    def with_zero(requests: tuple[Letter, ...]) -> tuple[Letter, ...]:
+        return tuple(
+            Letter(kind, (0 if first == ticket else first, *rest)) for kind, (first, *rest) in requests
+        )
+
+    return replace(service, requests=tuple(map(with_zero, service.requests)), script=with_zero(service.script))
+
+
+def _with_clients(service: Service, count: int) -> Service:
+    tickets = (max(TICKETS) + number for number in range(len(TICKETS), count))
+    more = (
+        tuple(Letter(kind, (ticket, *values[1:])) for kind, values in row)
+        for ticket, row in zip(tickets, cycle(service.requests))
+    )
+    return replace(service, requests=(*service.requests, *more))

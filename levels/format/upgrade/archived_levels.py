@@ -22,13 +22,13 @@ from typing import Any, Final
 import tomli
 
 from levels.format import campaign
+from levels.format.exam_file import short_level, today_day
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level, Prediction
 from levels.format.load import load, loads
+from levels.format.play_digest import identity, play_digest_of, with_wording
 from levels.format.play_id import fits
-from levels.format.today_file import short_level, today_day
 from levels.format.upgrade.formats import PackFormat
-from levels.format.wording import identity, play_digest_of, with_wording
 
 FOLDER: Final = campaign.FOLDER / "earlier"
 DIGESTS_FILE: Final = "digests.toml"

@@ -1,5 +1,6 @@
 """What each format of a pack or a level file does. A file keeps its format, so that its marks never change."""
 
+from collections.abc import Mapping
 from typing import Final
 
 from engine.model.versions import Since
@@ -39,3 +40,14 @@ class LevelFormat(int):
     has_loopback = Since(2)
     is_in_digest = Since(2)
     """The format is part of the play digest. Format 1 keeps the digests that it was released with."""
+
+
+# A retired level has one successor. If it was split in two, its wins count for the other part too.
+
+SPLIT_FROM: Final[Mapping[str, tuple[str, ...]]] = {
+    "seventh-general": ("own-medicine", "your-own-lies"),
+    "ink-and-pencil": ("three-scribes", "scribes"),
+    "one-man-one-vote": ("the-siege",),
+    "law-books": ("old-consul",),
+}
+"""The ID of that other part -> the retired levels, newest first."""

@@ -12,11 +12,10 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
 from levels.game.stars import excess
 from levels.lecture.hall.ballot import Ballot, Option
-from levels.phrases import format_sentence
+from levels.phrases import decision_text, format_sentence
 from levels.stage.advice.solver import solve
-from levels.stage.deeds import decision_text
-from levels.stage.letters import possible_forgeries
 from levels.stage.playable import PlayableStage
+from levels.stage.preview import possible_forgeries
 from levels.stage.task import Task
 from levels.stage.turns import Stopped
 

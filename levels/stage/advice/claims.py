@@ -1,7 +1,9 @@
 """Claims that a goal is impossible: the question that the player must answer, and the right number."""
 
+from typing import Final
+
 from engine.model.scripted_agents import Script
-from engine.oracle.oral.sure_votes import sure_votes
+from engine.oracle.oral.lemmas import sure_votes
 from engine.oracle.question import guaranteed_count
 from levels.format.stage_tables import Claim
 from levels.phrases import format_sentence, join_names
@@ -58,3 +60,10 @@ def answer(playing: PlayableStage, claim: Claim) -> int:
         mine = playing.mine(pending)
         run = run.then(script.pick(run, pending)) if mine else playing.settle(run)
     return sure_votes(run, claim.about, claim.inside, seats, claim.saying)
+
+
+# The answers to a claim that a goal is impossible, if that is not accepted.
+
+TOO_EARLY: Final = "Run it first. After a failure, you may call it impossible."
+NOT_SHOWN: Final = "Your runs do not show that it is impossible. Keep trying."
+"""The answer to a claim that is false or premature, which gives neither away."""

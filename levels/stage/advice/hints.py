@@ -20,10 +20,9 @@ from levels.format.nudges import is_nudge
 from levels.key_text import KeyText
 from levels.option_text import option_text
 from levels.phrases import round_text
-from levels.stage.move_hint import Change, move_hint
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution, batch_along
-from levels.stage.task import TIERS, Hint, Task, Tier
+from levels.stage.task import TIERS, Change, Hint, Task, Tier, move_hint
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,9 +8,8 @@ from typing import Any, Final
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.ask import ask
+from engine.oracle.ask import ask, solvers
 from engine.oracle.question import DEFAULT_LIMITS, MAX_STATES, Answer, Explanation, Question, SearchLimits
-from engine.oracle.solvers import solvers
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import hidden_answers
 from levels.stage.solution import Solution, amount, line_of

@@ -6,8 +6,7 @@ Needs `oral-messages` with three generals. Only as a task.
 from dataclasses import dataclass
 from random import Random
 
-from engine.model.ballot import Ballot
-from engine.model.orders import ORDERS, Order
+from engine.model.orders import ORDERS, Ballot, Order
 from engine.model.play_out import play
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds

@@ -9,7 +9,7 @@ from itertools import cycle, islice
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.model.owner import NETWORK
+from engine.model.configuration import NETWORK
 from engine.model.run import Run
 from engine.protocols.middleware.remote_call import SERVER, Server
 from levels.format.build_model import build

@@ -9,8 +9,7 @@ from itertools import product
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.model.ballot import Ballot
-from engine.model.orders import ATTACK, RETREAT
+from engine.model.orders import ATTACK, RETREAT, Ballot
 from engine.model.play_out import play
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds

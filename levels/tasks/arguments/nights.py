@@ -11,7 +11,7 @@ from random import Random
 from typing import Final, Literal
 
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.oracle.epistemic.obligations import duty
+from engine.oracle.epistemic.possible_traitors import duty
 from engine.oracle.epistemic.worlds import behaviours
 from engine.util.grammar import upper
 from levels.format.level import Stage, StageTables

@@ -15,9 +15,8 @@ from random import Random
 from typing import Final
 
 from engine.model.agents import Cast, agent_for
-from engine.model.ballot import Ballot
 from engine.model.configuration import Configuration
-from engine.model.orders import ORDERS
+from engine.model.orders import ORDERS, Ballot
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults

@@ -1,10 +1,17 @@
 """An exam question as data: its text, its options and the correct answer."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field, replace
 from hashlib import sha256
-from typing import Final
+from typing import Any, Final
 
+from engine.model.orders import Order
+from engine.model.play_out import play
+from engine.model.run import Run
+from engine.model.scripted_agents import Says, Script
+from engine.model.timing.synchronous import Rounds
+from engine.model.transitions import Faults
+from engine.protocols import machine
 from levels.phrases import columns
 
 # Seeded random numbers that are the same on every machine and Python version.
@@ -143,3 +150,30 @@ def numbers(right: int, others: Collection[int], most: int = 5) -> tuple[str, ..
     found = smaller[:below]
     found += larger[: most - 1 - len(found)]
     return tuple(str(number) for number in sorted([right, *found]))
+
+
+# Builds runs of oral messages with given votes, for the questions about them.
+
+
+def run_from_reports(votes: Mapping[int, Order]) -> Run[Any]:
+    """A run of OM(1) in which each lieutenant (numbered from 1) reports the order given in `votes`.
+
+    The lieutenants cannot know who lied. C is the traitor here, because only C can cause any set of reports.
+    """
+    army = len(votes) + 1
+    faults = Faults(traitors=(0,))
+    built = machine("oral-messages", generals=army, depth=1)
+    orders = Script.of([Says(0, (), lieutenant, order) for lieutenant, order in votes.items()])
+    return play(Rounds(built, (votes[1], *(None,) * (army - 1)), faults), {"traitor": orders})
+
+
+# What the picture of a question shows, if it has no facts of its own to draw.
+
+
+@dataclass(frozen=True, slots=True)
+class Cast:
+    """A camp with roads to some others. `traitors` are those whom the question names as such."""
+
+    head: str
+    others: tuple[str, ...]
+    traitors: tuple[str, ...] = ()

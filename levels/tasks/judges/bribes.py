@@ -4,9 +4,8 @@ from dataclasses import replace
 from typing import Any
 
 from engine.model.run import Run
-from engine.oracle.plans.assessment import assess, describe_attack
+from engine.oracle.plans.assessment import assess, describe_attack, near_miss
 from engine.oracle.plans.narrow_roads import describe_congestion
-from engine.oracle.plans.near_miss import near_miss
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import quantity
 from levels.tasks.judges import Judge, Outcome, Setting

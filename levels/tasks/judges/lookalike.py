@@ -20,9 +20,8 @@ from levels.format.io.problems import Problem
 from levels.format.level import StageTables
 from levels.format.plan_tables import FixedWorld, Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
-from levels.format.validation_messages import problems_of
-from levels.phrases import order_of, shown
-from levels.stage.views import difference
+from levels.format.validate import problems_of
+from levels.phrases import difference, order_of, shown
 from levels.tasks.judges import Judge, Outcome, Setting
 from levels.tasks.support.stories import Link
 

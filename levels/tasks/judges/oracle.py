@@ -13,8 +13,7 @@ from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Enemy
-from engine.oracle.plans.assessment import assess, describe_attack
-from engine.oracle.plans.near_miss import near_miss
+from engine.oracle.plans.assessment import assess, describe_attack, near_miss
 from engine.oracle.plans.plan import Plan, bill, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS

@@ -13,8 +13,7 @@ from levels.format.level import StageTables
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.phrases import number_word
 from levels.tasks.judges import Judge, Outcome, Setting
-from levels.tasks.support.tent_world import TENTS, TentWorld
-from levels.tasks.support.three_worlds import Tents, ThreeWorlds, three_worlds
+from levels.tasks.support.three_worlds import TENTS, Tents, TentWorld, ThreeWorlds, three_worlds
 
 APART, SHARES = "new tent", "same tent"
 _WORLDS = {"world 2": 1, "world 3": 2}

@@ -7,7 +7,7 @@ from functools import cache
 from typing import NamedTuple
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.protocols.asynchronous.double_spend_odds import Theft, best_theft
+from engine.protocols.asynchronous.longest_chain import Theft, best_theft
 from engine.util.grammar import join_names
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask

@@ -4,8 +4,7 @@ from typing import Any
 
 from engine.model.run import Run
 from engine.oracle.plans.adversary import behaviour_counts
-from engine.oracle.plans.assessment import assess
-from engine.oracle.plans.near_miss import near_miss
+from engine.oracle.plans.assessment import assess, near_miss
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.phrases import join_names, shown, upper
 from levels.tasks.judges import Judge, Outcome, Setting

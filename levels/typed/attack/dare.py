@@ -1,22 +1,25 @@
 """Turns a wrong protocol into a dare: a copy of its page, with an `[attack]` on it and nothing to fix."""
 
 import hashlib
+import zlib
 from textwrap import shorten
 from typing import Any, Final, NamedTuple
 
-from engine.checker.by_hand.decisions import Decision, script_of
+from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
 from engine.checker.by_hand.lines import MAX_MOVES, win_like
 from engine.checker.by_hand.position import Position
-from engine.checker.search.edge_cases import EdgeSetup, edge_setups
-from engine.checker.search.fault_models import is_calm
+from engine.checker.search.fault_models import EdgeSetup, edge_setups, is_calm
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Setup
+from levels.cards.orders_code import OWN_LEVEL, is_built_in
 from levels.cards.puzzle import NoPuzzleError, puzzle_head
+from levels.format.friend_code import MAX_PROTOCOL_BYTES, FriendCodeError, OrdersCode
 from levels.format.io.errors import LevelErrors
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.format.page.page import Page, page_of
+from levels.typed.attack.random_play import attack_problems
 from levels.typed.certify import level_mistake
 from levels.typed.puzzle import MAX_PAR, shared_text
 from levels.typed.rulings import Ruling, rule, tidied
@@ -148,3 +151,45 @@ def dare_file(level: Level, dare: Dare, origin: str, title: str) -> dict[str, An
     except LevelErrors as wrong:
         raise NoPuzzleError(f"this protocol does not fit a level file ({wrong.errors[0].message})") from None
     return file
+
+
+# Writes a dare into a friend code, and opens such a code.
+#
+# The code includes the known attack. So opening it needs no search, and its par never depends on the enemy.
+
+DARE_NIGHT: Final = 31
+"""Marks the code of a dare, since a page has no nights."""
+MAX_BYTES: Final = MAX_PROTOCOL_BYTES + 400
+"""The largest compressed dare, including its attack. A line has no room for much more."""
+FORGED: Final = "this code has a protocol that no game could have sent"
+
+
+def dare_code(level: Level, ruling: Ruling) -> OrdersCode:
+    """Encode a broken protocol and the attack on it as a friend code. Raises `NoPuzzleError`."""
+    if not is_built_in(level):
+        raise NoPuzzleError(OWN_LEVEL)
+    dare = dare_of(ruling)
+    content = f"{dare.protocol}\0{dare.weather}\0{dare.situation}\0{script_of(dare.solution)}"
+    if (size := len(packed := zlib.compress(content.encode(), 9))) > MAX_BYTES:
+        raise NoPuzzleError(f"a code holds {MAX_BYTES:,} bytes, and this dare needs {size:,}")
+    _file_text(level, dare)
+    return OrdersCode(level.id, OrdersCode.version_of(level.play_digest), DARE_NIGHT, int.from_bytes(packed))
+
+
+def dare_text(level: Level, content: str) -> str:
+    """The level file for a code's decompressed content, whose attack must work. Raises `FriendCodeError`."""
+    try:
+        protocol, weather, situation, script = content.split("\0")
+        dare = Dare(protocol, int(weather), int(situation), parse_script(script))
+        text = _file_text(level, dare)
+    except ValueError, IndexError, DecisionError, NoPuzzleError:
+        raise FriendCodeError(FORGED) from None
+    page = page_of(loads(text))
+    assert page.target is not None
+    if list(attack_problems(page.target)):
+        raise FriendCodeError("the attack in this code does not work in your game: use your friend's release")
+    return text
+
+
+def _file_text(level: Level, dare: Dare) -> str:
+    return toml_text(dare_file(level, dare, "a friend", "Break my protocol"))

@@ -1,23 +1,69 @@
-"""Notices when an attack can no longer succeed. Limits count work, so every machine gives the same answer."""
+"""Advises an attacker: gives the next move of a short attack, and notices when none can succeed any more."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from engine.checker.by_hand.exhaustive import can_crash, is_enumerable, safe_states, win_within
+from engine.checker.by_hand.decisions import Decision
+from engine.checker.by_hand.lines import can_crash, is_enumerable, safe_states, win_within
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import follow, verbs
 from engine.checker.replay.run import Budget, OutOfStepsError
 from engine.checker.world.state import State
-from engine.judge.hand_attacks import rests_of, simulated_wins
+from engine.judge.hand_attacks import known_wins, rests_of, searched_wins, simulated_wins
 from engine.language.parse.syntax import CodeError
 from engine.language.program import calls_in
 from engine.simulator.workers import EnemyUnavailableError
 from engine.util.grammar import join_names, quantity
 from levels.format.page.attack import Target
-from levels.typed.attack.hints import Attack
 from levels.typed.attack.progress import position_after
+
+# The enemy's hint: the next decision of the shortest attack that it finds from the player's position.
+
+Attack = tuple[Decision, ...]
+
+
+class Advice(NamedTuple):
+    """A hint: take back `undo` decisions, and then make the `rest`, which is empty if no attack was found."""
+
+    undo: int
+    rest: Attack
+
+
+class Adviser:
+    """Finds hints for an attack.
+
+    It remembers the attacks that it has found, so that a player who follows one is led to its end.
+    """
+
+    def __init__(self, target: Target) -> None:
+        self._target, self.found = target, list[Attack]()
+
+    def advice(self, made: Attack, is_cancelled: Callable[[], bool] = bool) -> Advice:
+        """Find a way to win after the moves `made`, undoing some if necessary.
+
+        Raises `EnemyUnavailableError`, unless the page's own solution can stand in.
+        """
+        if following := [each for each in self.found if each[: len(made)] == made]:
+            return Advice(0, min(following, key=len)[len(made) :])
+        known = list(filter(None, (self._target.solution, *self.found[-2:])))
+        for undo, now in enumerate(reversed(position_after(self._target, made).path)):
+            wins = [] if is_cancelled() else known_wins(now, known)
+            if not now.is_over and not (undo and (wins or now.previous)):
+                with suppress(*([EnemyUnavailableError] if known else [])):
+                    wins += searched_wins(now, is_cancelled)
+            if best := self._shortest(wins):
+                self.found.append(best)
+                return Advice(undo, best[len(made) - undo :])
+        return Advice(0, ())
+
+    def _shortest(self, wins: Sequence[Position]) -> Attack:
+        attacks = (each.decisions for each in wins)
+        return min((each for each in attacks if len(each) <= self._target.table.limit), key=len, default=())
+
+
+# Notices when an attack can no longer succeed. Limits count work, so every machine gives the same answer.
 
 _PROOF_STEPS: Final = 6_000
 _SHORT_PROOF_STEPS: Final = 500

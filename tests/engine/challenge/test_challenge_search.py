@@ -6,8 +6,7 @@ from random import Random
 import pytest
 
 from engine.challenge.catalog import CHALLENGES, Answers, IllegalAnswerError, Question, validate_answer
-from engine.challenge.machine import UserProtocol
-from engine.challenge.search import CancelledError, search
+from engine.challenge.search import CancelledError, UserProtocol, search
 from engine.model.orders import ORDERS
 from engine.model.properties import find_property
 from engine.model.run import Run

@@ -6,8 +6,7 @@ from random import Random
 
 import pytest
 
-from engine.language.abbreviations import abbreviated, message_text, shortened, side_by_side
-from engine.language.readable import readable
+from engine.language.readable import abbreviated, message_text, readable, shortened, side_by_side
 from engine.language.seals import Seal
 from engine.language.values import FrozenDict, items_of
 

@@ -6,8 +6,7 @@ import pickle
 import pytest
 
 from engine.model.actions import Capture, Choose
-from engine.model.configuration import Choice, Option, Subject
-from engine.model.owner import Owner
+from engine.model.configuration import Choice, Option, Owner, Subject
 
 
 @pytest.mark.parametrize(

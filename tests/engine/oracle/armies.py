@@ -9,7 +9,7 @@ from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
-from engine.oracle.oral.count_before_start import Condition
+from engine.oracle.oral.knapsack import Condition
 from engine.oracle.question import Question
 from engine.protocols import machine
 

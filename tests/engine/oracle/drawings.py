@@ -10,7 +10,7 @@ from engine.model.run import Run
 from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.plans.assessment import PlanComparison
-from engine.oracle.plans.outcomes import Attack
+from engine.oracle.plans.attacks import Attack
 from engine.oracle.plans.plan import Plan
 
 QUARTER = Fraction(1, 4)

@@ -7,7 +7,7 @@ import pytest
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.scripted_agents import Says, Script
-from engine.oracle.oral.count_before_start import Condition
+from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.solver import fewest_lies
 from tests.engine.oracle.armies import army, seated, settings_of
 from tests.engine.oracle.force import MAX_WORDS, Behaviours

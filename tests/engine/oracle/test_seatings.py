@@ -11,12 +11,12 @@ from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
+from engine.oracle.answers import MAX_SETS, seatings
 from engine.oracle.ask import ask
 from engine.oracle.explore import explore
 from engine.oracle.oral import interactive_consistency
 from engine.oracle.oral import solver as oral
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
-from engine.oracle.seatings import MAX_SETS, seatings
 from engine.oracle.signed import solver as signed
 from engine.oracle.theorems import pbft, reliable_broadcast
 from engine.protocols import machine

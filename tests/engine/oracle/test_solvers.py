@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from engine.oracle.solvers import _SOLVERS, solver_modules, solvers
+from engine.oracle.ask import _SOLVERS, solver_modules, solvers
 from engine.protocols import machine
 from engine.protocols.paxos.machine import Paxos
 

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.model.signatures import ed25519
+from engine.model.signatures import chain
 from engine.model.signatures.chain import Ed25519, is_valid_signature
 from tests.soak import soak, times_scale
 
@@ -27,7 +27,7 @@ def results(seed: int) -> tuple[str, bytes, list[bool]]:
 def test_same_keys_signatures_and_verdicts(monkeypatch, seeds):
     expected = [results(seed) for seed in seeds]
     assert all(checks == [True] + [False] * 11 for _, _, checks in expected)
-    monkeypatch.setattr(ed25519, "IN_BROWSER", True)
+    monkeypatch.setattr(chain, "IN_BROWSER", True)
     monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives.asymmetric.ed25519", None)
     actual = [results(seed) for seed in seeds]
     assert actual == expected

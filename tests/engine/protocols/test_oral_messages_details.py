@@ -2,18 +2,16 @@
 
 import pytest
 
-from engine.model.ballot import Ballot
 from engine.model.events import Message, RoundEnd, Send, Start
-from engine.model.orders import ATTACK, RETREAT
+from engine.model.orders import ATTACK, RETREAT, Ballot
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.protocol_spec import TooLarge
 from engine.model.timing.synchronous import Rounds
 from engine.protocols import machine
-from engine.protocols.oral.eig_tree import Saying, Tree, possible_messages, values_sent
+from engine.protocols.oral.eig_tree import RelayingMachine, Saying, Tree, possible_messages, values_sent
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
-from engine.protocols.oral.relaying import RelayingMachine
 from tests.engine.worlds import ic, om, say
 
 A, R = ATTACK, RETREAT

@@ -22,8 +22,16 @@ from engine.model.timing.asynchronous import Asynchronous
 from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.paxos.machine import MUTANTS, RETRY_TIMER, Paxos
-from engine.protocols.paxos.messages import Accept, Accepted, Acceptor, Prepare, Promise, Proposer
-from engine.protocols.paxos.properties import chosen, normalize_ballots
+from engine.protocols.paxos.messages import (
+    Accept,
+    Accepted,
+    Acceptor,
+    Prepare,
+    Promise,
+    Proposer,
+    chosen,
+    normalize_ballots,
+)
 from tests.engine.schedules import Survey, delivered, happened, survey
 from tests.engine.tables import bounds, differing, required, taken
 from tests.soak import scaled, soak

@@ -23,8 +23,16 @@ from engine.model.timing.asynchronous import Asynchronous
 from engine.model.transitions import Faults
 from engine.protocols import machine
 from engine.protocols.pbft.machine import Pbft, requests_text
-from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange, proposals
-from engine.protocols.pbft.properties import executed
+from engine.protocols.pbft.messages import (
+    Commit,
+    NewView,
+    Prepare,
+    PrePrepare,
+    Replica,
+    ViewChange,
+    executed,
+    proposals,
+)
 from tests.engine.schedules import Survey, happened, survey
 from tests.engine.tables import bounds, differing, required, taken
 from tests.soak import scaled, soak

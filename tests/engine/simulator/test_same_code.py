@@ -6,10 +6,10 @@ from random import Random
 import pytest
 
 from engine.language.parse.syntax import CodeError
-from engine.language.run.booleans import unboxed
 from engine.language.run.call_frame import is_out_of_room
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import ERROR
+from engine.language.values import unboxed
 from engine.simulator.compiled import greeting_for
 from engine.simulator.translation.program import translated
 from engine.simulator.wire import decoded, setup_data

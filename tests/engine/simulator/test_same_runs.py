@@ -7,12 +7,11 @@ from random import Random
 import pytest
 
 from engine.checker.replay.counterexample import replayed, simulated_world
-from engine.checker.replay.paths import follow
-from engine.checker.replay.run import FailingRunError, ReplayedRun
+from engine.checker.replay.run import FailingRunError, ReplayedRun, follow
 from engine.checker.search.fault_models import is_calm
 from engine.checker.world.linearizability import Operation, is_linearizable
-from engine.language.run.booleans import unboxed
 from engine.language.run.typed_machine import TypedMachine
+from engine.language.values import unboxed
 from engine.simulator import schedule
 from engine.simulator.compiled import greeting_for
 from engine.simulator.translation.program import translated

@@ -8,8 +8,7 @@ import pytest
 from engine.checker.replay.counterexample import trace_of
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
-from engine.judge.sizes.attack import SizeAttack
-from engine.judge.sizes.numbers import resized, sizes_in
+from engine.judge.sizes import SizeAttack, resized, sizes_in
 from engine.language.setup import ANY
 from engine.simulator import schedule
 from engine.simulator.compiled import compiled_attacker

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from engine.util.fast_init import fast_init
+from engine.util.fast_dataclasses import fast_init
 
 
 @dataclasses.dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from engine.model.configuration import Configuration, Phase, Subject
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 FIELDS = [field.name for field in dataclasses.fields(Configuration)]
 

@@ -23,7 +23,7 @@ from tests.levels.cards.examples import nights, random_orders
 from tests.levels.cards.reference_asynchronous import AsynchronousReference, TooLargeError
 from tests.soak import exhaustive, soak_except
 from tests.tui.view.stages.scenes.card_boards import board_text
-from tui.view.orders_file.report import Report
+from tui.view.orders_file import Report
 from tui.view.stages.scenes.orders.run import NightRun
 
 pytestmark = pytest.mark.slow

@@ -10,8 +10,7 @@ from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
 from engine.language.setup import Block, Line
 from levels.cards.edits import edits
-from levels.cards.explain.causes import facts_of
-from levels.cards.explain.diagnosis import alters_run, explain
+from levels.cards.explain.diagnosis import alters_run, explain, facts_of
 from levels.cards.tricks import possible_part
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS

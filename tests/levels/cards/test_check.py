@@ -12,12 +12,12 @@ from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.game import moves
-from levels.war_room.orders_cluster import open_cluster
+from levels.war_room.own_clusters import open_cluster
 from tests.levels.cards.examples import SUPPER, random_orders
 from tests.levels.cards.reference import Reference
 from tests.tui.view.stages.scenes.card_boards import board_text
 from tui.cli.entry import run
-from tui.view.orders_file.run_text import run_text
+from tui.view.orders_file import run_text
 from tui.view.stages.scenes.orders.run import NightRun
 
 WHEN = 'when = "step.captured"'

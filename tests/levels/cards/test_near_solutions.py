@@ -25,7 +25,7 @@ from engine.model.events import Send
 from engine.oracle.question import SearchLimits
 from levels.cards.edits import edits
 from levels.cards.tricks import possible_part
-from levels.cards.winners.equivalence import Trial, promote, sliced
+from levels.cards.winners.judge import Trial, promote, sliced
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS, level_of
 from tests.soak import exhaustive, times_scale
 

@@ -6,8 +6,7 @@ from random import Random
 
 import pytest
 
-from levels.cards.text.file import read_text, text_of
-from levels.cards.text.nights import writable
+from levels.cards.text.file import read_text, text_of, writable
 from levels.cards.text.program import check, program_of
 from levels.cards.text.writing import file_text, save
 from levels.format.campaign import shipped

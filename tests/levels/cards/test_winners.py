@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from engine.language.setup import Block
-from levels.cards.winners import candidates
+from levels.cards.winners import audit as candidates
 from levels.cards.winners.audit import audit
 from levels.format.campaign import file_of
 from levels.format.load import level_in

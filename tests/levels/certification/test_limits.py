@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from levels.certification.limits import Limits
+from levels.certification.certificate import Limits
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.typed import rulings
@@ -44,7 +44,7 @@ def test_a_partly_checked_level_is_not_reported_as_correct() -> None:
 
 def test_only_cpu_time_counts(monkeypatch: pytest.MonkeyPatch) -> None:
     used = [0.0]
-    monkeypatch.setattr("levels.certification.limits.cpu_seconds", lambda: used[0])
+    monkeypatch.setattr("levels.certification.certificate.cpu_seconds", lambda: used[0])
     with Limits(1e-9).stage(0) as limits:
         assert not limits.stopped
         used[0] = 1
@@ -59,7 +59,7 @@ def test_a_page_names_the_protocol_and_the_weather_that_ran_out(monkeypatch: pyt
         return real(weathers, orders, replace(limits, on_result=lambda *each: results.append(each)), options)
 
     # The time runs out once the second search, the first after the starter's, is past its first weather.
-    monkeypatch.setattr("levels.certification.limits.cpu_seconds", lambda: 9 * any(searches[1:]))
+    monkeypatch.setattr("levels.certification.certificate.cpu_seconds", lambda: 9 * any(searches[1:]))
     monkeypatch.setattr(rulings, "check", check)
     monkeypatch.setattr(rulings, "_searched", {})
     [finding] = certify(level, limits=Limits(5)).findings

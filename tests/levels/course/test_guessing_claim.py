@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from levels.certification.limits import Limits
+from levels.certification.certificate import Limits
 from levels.course.guessers import FAILURES, SLOW_FAILURES, guessed, guessers
 from tests.levels.course.plain_guesser import PlainGuesser
 from tests.levels.course.test_honest_marks import desk, graded, opened, week  # noqa: F401

@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 
-from levels.certification.limits import Limits
+from levels.certification.certificate import Limits
 from levels.course.guessers import guessed
 from levels.course.homework import select_homework
 from levels.course.instructions import Access, course_instructions

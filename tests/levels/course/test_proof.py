@@ -1,7 +1,6 @@
 """The checks that variants must pass before `assign` uses them."""
 
-from levels.course.proof import why_not_equivalent
-from levels.course.variants import variants
+from levels.course.variants import variants, why_not_equivalent
 from levels.format.load import loads
 from tests.levels.course.samples import SEVEN
 

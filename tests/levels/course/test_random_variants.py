@@ -8,9 +8,8 @@ import pytest
 from engine.model.play_out import play as play_out
 from engine.model.scripted_agents import ScriptError
 from engine.protocols import PROTOCOLS
-from levels.course.exchange import Exchange
-from levels.course.proof import answers
-from levels.course.seat_tables import NotExchangeable
+from levels.course.exchange import Exchange, NotExchangeable
+from levels.course.variants import answers
 from levels.format.build_model import build
 from levels.format.io.errors import LevelErrors
 from levels.format.io.toml_text import toml_text

@@ -6,10 +6,10 @@ from zipfile import ZipFile
 
 import pytest
 
+from levels.course.archive import unscrambled, with_scrambled
 from levels.course.assignment import readable_text
 from levels.course.pack import open_pack
 from levels.course.publishing import public_pack
-from levels.course.scrambling import unscrambled, with_scrambled
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.game.session import LevelSession

@@ -8,7 +8,7 @@ from textwrap import wrap
 
 import pytest
 
-from levels.explain.facts.stalls import final_losses
+from levels.explain.facts import final_losses
 from levels.explain.mistakes import kind_of_mistake
 from levels.typed.rulings import rule, tidied
 from tests.levels.explain.runs import Run

@@ -6,11 +6,10 @@ from functools import cache, partial
 
 import pytest
 
-from engine.language.run.recording.control import obstacles
+from engine.language.run.recording.executions import obstacles
 from engine.language.run.recording.recorder import recorder_of
 from engine.language.values import FrozenDict
-from levels.explain.why.copies import trail
-from levels.explain.why.dataflow import all_inputs
+from levels.explain.why.dataflow import all_inputs, trail
 from levels.explain.why.paths import Member, lookup
 from levels.explain.why.questions import END, Value
 from levels.explain.why.record import Record

@@ -6,13 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from levels.explain.why.answers import Answer, Finding, Part, Question
+from levels.explain.why.questions import Answer, Finding, Part, Question
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed import samples
 from tests.soak import soak
-from tui.view.debugger.report import report
-from tui.view.debugger.why.opening import first_link, opening_of
-from tui.view.debugger.why.text import hanging_indent
+from tui.view.debugger.report import first_link, opening_of, report
+from tui.view.debugger.why import hanging_indent
 
 pytestmark = pytest.mark.slow
 

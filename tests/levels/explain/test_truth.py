@@ -10,7 +10,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.seals import seals_in
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
-from levels.explain.why.answers import Answer, Finding, Part
+from levels.explain.why.questions import Answer, Finding, Part
 from levels.typed.rulings import rule, tidied
 from tests.engine.checker.live.test_protocols import stored_story
 from tests.levels.explain.handlers import any_protocol, with_handler

@@ -42,8 +42,8 @@ def test_the_map_is_drawn_without_checking_a_level() -> None:
 def test_a_level_of_oral_messages_does_not_load_the_largest_protocols() -> None:
     code = (
         "import sys, tui.app.screens.generals.play; from levels.format.campaign import shipped;"
-        "from levels.game.opening import open_match;"
-        "open_match(shipped().level('the-fourth-general')); print(*sys.modules)"
+        "from levels.game.opening import open_session;"
+        "open_session(shipped().level('the-fourth-general')); print(*sys.modules)"
     )
     loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout
     assert "protocols.oral" in loaded

@@ -15,11 +15,11 @@ from levels.format.friend_code import (
     FriendCodeError,
     Letters,
     Reply,
+    find_letters,
     fits,
     parse_friend_code,
     paths,
 )
-from levels.format.friend_code_level import find_letters
 
 FOUR = Letters(4, 1, 2, 1, RETREAT, (ATTACK, ATTACK, RETREAT), 99)
 

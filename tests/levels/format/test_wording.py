@@ -20,9 +20,9 @@ from levels.course.variants import variants
 from levels.format.campaign import shipped
 from levels.format.io.toml_text import toml_text
 from levels.format.load import loads
+from levels.format.play_digest import identity, knob_labels
 from levels.format.play_id import current_label, new_play_id
 from levels.format.upgrade.archived_levels import released_versions
-from levels.format.wording import identity, knob_labels
 from levels.game.opening import open_session, replay, resume
 from levels.store.home import Home
 from levels.store.transcript import read_transcript

@@ -10,8 +10,7 @@ from engine.oracle.epistemic.worlds import behaviours, indistinguishable_worlds
 from engine.protocols.oral.oral_messages import OralMessages
 from levels.certification.reference_play import follow
 from levels.format import campaign
-from levels.format.friend_code import FriendCodeError, Letters, Reply, parse_friend_code
-from levels.format.friend_code_level import letters_text
+from levels.format.friend_code import FriendCodeError, Letters, Reply, letters_text, parse_friend_code
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.game.fooled import friend_message, friend_message_kind, letters_of, open_sent

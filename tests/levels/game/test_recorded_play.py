@@ -11,13 +11,12 @@ from levels.game.recording import UNTOLD, RecordedLevel
 from levels.game.session import LevelSession
 from levels.stage.advice import solver_cache
 from levels.war_room import Sandbox, example
-from levels.war_room.recorded import RecordedSandbox
+from levels.war_room.opening import RecordedSandbox
 from tests.earlier_levels import earlier_level
 from tui.view.draw.body import RenderContext, drawn
-from tui.view.draw.course import Course, PastMove
+from tui.view.draw.chronicle import Course, PastMove
 from tui.view.draw.lines import plain
-from tui.view.game_board import board_of
-from tui.view.read_only import PANEL
+from tui.view.game_board import PANEL, board_of
 
 
 def captured(*fates: str, id: str = "last-word") -> tuple[LevelSession, list[Any]]:

@@ -9,7 +9,7 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.format.today_file import WEEKEND_LEVELS, short_level, today_day, today_id
+from levels.format.exam_file import WEEKEND_LEVELS, short_level, today_day, today_id
 from levels.game.opening import open_session
 from levels.game.session import LevelSession
 from levels.game.today import has_begun, result_of

@@ -8,7 +8,7 @@ import pytest
 
 from levels.store.backup import BackupError, load_backup, save_backup
 from levels.store.home import Home
-from levels.store.students import Students
+from levels.store.records import Students
 from levels.store.transcript import Header, move_line
 
 GAME = "transcripts/gate-0001.jsonl"

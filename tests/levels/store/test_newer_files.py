@@ -8,8 +8,7 @@ from levels.format import campaign
 from levels.game.moves import Draft
 from levels.game.opening import open_session
 from levels.store.home import Home
-from levels.store.sent_letters import Truth
-from levels.store.students import Students
+from levels.store.records import Students, Truth
 from tui.cli.entry import run
 
 NEWER = '{"format": 2, "student": ["grace"], "plays": [], "letters": {}}\n'

@@ -19,7 +19,7 @@ from levels.certification.reference_play import follow
 from levels.course.export import best_attempt
 from levels.format import campaign
 from levels.format.campaign import Chapter, Pack
-from levels.format.io.text_file import TextFile
+from levels.format.io.files import TextFile
 from levels.format.load import load, loads
 from levels.format.upgrade import archived_levels
 from levels.game.move_rules import Refused

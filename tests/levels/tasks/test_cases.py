@@ -9,10 +9,9 @@ from levels.certification.reference_play import follow
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.game import moves
-from levels.game.moments import replay_steps
 from levels.game.move_rules import Refused
 from levels.game.play import play
-from levels.game.recording import view_recording
+from levels.game.recording import replay_steps, view_recording
 from levels.game.session import LevelSession
 from tui.plain import Ended, PlainGame
 from tui.view.game_board import board_of

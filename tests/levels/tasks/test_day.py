@@ -14,7 +14,7 @@ from levels.stage.task import Repaired
 from levels.tasks.day import DayState, FaultInjectionTask
 from tests.soak import soak
 from tests.tui.view.stages.panels.reading import cells, grid, opened
-from tui.plain.interlude import interlude
+from tui.plain.game import interlude
 from tui.view.draw.body import Table
 from tui.view.game_board import board_of
 from tui.view.review import review_of

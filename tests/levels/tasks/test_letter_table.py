@@ -3,7 +3,7 @@
 from tests.tui.view.stages.panels.reading import grid, opened_earlier
 from tui.view.draw.body import Row
 from tui.view.game_board import board_of
-from tui.view.stages.panels.letter_table import table
+from tui.view.stages.panels.messages import table
 
 NAMES = ("Anna", "Bruno", "Dora")
 

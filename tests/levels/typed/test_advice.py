@@ -7,8 +7,8 @@ import pytest
 
 from engine.language.parse import advice
 from engine.language.parse.syntax import CodeError
-from levels.typed.notes.unsupported import unsupported_in
 from levels.typed.rulings import mistake_in, tidied
+from levels.typed.unsupported import unsupported_in
 from tests.engine.language.harness import in_python, in_the_game, parsed, protocol
 from tests.levels.typed.treaty import PAGE
 from tui.view.debugger.notes import mistake_list

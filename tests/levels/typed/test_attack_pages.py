@@ -19,9 +19,9 @@ from levels.format.page.page import page_of
 from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
-from levels.typed.attack.certify import attack_problems
-from levels.typed.attack.hints import Adviser
+from levels.typed.attack.dead_ends import Adviser
 from levels.typed.attack.progress import attack_text, position_after
+from levels.typed.attack.random_play import attack_problems
 from levels.typed.attack.rematch import rematch, with_own_attack
 from levels.typed.attack.words import defeat
 from levels.typed.rulings import read, rule, tidied, without_comments

@@ -16,8 +16,7 @@ from levels.format.page.page import page_of
 from levels.game.dares import dare_with
 from levels.game.fooled import open_sent
 from levels.game.move_rules import Refused
-from levels.typed.attack.dare import dare_file, dare_of, ruling_on, setups_in
-from levels.typed.attack.dare_code import DARE_NIGHT, MAX_BYTES, dare_code
+from levels.typed.attack.dare import DARE_NIGHT, MAX_BYTES, dare_code, dare_file, dare_of, ruling_on, setups_in
 from levels.typed.certify import problems_of
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.dares import checked_target, wrong_protocols

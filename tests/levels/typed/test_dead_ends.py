@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from engine.checker.by_hand.decisions import parse_script
-from engine.checker.by_hand.exhaustive import safe_states, win_within
+from engine.checker.by_hand.lines import safe_states, win_within
 from engine.checker.by_hand.rules import attempt, follow
 from engine.checker.replay.run import FailingRunError
 from levels.format.campaign import shipped

@@ -6,7 +6,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
-from levels.typed.attack.dare_code import dare_code
+from levels.typed.attack.dare import dare_code
 from levels.typed.puzzle import _without_edge_cases
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.dares import checked_target

@@ -10,8 +10,8 @@ from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.typed.attack.progress import position_after
 from levels.typed.attack.rematch import rematch, what_changed
+from levels.typed.last_edit import compared, last_edit
 from levels.typed.live import same_attack
-from levels.typed.reruns.last_edit import compared, last_edit
 from levels.typed.rulings import Ruling, read, rule, tidied
 from tests.engine.checker.live.test_protocols import RAFT, program, stored_story
 from tests.levels.typed import samples, treaty

@@ -10,8 +10,8 @@ import pytest
 from engine.judge import driver
 from engine.simulator import schedule
 from engine.simulator.host import EnemyUnavailableError
+from levels.course.export import own_mark
 from levels.course.homework import open_homework, select_homework
-from levels.course.own_marks import own_mark
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.game import moves
@@ -21,8 +21,8 @@ from levels.store import verdict_cache
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.typed import rulings
-from levels.typed.judging.late_proofs import with_proof
 from levels.typed.rulings import rule, tidied
+from levels.typed.wins import with_proof
 from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, STARTER, doorbell_text
 from tests.levels.typed.enemies import (
     EXACT,

@@ -11,8 +11,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.typed.certify import summary
-from levels.typed.hints import hints_to_take
-from levels.typed.notes.hint_titles import hint_title
+from levels.typed.hints import hint_title, hints_to_take
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.test_par import stars_if_won

@@ -8,7 +8,7 @@ import pytest
 from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.search.verdicts import Verdict
 from engine.checker.world.transitions import World
-from levels.explain.facts.values import setbacks
+from levels.explain.facts import setbacks
 from levels.explain.mistakes import kind_of_mistake
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story

@@ -7,16 +7,15 @@ from random import Random
 import pytest
 
 from engine.model.cluster.moment import LEADER, Poke
-from levels.format.clock_table import MAX_TIME
-from levels.format.poke_text import parse_poke, poke_text
+from levels.format.clock_table import MAX_TIME, parse_poke, poke_text
 from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.play import play
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
-from levels.war_room import InvalidSetting, Sandbox, cluster_moves, open_war_room, ready_made, resume_war_room
+from levels.war_room import InvalidSetting, Sandbox, cluster, open_war_room, ready_made, resume_war_room
 from levels.war_room.cluster import is_waiting, moment_of
-from levels.war_room.recorded import watch_war_room
+from levels.war_room.opening import watch_war_room
 from tests.soak import soak
 from tui.view.game_board import board_of
 
@@ -41,8 +40,8 @@ def random_move(session, random):
         session.play(moves.Draft(0, random.choice(session.batch[0].options).label))
         return moves.Dispatch()
     pokes = [f"{kind} {process}" for kind in ("write", "crash", "restart", "timeout")]
-    pokes += ["heal", f"drop {cluster_moves.next_message(now(session), process)}"]
-    pokes += [poke_text(cluster_moves.change_side(now(session), process))]
+    pokes += ["heal", f"drop {cluster.next_message(now(session), process)}"]
+    pokes += [poke_text(cluster.change_side(now(session), process))]
     travel = (moves.Undo(), moves.Redo(), moves.Goto(random.randint(0, position.tree.newest.number)))
     time = moves.RunTo(now(session).time + random.randrange(200))
     return random.choice([time] * 9 + [*map(moves.Interfere, pokes), random.choice(travel)])
@@ -92,15 +91,15 @@ def test_a_rewound_run_branches_only_where_it_differs():
     wait(session, 400)
     assert session.step.position.tree.next is crashed
     session.play(moves.Interfere("split S2 S3"))
-    assert cluster_moves.branch_text(session.step.position) == "Branch 2 of 2: split S2 S3."
-    assert session.play(cluster_moves.next_branch(session.step.position)).position.node is crashed
-    assert not session.play(cluster_moves.before_last_poke(session.step.position)).position.run.now.crashed
+    assert cluster.branch_text(session.step.position) == "Branch 2 of 2: split S2 S3."
+    assert session.play(cluster.next_branch(session.step.position)).position.node is crashed
+    assert not session.play(cluster.before_last_poke(session.step.position)).position.run.now.crashed
 
 
 def test_one_key_reaches_a_partition_with_three_sides():
     session = Sandbox(RAFT)
     for process in (0, 1, 2, 2, 3, 3):
-        session.play(moves.Interfere(poke_text(cluster_moves.change_side(now(session), process))))
+        session.play(moves.Interfere(poke_text(cluster.change_side(now(session), process))))
     assert now(session).groups == ((4,), (0, 1), (2, 3))
 
 
@@ -177,9 +176,9 @@ def test_branches_are_told_apart_by_their_pokes_and_name_the_last_six():
         session.play(moves.Interfere(poke))
         wait(session, 300)
     first = session.step.position
-    session.play(cluster_moves.before_last_poke(first))
+    session.play(cluster.before_last_poke(first))
     session.play(moves.Interfere("crash S3"))
     heals = ", ".join(["heal"] * 5)
-    assert cluster_moves.branch_text(session.step.position) == f"Branch 2 of 2: …, {heals}, crash S3."
-    assert session.play(cluster_moves.next_branch(session.step.position)).position.node is first.node
-    assert cluster_moves.branch_text(first) == f"Branch 1 of 1: …, {heals}, crash S2."
+    assert cluster.branch_text(session.step.position) == f"Branch 2 of 2: …, {heals}, crash S3."
+    assert session.play(cluster.next_branch(session.step.position)).position.node is first.node
+    assert cluster.branch_text(first) == f"Branch 1 of 1: …, {heals}, crash S2."

@@ -10,13 +10,13 @@ from engine.oracle.question import Question
 from engine.protocols import PROTOCOLS
 from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, example, form, open_war_room
-from levels.war_room.examples import FOLDER
+from levels.war_room.ready_made import EXAMPLES_FOLDER
 from tui.cli.commands.solve import solve_files
 from tui.view.game_board import board_of
 
 
 def test_there_is_exactly_one_for_each_protocol() -> None:
-    assert {path.stem for path in FOLDER.glob("*.toml")} == set(PROTOCOLS)
+    assert {path.stem for path in EXAMPLES_FOLDER.glob("*.toml")} == set(PROTOCOLS)
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
@@ -35,7 +35,7 @@ def test_each_is_playable_and_suggests_what_to_try(protocol: str) -> None:
 
 
 def test_four_generals_are_too_few_against_a_lying_phase_king(tmp_path: Path) -> None:
-    scenario = (FOLDER / "phase-king.toml").read_text(encoding="utf-8")
+    scenario = (EXAMPLES_FOLDER / "phase-king.toml").read_text(encoding="utf-8")
     file = tmp_path / "phase-king.toml"
     file.write_text(f'{scenario}\n[goal]\nbreak = "agreement"\nmeasure = "lies"\n', encoding="utf-8")
     out = io.StringIO()

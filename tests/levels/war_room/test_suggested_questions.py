@@ -7,7 +7,7 @@ import pytest
 from engine.protocols import PROTOCOLS
 from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, example
-from levels.war_room.examples import FOLDER
+from levels.war_room.ready_made import EXAMPLES_FOLDER
 from tests.levels.test_solve_protocols import solved
 
 VERDICTS = [
@@ -52,11 +52,11 @@ PROBABILITIES = [
 
 @pytest.fixture(autouse=True)
 def skip_valences(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("levels.war_room.advice.MAX_WEIGHED", 1)
+    monkeypatch.setattr("levels.war_room.game.MAX_WEIGHED", 1)
 
 
 def with_goal(protocol: str, about: str) -> str:
-    scenario = (FOLDER / f"{protocol}.toml").read_text(encoding="utf-8")
+    scenario = (EXAMPLES_FOLDER / f"{protocol}.toml").read_text(encoding="utf-8")
     return f'{scenario}\n[goal]\nbreak = "{about}"\nmeasure = "none"\n'
 
 

@@ -10,7 +10,7 @@ import pytest
 
 from engine.challenge.catalog import CHALLENGES, IllegalAnswerError, Question, validate_answer
 from levels.lab import host, runner
-from levels.lab.hints import answer_hint, line_hint
+from levels.lab.report import answer_hint, line_hint
 from levels.lab.startup import error_line, error_place, exit_text
 from tests.soak import soak
 from tests.tui.cli.test_challenge import FIX, FORGETFUL, OM1, SAY, Cli, cli, deciding, save

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.certification import solved_reference
+from levels.certification import reference_play
 from tests.levels.test_commands import said
 from tests.tui.cli.test_check_and_pack import LEVEL
 from tui.cli.commands.check import check_paths
@@ -76,7 +76,7 @@ def test_fix_is_recommended_where_it_helps(tmp_path: Path, text: str) -> None:
 
 
 def test_fix_does_not_recommend_itself_after_failing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(solved_reference, "MAX_PICKS", 1)
+    monkeypatch.setattr(reference_play, "MAX_PICKS", 1)
     code, output = checked(tmp_path, WITHOUT_REFERENCE.replace(", par = 1", ""), fix=True)
     assert code == 1
     assert "write the [reference] yourself" in output

@@ -7,7 +7,7 @@ import pytest
 
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.replaying.attempt_result import scores_of, stars_text
-from levels.course.grading.reports.spreads import Spread, places, spread_section
+from levels.course.grading.reports.insights import Spread, places, spread_section
 from levels.format.load import loads
 from levels.game.moves import Dispatch, Write
 from levels.game.session import LevelSession

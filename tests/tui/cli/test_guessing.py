@@ -10,15 +10,15 @@ from math import prod
 import pytest
 
 from engine.oracle.question import DEFAULT_LIMITS
-from levels.certification.guessing import stage_start
-from levels.certification.limits import Limits
+from levels.certification.certificate import Limits
+from levels.certification.random_plays import stage_start
 from levels.format.campaign import FOLDER, shipped
 from levels.game.level_game import LevelGame
 from tests.campaign.first_tries import random_win_rate
 from tests.earlier_levels import earlier_level
 from tests.soak import exhaustive, soak_except
 from tui.cli.entry import run
-from tui.view.first_option import first_option_warnings
+from tui.view.certification import first_option_warnings
 
 THE_ORDER = str(FOLDER / "02-three-tents" / "the-order.toml")
 MAIN_PATH = [id for chapter in shipped().chapters for id in chapter.names if id not in chapter.curious]

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from engine.model.cluster.pokes import run_script
+from engine.model.cluster.clock import run_script
 from engine.model.run import Run
 from levels.format.io.errors import LevelErrors
 from levels.game import moves

@@ -14,7 +14,7 @@ from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except
 from tests.tui.keyboard_input import Typed
 from tui.plain import PlainGame
-from tui.plain.menu import Menu
+from tui.plain.options import Menu
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 from typing import NamedTuple
 
-from tui.view.board.cast import lanes_of
+from tui.view.board.bands import lanes_of
 from tui.view.board.description import Columns
 from tui.view.board.layout import draw_board
 from tui.view.board.queue import Queue

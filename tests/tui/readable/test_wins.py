@@ -16,7 +16,7 @@ from tests.tui.readable.moments import moments
 from tests.tui.snapshots.states import solved
 from tui.capture.screenshots import studio
 from tui.view.board import pixels
-from tui.view.board.cast import HEADS
+from tui.view.board.bands import HEADS
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import UNICODE
 from tui.view.game_board import board_of

@@ -11,8 +11,7 @@ from levels.certification.reference_play import _stage, follow
 from levels.course.assignment import assignment_of
 from levels.course.pack import open_pack
 from levels.format.campaign import shipped
-from levels.format.friend_code import parse_friend_code
-from levels.format.friend_code_level import letters_text
+from levels.format.friend_code import letters_text, parse_friend_code
 from levels.format.io.errors import LevelErrors
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
@@ -40,20 +39,19 @@ from tests.tui.app.screens.hall.test_host import URL, lecture_at
 from tests.tui.app.screens.player import Player
 from tests.tui.snapshots.shots import Step
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
-from tui.app.screens.campaign.chapter_end import ChapterEnd
-from tui.app.screens.campaign.lesson_end import LessonEnd
+from tui.app.modes.watch import FileErrors
+from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
 from tui.app.screens.cluster.screen import ClusterScreen
-from tui.app.screens.file_errors import FileErrors
 from tui.app.screens.generals.briefing import BriefingScreen
 from tui.app.screens.hall.host import HostScreen
-from tui.app.screens.hall.present_phones import PhonePresentScreen
+from tui.app.screens.hall.present import PhonePresentScreen
 from tui.app.screens.pages.run import FailureScreen
 from tui.app.screens.playback import PlaybackScreen
 from tui.capture.screenshots import MemoryHome, Studio, split_brain
 from tui.view.game_board import board_of
 from tui.view.pages.campaign.cards import chapter_name
 from tui.view.pages.hall.show import Show
-from tui.web.phones.polling import Polling
+from tui.web.phones.server import Polling
 
 HOMEWORK = """\
 format = 1

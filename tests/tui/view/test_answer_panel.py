@@ -2,10 +2,9 @@
 
 import pytest
 
-from levels.explain.why.answers import Answer, Finding, Part, Question
-from tui.view.debugger.board.targets import Link
-from tui.view.debugger.why.panel import open_answer, outcome
-from tui.view.debugger.why.reading import Reading
+from levels.explain.why.questions import Answer, Finding, Part, Question
+from tui.view.debugger.board.frame import Link
+from tui.view.debugger.why import Reading, open_answer, outcome
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
 

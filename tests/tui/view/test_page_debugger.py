@@ -18,7 +18,7 @@ from tests.levels.typed.service_runs import FIRST_WRITE, FORGETFUL, OVERWRITE, U
 from tests.soak import soak_except
 from tui.view.debugger import run
 from tui.view.debugger.board.code import CodePane
-from tui.view.debugger.board.targets import CodeWindow, subjects
+from tui.view.debugger.board.frame import CodeWindow, subjects
 from tui.view.debugger.report import as_object, paragraphs
 from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import UNICODE

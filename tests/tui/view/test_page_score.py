@@ -2,7 +2,7 @@
 
 from levels.typed.rulings import rule
 from tests.levels.typed.samples import page_for, text_of
-from tui.view.debugger.win import score_line
+from tui.view.debugger.notes import score_line
 
 
 def test_a_protocol_without_a_score_for_letters_does_not_match_every_record():

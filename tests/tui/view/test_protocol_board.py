@@ -11,7 +11,7 @@ from levels.course.grading.reports.mistake_report import picture_html
 from levels.explain.highlights import highlights
 from levels.explain.narrator import Narrator
 from levels.typed.live import attack_film, storm_film
-from levels.typed.notes.quorums import quorums
+from levels.typed.quorums import quorums
 from levels.typed.rulings import read, tidied
 from tests.engine.checker.live.test_protocols import FIGURE_8, RAFT, stored_story
 from tests.levels.typed import treaty
@@ -25,9 +25,8 @@ from tui.capture.film import MAX_FRAMES
 from tui.capture.screenshots import _record_figure_8
 from tui.view.debugger import run
 from tui.view.debugger.board.animation import shots
-from tui.view.debugger.board.debugger import Debugger
+from tui.view.debugger.board.debugger import Debugger, recording_of, turning_point_picture
 from tui.view.debugger.board.network import grid_places
-from tui.view.debugger.board.recorded import recording_of, turning_point_picture
 from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of

@@ -6,11 +6,10 @@ from engine.language.seals import Seal
 from tests.tui.view.test_page_debugger import calm
 from tests.tui.view.test_protocol_board import last_picture, text, voting
 from tui.view.debugger.board.columns import Painter, entry_labels, vote_labels
+from tui.view.debugger.board.debugger import recording_of
 from tui.view.debugger.board.fitted_chart import FittedChart
-from tui.view.debugger.board.fitting import Fit, fitted
-from tui.view.debugger.board.recorded import recording_of
-from tui.view.debugger.board.shapes import Vote
-from tui.view.debugger.board.tables import Table
+from tui.view.debugger.board.survey import Vote
+from tui.view.debugger.board.tables import Fit, Table, fitted
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
 

@@ -12,9 +12,8 @@ from levels.format.page.page import page_of
 from levels.typed.rulings import ErrorInRun, rule_file
 from tui.app.modes.challenge_watcher import FileWatcher
 from tui.view.challenge_slides import mistake_slides
-from tui.view.debugger import slides as page_slides
-from tui.view.orders_file.report import Report
-from tui.view.orders_file.slides import progress_slides, result_slides
+from tui.view.debugger import report as page_slides
+from tui.view.orders_file import Report, progress_slides, result_slides
 from tui.view.playback import Slide
 
 

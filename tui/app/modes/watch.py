@@ -14,10 +14,15 @@ from functools import partial
 from typing import Any
 
 from textual import work
+from textual.app import ComposeResult
+from textual.containers import Vertical, VerticalScroll
+from textual.content import Content
 from textual.screen import Screen
+from textual.widgets import Static
 
 from engine.oracle.question import SearchLimits
-from levels.format.io.errors import LevelErrors, whole_file_error
+from engine.util.grammar import quantity
+from levels.format.io.errors import LevelError, LevelErrors, whole_file_error
 from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.toml_source import source_of
 from levels.format.load import is_scenario, level_in
@@ -25,12 +30,14 @@ from levels.format.nicknames import with_nicknames
 from levels.game.opening import Record, replay_after_edit
 from levels.game.session import LevelSession, Session
 from levels.war_room import InvalidSetting, Sandbox, setting_of_file
+from tui.app.look.rich_text import keys_line
 from tui.app.main import StrategikonApp
 from tui.app.screens.base import GameScreen
-from tui.app.screens.file_errors import FileErrors
+from tui.app.screens.dialogs import Notice
 from tui.app.screens.generals.briefing import BriefingScreen
 from tui.app.screens.generals.play import PlayScreen
 from tui.app.screens.loading import load_game
+from tui.app.screens.window import titled_box
 
 POLL_SECONDS = 0.25
 
@@ -175,3 +182,45 @@ class WatchingApp(StrategikonApp):
 
     def _show_status(self, text: str) -> None:
         self.notices.show(self.screen, text, timed=False)
+
+
+# Shows a watched file's errors on top of its last valid version.
+
+_RELOAD = "Save the file to reload it.", "$muted"
+
+
+class FileErrors(Notice):
+    """Lists a file's errors with line and column. Closes once the file is valid."""
+
+    def __init__(self, errors: Sequence[LevelError]) -> None:
+        super().__init__("", ())
+        self._errors = tuple(errors)
+
+    def compose(self) -> ComposeResult:
+        with titled_box(self._heading(), "wide"):
+            with VerticalScroll(can_focus=False):
+                yield Static(self._text(), id="errors")
+            yield Static(Content.assemble(keys_line(("enter", "close")), _RELOAD), classes="keys")
+
+    def _heading(self) -> Content:
+        return Content(f"{self._errors[0].file}: {quantity(len(self._errors), 'error')}")
+
+    def _text(self) -> Content:
+        parts: list[str | tuple[str, str]] = []
+        for error in self._errors:
+            if error.line:
+                parts.append((f"line {error.line}, column {error.column}: ", "$gold"))
+            parts.append(f"{error.message}\n")
+            if error.source_line.strip():
+                before, rest = error.source_line[: error.caret], error.source_line[error.caret :]
+                parts += [
+                    (f"  {before}", "$muted"),
+                    (rest[:1] or " ", "$lie reverse"),
+                    (f"{rest[1:]}\n", "$muted"),
+                ]
+        return Content.assemble(*parts).rstrip()
+
+    def show(self, errors: Sequence[LevelError]) -> None:
+        self._errors = tuple(errors)
+        self.query_one("#errors", Static).update(self._text())
+        self.query_one(".dialog", Vertical).border_title = self._heading()

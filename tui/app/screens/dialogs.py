@@ -1,4 +1,4 @@
-"""Small dialogs shown over the board: notices and prompts."""
+"""Small dialogs shown over a screen: notices, prompts, confirmations and lists."""
 
 from collections.abc import Callable, Sequence
 
@@ -7,11 +7,15 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.containers import VerticalScroll
 from textual.content import Content
+from textual.geometry import Offset
 from textual.widgets import Input, Static
 
 from tui.app.input.keymap import BY_ID
 from tui.app.look.rich_text import keys_line, prose
 from tui.app.screens.window import Dialog, Reading, steady, titled_box
+from tui.app.widgets.choice_list import Choices
+from tui.view.draw.glyphs import spell
+from tui.view.draw.lines import wrap
 
 COSTS = "A false claim or a wrong number costs a star."
 
@@ -169,3 +173,99 @@ class Missed(Dialog[bool]):
 
     def action_close(self) -> None:
         self.dismiss(False)
+
+
+# A confirmation dialog.
+
+
+class Confirm(Dialog[bool]):
+    """Enter (labelled `yes`), y and the keys in `again` confirm. Escape (labelled `no`) and n cancel."""
+
+    AUTO_FOCUS = None
+    BINDINGS = [("enter,y", "answer(True)", "yes"), ("escape,space,q,n", "answer(False)", "no")]
+    final_keys = ("enter",)
+
+    def __init__(self, title: str, text: str, *, yes: str, no: str, again: Sequence[str] = ()) -> None:
+        super().__init__()
+        self._title, self._text = title, text
+        self.KEYS: Sequence[tuple[str, str]] = (("enter", yes), ("esc", no))
+        for key in again:
+            self._bindings.bind(key, "answer(True)", show=False)
+
+    def compose(self) -> ComposeResult:
+        with titled_box(self._title):
+            yield Static(prose(self._text))
+            yield Static(keys_line(*self.KEYS), classes="keys")
+
+    def action_answer(self, yes: bool) -> None:
+        self.dismiss(yes)
+
+
+# Asks before the player pays for help.
+
+
+class PaidHelp(Confirm):
+    """Only y accepts. Enter declines, because it has just closed each of the free hints."""
+
+    BINDINGS = [("enter", "answer(False)", "no"), ("Y", "answer(True)", "yes")]
+
+    def __init__(self, title: str, text: str, *, yes: str, no: str) -> None:
+        super().__init__(title, text, yes=yes, no=no)
+        self.KEYS = (("y", yes), ("enter", no))
+
+
+# A dialog that offers a list.
+
+_MAX_WIDTH = 68
+
+
+def _wrapped(text: str) -> str:
+    """Long options may differ only at their ends, so none is cut."""
+    return text if len(text) <= _MAX_WIDTH else "\n  ".join(wrap(text, _MAX_WIDTH - 2))
+
+
+class Menu(Dialog[int | None]):
+    """Returns the index of the chosen option. `verb` is the label of enter."""
+
+    AUTO_FOCUS = None
+    BINDINGS = [
+        ("up", "move(-1)", "up"),
+        ("down", "move(1)", "down"),
+        ("home", "move(-1000)", "first"),
+        ("end", "move(1000)", "last"),
+        ("enter,space", "choose", "choose"),
+        ("escape,q", "dismiss", "cancel"),
+    ]
+
+    def __init__(self, title: str, options: Sequence[str], verb: str) -> None:
+        super().__init__()
+        self._title, self.options = title, tuple(options)
+        self.KEYS: tuple[tuple[str, str], ...] = (("enter", verb), ("up down", "choose"), ("esc", "cancel"))
+
+    @property
+    def cursor_screen_offset(self) -> Offset:
+        return self.query_one(Choices).cursor_screen_offset
+
+    def compose(self) -> ComposeResult:
+        glyphs = self.game.glyphs
+        with titled_box(spell(self._title, glyphs)):
+            with VerticalScroll(can_focus=False):
+                texts = [_wrapped(spell(each, glyphs)) for each in self.options]
+                yield Choices(texts, ascii=self.game.ascii)
+            yield Static(keys_line(*self.KEYS), classes="keys")
+
+    def action_move(self, step: int) -> None:
+        """A single step wraps around at either end."""
+        choices = self.query_one(Choices)
+        choices.move((choices.cursor + step) % len(self.options) - choices.cursor if abs(step) == 1 else step)
+        self.query_one(VerticalScroll).scroll_to_region(choices.cursor_region, animate=False)
+
+    def action_choose(self) -> None:
+        self.dismiss(self.query_one(Choices).cursor)
+
+    def on_choices_clicked(self) -> None:
+        self.action_choose()
+
+    def on_click(self, event: events.Click) -> None:
+        if event.widget is self:
+            self.dismiss(None)

@@ -100,7 +100,7 @@ class HelpScreen(Reading[bool]):
 
     def _about(self) -> list[Content]:
         """The ID of the level, and a line that links to the codex entry for the current screen."""
-        from levels.codex.entries import entries
+        from levels.codex import entries
 
         named = Content.assemble(("This level's ID is ", "$muted"), (self._level, "bold"), ".")
         lines = [named] if self._level else []

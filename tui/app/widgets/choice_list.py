@@ -10,7 +10,7 @@ from textual.message import Message
 from textual.widgets import Static
 
 from tui.app.look.rich_text import prose
-from tui.app.widgets.cursor import cell_of
+from tui.app.widgets.selectable import cell_of
 
 
 class Choices(Static):

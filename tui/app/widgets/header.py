@@ -3,8 +3,7 @@
 from textual.strip import Strip
 
 from engine.util.grammar import upper
-from tui.app.widgets.glyphs import glyphs_of
-from tui.app.widgets.selectable import Selectable
+from tui.app.widgets.selectable import Selectable, glyphs_of
 from tui.view.board.model import Header
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.goal import Goal

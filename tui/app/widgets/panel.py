@@ -10,9 +10,8 @@ from textual.geometry import Offset, Region
 from textual.message import Message
 from textual.strip import Strip
 
-from tui.app.widgets.drawer import short
-from tui.app.widgets.glyphs import glyphs_of
-from tui.app.widgets.selectable import Selectable
+from tui.app.widgets.regions import short
+from tui.app.widgets.selectable import Selectable, glyphs_of
 from tui.view.board.description import SELECT_ONLY
 from tui.view.board.model import Panel
 from tui.view.board_queries import choices_of

@@ -9,9 +9,8 @@ from textual.strip import Strip
 
 from tui.app.look.theme import ink_for
 from tui.app.widgets.panel import PanelView
-from tui.view.board.cursor import order_stops
 from tui.view.board.model import Panel
-from tui.view.board.scene import USUAL_ROOM, Scene
+from tui.view.board.scene import USUAL_ROOM, Scene, order_stops
 from tui.view.draw.body import Body, RenderContext, drawn
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Place, plain

@@ -1,16 +1,19 @@
-"""Mouse selection and copying for widgets that render their own lines."""
+"""What widgets that render their own lines share: their symbols, the terminal's cursor, and mouse selection."""
 
 from collections.abc import Callable, Sequence
 from itertools import groupby
 from operator import itemgetter
+from typing import Any
 
 from rich.segment import Segment
-from textual.geometry import Region
+from textual.geometry import Offset, Region
+from textual.screen import Screen
 from textual.selection import Selection
 from textual.strip import Strip
 from textual.widget import Widget
 
 from tui.app.look.theme import ink_for
+from tui.view.draw.glyphs import UNICODE, Glyphs
 from tui.view.draw.lines import InkLine
 
 
@@ -70,3 +73,34 @@ class Drawn(Selectable):
         runs = groupby(self._lines[y] if y < len(self._lines) else (), itemgetter(1))
         line = tuple(("".join(text for text, _ in spans), style) for style, spans in runs)
         return self.strip_of(line, self._width, y)
+
+
+# Positions the terminal's cursor, which screen magnifiers and braille displays follow.
+
+SHOW, HIDE = "\x1b[?25h", "\x1b[?25l"
+
+
+def cell_of(widget: Widget, x: int = 0, y: int = 0) -> Offset:
+    """The screen position of a cell of a widget, or the nearest visible one if it is scrolled out of view."""
+    frame = (widget.parent if isinstance(widget.parent, Widget) else widget).content_region
+    cell = widget.content_region.offset + Offset(x, y)
+    return frame.offset + frame.size.clamp_offset(cell - frame.offset)
+
+
+def cursor_of(screen: Screen[Any]) -> Offset:
+    """The position of the text cursor, of the selection, or else of the start of the screen's text.
+
+    A screen with a selection has the property `cursor_screen_offset`, as Textual's input fields do.
+    """
+    for owner in (screen.focused, screen):
+        offset: Offset | None = getattr(owner, "cursor_screen_offset", None)
+        if offset is not None:
+            return offset
+    return cell_of(next(iter(screen.query("Static")), screen))
+
+
+# The symbols with which a widget draws.
+
+
+def glyphs_of(widget: Widget) -> Glyphs:
+    return getattr(widget.app, "glyphs", UNICODE)

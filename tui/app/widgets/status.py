@@ -8,8 +8,7 @@ from textual.strip import Strip
 
 from levels.key_text import fill_keys
 from tui.app.look.theme import ink_for
-from tui.app.widgets.glyphs import glyphs_of
-from tui.app.widgets.selectable import Selectable
+from tui.app.widgets.selectable import Selectable, glyphs_of
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import InkLine, Tone, fit, tint, wrap_lines
 

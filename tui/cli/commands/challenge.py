@@ -10,8 +10,8 @@ from typing import TextIO
 from engine.challenge.catalog import CHALLENGES, Challenge
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
+from levels.lab.report import starter, summary, task
 from levels.lab.runner import check
-from levels.lab.statement import starter, summary, task
 from tui.cli.commands.output import print_json, progress_line
 
 _WIDTH = 79

@@ -7,8 +7,7 @@ from textwrap import fill
 from typing import TextIO
 
 from engine.language.setup import Orders
-from levels.cards.text.file import read_text
-from levels.cards.text.nights import night_of
+from levels.cards.text.file import night_of, read_text
 from levels.cards.text.program import LIMITS, check
 from levels.cards.text.writing import assumptions, command_for, create, file_text
 from levels.course.archive import is_archive
@@ -20,7 +19,7 @@ from levels.format.level import Level
 from levels.format.load import level_in
 from tui.cli.commands.output import print_json, progress_line
 from tui.cli.commands.packed_files import is_pack_file, read_level_source
-from tui.view.orders_file.report import Report
+from tui.view.orders_file import Report
 
 _WIDTH = 79
 _PROGRESS_STATES = 10_000

@@ -17,17 +17,16 @@ from levels.format.page.page import Page, page_of
 from levels.format.verdict_store import VerdictStore
 from levels.store.home import Home
 from levels.typed.briefing import sections
+from levels.typed.caveats import proved_label
 from levels.typed.certify import level_mistake
-from levels.typed.judging.late_proofs import awaits_proof
-from levels.typed.notes.inputs import proved_label
 from levels.typed.rulings import ErrorInRun, Ruling, rule_file, tidied
+from levels.typed.wins import awaits_proof
 from tui.cli.commands.output import print_json
 from tui.cli.progress import show_progress, status
 from tui.view.debugger.notes import PROVING, enemy_note, proof_note
-from tui.view.debugger.progress import Progress, following
 from tui.view.debugger.report import as_object, report
-from tui.view.debugger.results import result_text, search_limit, section_lines
-from tui.view.debugger.why.text import NoSuchLinkError, hanging_indent
+from tui.view.debugger.results import Progress, following, result_text, search_limit, section_lines
+from tui.view.debugger.why import NoSuchLinkError, hanging_indent
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain
 

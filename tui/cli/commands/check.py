@@ -15,8 +15,7 @@ from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
 from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.certification.borrowed import in_copy, with_solutions
-from levels.certification.certificate import Certificate, Finding, warnings_of
-from levels.certification.limits import Limits
+from levels.certification.certificate import Certificate, Finding, Limits, warnings_of
 from levels.course.archive import is_archive
 from levels.course.course_file import COURSE_FILE, Course, open_course
 from levels.course.guessers import Guessed, guessed
@@ -47,8 +46,7 @@ from tui.cli.commands.packed_files import (
     read_level_source,
 )
 from tui.cli.progress import counted
-from tui.view.certification import certify
-from tui.view.first_option import first_option_warnings
+from tui.view.certification import certify, first_option_warnings
 
 METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 """The TOML files in a level folder that hold metadata rather than levels."""
@@ -210,7 +208,7 @@ def _run_of(level: Level, finding: Finding) -> list[str]:
         return []
     # Imported late: most levels need no interpreter.
     from levels.format.orders.stages import nights_of
-    from tui.view.orders_file.run_text import run_text
+    from tui.view.orders_file import run_text
     from tui.view.stages.scenes.orders.run import NightRun
 
     return list(map(clean, run_text(NightRun(nights_of(level)[int(finding.path[1])], finding.run))))

@@ -1,26 +1,25 @@
 """What `grade` and `oral` share: the course's defaults, the class, and whose work each submission is."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any
+from typing import Any, TextIO
 
-from levels.course.course_file import COURSE_FILE, Course, open_course
-from levels.course.course_key import read_key
+from levels.course.course_file import COURSE_FILE, Course, open_course, read_key, week_or_path
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework, homework_of
-from levels.course.grading.ownership.namesakes import with_namesakes_apart
-from levels.course.grading.ownership.teams import shared_with_groups
+from levels.course.grading.ownership.submissions import count_submissions
+from levels.course.grading.ownership.teams import shared_with_groups, with_namesakes_apart
 from levels.course.grading.platforms.ledger import Enrollment
+from levels.course.grading.platforms.uploads import participant_number
 from levels.course.grading.replaying.assigned_variants import ByKey
 from levels.course.grading.replaying.corrections import CorrectedGrader, with_earlier_versions
 from levels.course.grading.replaying.grader import Grader
 from levels.course.identity import values
-from levels.course.moodle_zip import participant_number
 from levels.course.roster import Roster, read_roster
-from levels.course.weeks import week_or_path
 from levels.format.io.errors import file_error, line_errors
 from levels.format.io.sanitize import clean
+from tui.cli.progress import show_count
 
 
 @dataclass(frozen=True)
@@ -126,3 +125,15 @@ def _in_teams(roster: Roster | None) -> Roster:
         message = "is “0” a group, or does it mean none? Write “Group 0”, or leave these cells empty"
         raise line_errors(roster.file, {zeros[0].row.line: message})
     return replace(roster, teams=True)
+
+
+# The progress bar of the commands that replay a class's submissions.
+
+
+def with_progress[T](results: Iterable[T], paths: Sequence[str], err: TextIO) -> Iterator[T]:
+    """Pass the results for the submissions in `paths` through, and count them in the status line."""
+    total = count_submissions(paths) if err.isatty() else 0
+    show_count(0, total, "submissions")
+    for done, each in enumerate(results, 1):
+        show_count(done, total, "submissions")
+        yield each

@@ -4,8 +4,7 @@ from collections.abc import Callable
 from difflib import get_close_matches
 from typing import TextIO
 
-from levels.codex.entries import Entry, entries, entry_about, search
-from levels.codex.page import ShownEntry, level_titles, page
+from levels.codex import Entry, ShownEntry, entries, entry_about, level_titles, page, search
 from levels.format.campaign import shipped
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean

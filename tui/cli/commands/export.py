@@ -13,7 +13,7 @@ from levels.format.io.files import reason, replace_bytes
 from levels.format.io.sanitize import clean
 from levels.phrases import count
 from levels.store.home import Home
-from levels.store.students import same_student
+from levels.store.records import same_student
 from tui.cli.commands.output import print_errors, print_json
 from tui.cli.common import open_home
 

@@ -6,41 +6,39 @@ from functools import partial
 from html import escape
 from typing import Any, Literal, TextIO
 
-from levels.course.course_key import read_key
+from levels.course.course_file import read_key
 from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.marking.decisions import has_confirmed_case, read_decisions
 from levels.course.grading.marking.decisions_file import DecisionsFile
-from levels.course.grading.marking.history import History
 from levels.course.grading.marking.lateness import UNKNOWN, penalty_warning, points_per_day
 from levels.course.grading.marking.marks import Marks
 from levels.course.grading.marking.results import Result, results_of
-from levels.course.grading.marking.review import record_cases
-from levels.course.grading.marking.time_warnings import depends_on_zone, time_warnings
-from levels.course.grading.matching.match_report import match_fields, match_html, match_summary
-from levels.course.grading.matching.matches import compare
-from levels.course.grading.ownership.exam_numbers import with_other_exams_flagged
+from levels.course.grading.marking.review import History, depends_on_zone, record_cases, time_warnings
+from levels.course.grading.matching.matches import compare, match_fields, match_html, match_summary
 from levels.course.grading.ownership.submissions import find_submissions
 from levels.course.grading.ownership.teams import team_notes
 from levels.course.grading.platforms.autograders import Platform, write_autograder
 from levels.course.grading.platforms.ledger import Enrollment, Ledger
 from levels.course.grading.platforms.publishing import publishing_warnings
 from levels.course.grading.platforms.uploads import CanvasUpload, Upload, moodle_upload
-from levels.course.grading.replaying.assigned_variants import VariantLookup
+from levels.course.grading.replaying.assigned_variants import VariantLookup, with_other_exams_flagged
 from levels.course.grading.replaying.corrections import (
     correction_notes,
     earlier_work_note,
 )
-from levels.course.grading.replaying.enemy_errors import raise_enemy_error
 from levels.course.grading.replaying.grader import UNCHECKED
-from levels.course.grading.replaying.workers import SECONDS, grade_all
+from levels.course.grading.replaying.workers import SECONDS, grade_all, raise_enemy_error
 from levels.course.grading.reports.feedback import last_tries, write_feedback
 from levels.course.grading.reports.formats import formatted
-from levels.course.grading.reports.insights import Insights, board_of
-from levels.course.grading.reports.lecture_data import meta_tag
+from levels.course.grading.reports.insights import Insights, board_of, places, spread_section, spreads_of
 from levels.course.grading.reports.misconceptions import Misconceptions
-from levels.course.grading.reports.mistake_report import analysis_errors_note, mistakes_html, mistakes_summary
+from levels.course.grading.reports.mistake_report import (
+    analysis_errors_note,
+    meta_tag,
+    mistakes_html,
+    mistakes_summary,
+)
 from levels.course.grading.reports.report import report
-from levels.course.grading.reports.spreads import places, spread_section, spreads_of
 from levels.course.grading.reports.summary import (
     Diagnosis,
     class_summary,
@@ -56,9 +54,8 @@ from levels.course.roster import Roster, read_roster, roster_of
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
 from levels.game.session import Session
-from tui.cli.commands.class_work import class_work, with_course
-from tui.cli.commands.grading_progress import with_progress
-from tui.cli.commands.handout import require_private
+from tui.cli.commands.assign import require_private
+from tui.cli.commands.class_work import class_work, with_course, with_progress
 from tui.cli.commands.output import output_files
 from tui.cli.commands.overwrites import protect_files, require_outside
 from tui.cli.progress import show_progress, status

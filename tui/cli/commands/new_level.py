@@ -6,12 +6,12 @@ from pathlib import Path
 from typing import Final, TextIO
 
 from levels.format.campaign import shipped
+from levels.format.field_types import id_and_title
 from levels.format.io.errors import LevelErrors, file_error, write_file
 from levels.format.io.files import reason
 from levels.format.io.toml_source import read_source, source_of
 from levels.format.io.toml_text import toml_text
 from levels.format.load import is_scenario, level_in
-from levels.format.new_id import id_and_title
 from levels.format.placeholders import BEFORE, IDEA, THEOREM, WON
 from levels.phrases import count
 from tui.cli.commands.fix_level import _without

@@ -14,14 +14,13 @@ from typing import Any, Final, TextIO
 from engine.simulator.host import JUDGE_BYTES
 from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
-from levels.course.course_key import make_key, read_key
+from levels.course.course_file import make_key, read_key
 from levels.course.grading.graded import Attempt, Graded, Winner
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.decisions import oral_case, read_decisions
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.ownership.submissions import find_submissions
-from levels.course.grading.replaying.enemy_errors import raise_enemy_error
-from levels.course.grading.replaying.workers import grade_all
+from levels.course.grading.replaying.workers import grade_all, raise_enemy_error
 from levels.course.oral.flaws import QUESTIONS
 from levels.course.oral.questions import Pool, Sheet, chosen, protocol_of, winners_to_examine
 from levels.course.oral.sheets import examiners_file, students_file
@@ -30,9 +29,8 @@ from levels.format.io.errors import file_error, write_file
 from levels.format.io.sanitize import clean
 from levels.phrases import count
 from levels.store.verdict_cache import engine_digest
-from tui.cli.commands.class_work import ClassWork, class_work
-from tui.cli.commands.grading_progress import with_progress
-from tui.cli.commands.handout import require_private
+from tui.cli.commands.assign import require_private
+from tui.cli.commands.class_work import ClassWork, class_work, with_progress
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.overwrites import require_outside
 from tui.cli.progress import show_count

@@ -8,16 +8,13 @@ from pathlib import Path
 from typing import TextIO
 
 from levels.cards.orders_code import is_built_in
-from levels.certification.certificate import warnings_of
-from levels.certification.limits import Limits
+from levels.certification.certificate import Limits, warnings_of
 from levels.course.archive import is_archive, text_files
-from levels.course.course_file import open_course
-from levels.course.file_names import misnamed_levels
+from levels.course.course_file import open_course, week_or_path
 from levels.course.guessers import MOVES, Guessed, guessed
 from levels.course.numbers import out_of
-from levels.course.pack import PACK_FILE, Pack, open_pack
+from levels.course.pack import PACK_FILE, Pack, misnamed_levels, open_pack
 from levels.course.publishing import handout_notes, pack_file
-from levels.course.weeks import week_or_path
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.problems import join_words
 from levels.format.io.sanitize import clean
@@ -28,7 +25,7 @@ from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import files_to_check
 from tui.cli.progress import counted
-from tui.view.first_option import first_option_warnings
+from tui.view.certification import first_option_warnings
 
 SUFFIX = ".pack"
 

@@ -5,8 +5,7 @@ from pathlib import Path
 from typing import TextIO
 
 from levels.course.archive import is_archive, text_files
-from levels.course.file_names import misnamed_levels
-from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, is_pack, open_pack
+from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, is_pack, misnamed_levels, open_pack
 from levels.course.publishing import has_solutions
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.sanitize import clean

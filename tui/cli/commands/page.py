@@ -13,9 +13,8 @@ from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.progress import show_progress
-from tui.web.page.build import site_files
+from tui.web.page.build import built_files, replaceable, site_files, write_site
 from tui.web.page.downloads import fetch_all, megabytes, read_pins
-from tui.web.page.site_folder import built_files, replaceable, write_site
 
 
 def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out: TextIO, err: TextIO) -> int:

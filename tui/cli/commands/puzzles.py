@@ -15,7 +15,7 @@ from levels.format.io.errors import file_error, write_file
 from levels.format.io.sanitize import clean
 from levels.format.orders.night import Par
 from levels.phrases import count
-from tui.cli.commands.grading_progress import with_progress
+from tui.cli.commands.class_work import with_progress
 from tui.cli.commands.output import print_json
 from tui.cli.commands.overwrites import require_outside
 from tui.cli.progress import show_progress

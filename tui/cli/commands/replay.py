@@ -219,7 +219,7 @@ def _loader(transcript: Transcript, finder: LevelFinder) -> GameLoader:
         level = _find_level(transcript, finder)
         level_for_transcript(transcript.header, level)
         return lambda limits: open_replay(transcript, with_nicknames(level), limits=limits)
-    from levels.war_room.recorded import watch_war_room
+    from levels.war_room.opening import watch_war_room
 
     return lambda _: watch_war_room(transcript)
 

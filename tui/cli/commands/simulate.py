@@ -5,9 +5,8 @@ from collections.abc import Iterator, Sequence
 from typing import Final, TextIO
 
 from engine.model.agents import Seeded, agent_for
-from engine.model.configuration import Configuration
+from engine.model.configuration import Configuration, Owner
 from engine.model.machine import Timing
-from engine.model.owner import Owner
 from engine.model.play_out import with_script
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, ScriptError
@@ -17,8 +16,7 @@ from levels.format.io.errors import LevelErrors
 from levels.format.io.problems import Problem
 from levels.format.io.toml_source import read_source
 from levels.format.scenario_file import ScenarioFile, read_scenario
-from levels.stage.agents import agents, nature_seed
-from levels.stage.unused_lines import unused_lines
+from levels.stage.agents import agents, nature_seed, unused_lines
 from tui.cli.commands.output import print_json
 from tui.cli.commands.run_report import Record, record, report_text
 from tui.cli.progress import counted

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from engine.model.cluster.clock import run_script
 from engine.model.cluster.moment import ImpossiblePoke, Moment
-from engine.model.cluster.pokes import run_script
 from engine.model.configuration import Configuration
 from engine.model.run import Run
 from levels.format.clock_table import ClockTable
@@ -14,8 +14,8 @@ from levels.format.io.errors import LevelErrors
 from levels.format.io.problems import Problem
 from levels.format.io.toml_source import read_source
 from levels.format.scenario_file import ScenarioFile
+from levels.stage.agents import unused_lines
 from levels.stage.playable import spent
-from levels.stage.unused_lines import unused_lines
 from levels.war_room.cluster import MARK, ClusterGame
 from levels.war_room.setting import setting_of_file
 from tui.cli.commands.run_report import Record, _messages, record

@@ -8,7 +8,7 @@ from levels.format.io.errors import error_object
 from levels.format.io.sanitize import clean
 from levels.phrases import count
 from levels.store.home import Home
-from levels.store.students import Students, clean_id, same_student
+from levels.store.records import Students, clean_id, same_student
 from levels.store.transcript import STUDENT
 from tui.cli.commands.output import print_json
 

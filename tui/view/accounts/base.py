@@ -229,3 +229,12 @@ class Facts(Account):
     def _facts(self, process: int) -> list[tuple[str, str]]:
         facts = self.machine.facts(process, self.now.states[process])
         return [(key, shown(value)) for key, value in facts if value]
+
+
+# Finds the reports that a general did not get in time, for which the default order is counted.
+
+
+def missing_reports(account: "Account", process: int, about: tuple[int, ...]) -> dict[int, str]:
+    """Sender -> "silent", "lost", "late" or "", for each report to `process` on the value at a path."""
+    letters = account.sight.messages_to.get(process, ())
+    return {t.sender: account.mishap(t) for t in letters if about in (t.path, (*t.path, t.sender))}

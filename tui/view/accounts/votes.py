@@ -1,10 +1,8 @@
 """The account of oral messages: who voted for what in each tent, and which vote held."""
 
-from engine.model.ballot import Ballot
-from engine.model.orders import ATTACK, RETREAT
+from engine.model.orders import ATTACK, RETREAT, Ballot
 from levels.phrases import number_word, shown, upper
-from tui.view.accounts.base import Account, Cause, Vote, score, tally
-from tui.view.missing_reports import missing_reports
+from tui.view.accounts.base import Account, Cause, Vote, missing_reports, score, tally
 from tui.view.stages.panels.visibility import VisibleMessage
 from tui.view.verdicts.toned import CAMP_WIDTH, Caption, check_title, joined, wording_for
 

@@ -4,13 +4,17 @@ A column is an index into `ShownRun.cast`. A colour has one meaning: ATTACK and 
 the enemy's doing, "gold" is the player's, and "network" marks orders and those who follow them.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from difflib import SequenceMatcher
+from itertools import zip_longest
 from typing import Final, Literal, NamedTuple
 
+from levels.phrases import upper
 from tui.view.draw.body import RenderContext
 from tui.view.draw.exhibit import Exhibit
-from tui.view.draw.lines import Drawing, Place
+from tui.view.draw.lines import Drawing, Place, Span
 
 SELECT_ONLY: Final = "select only"
 """As `Spot.sets`: a click moves the cursor there, and changes nothing."""
@@ -292,3 +296,71 @@ def digit_for(index: int) -> str:
 
 def heaviest(rows: Iterable[Message]) -> Weight:
     return min((each.weight for each in rows), key=WEIGHTS.index)
+
+
+# Gives each value that letters can carry a colour of its own, wherever a board writes it.
+
+_TONES: Final = ("attack", "retreat", "loyal", "network")
+"""Neither "gold" nor "lie", which say who has acted."""
+
+
+def colours_of(values: Iterable[str]) -> dict[str, str]:
+    """A single value needs no colour. Those beyond the tones get none."""
+    distinct = list(dict.fromkeys(values))
+    return dict(zip(distinct, _TONES, strict=False)) if distinct[1:] else {}
+
+
+def with_colours(drawing: Drawing, colours: Mapping[str, str]) -> Drawing:
+    if not colours:
+        return drawing
+    words = re.compile(rf"\b({'|'.join(map(re.escape, colours))})\b")
+
+    def parts(text: str, style: str) -> Iterator[Span]:
+        tone, _, modifiers = style.partition(" ")
+        for part in filter(None, words.split(text)):
+            is_value = part in colours and tone not in ("lie", "line")
+            yield part, f"{colours[part]} {modifiers}".strip() if is_value else style
+
+    lines = [tuple(part for span in line for part in parts(*span)) for line in drawing.lines]
+    return Drawing(lines, drawing.spots)
+
+
+# Puts worlds side by side, for both engines: the same letters on the same rows, and what the victim sees.
+
+_BLANK: Final = Message(None, "")
+
+
+def aligned(worlds: Sequence[ShownRun]) -> tuple[ShownRun, ...]:
+    """Add blank rows, so that each letter is on the row that it has in the world before."""
+    rows: list[tuple[Message, ...]] = [(each,) for each in worlds[0].messages]
+    for done, world in enumerate(worlds[1:], 1):
+        own, joined = world.messages, list[tuple[Message, ...]]()
+        matcher = SequenceMatcher(None, [_key(each[-1]) for each in rows], list(map(_key, own)), autojunk=False)
+        for _, first, last, start, end in matcher.get_opcodes():
+            pairs = zip_longest(rows[first:last], own[start:end])
+            joined += ((*(left or (_BLANK,) * done), right or _BLANK) for left, right in pairs)
+        rows = joined
+    weights = [heaviest(each for each in row if each is not _BLANK) for row in rows]
+    return tuple(
+        replace(world, messages=tuple(row[at]._replace(weight=e) for row, e in zip(rows, weights, strict=True)))
+        for at, world in enumerate(worlds)
+    )
+
+
+def _key(row: Message) -> tuple[object, ...]:
+    return row.sender, row.kind, *(each.column for each in row.letters)
+
+
+def compared(
+    worlds: Sequence[ShownRun], titles: Sequence[str], victim: str, views: Sequence[Sequence[str]]
+) -> tuple[ShownRun, ...]:
+    """Two worlds, each with the victim's view above its Outcome. The differences stand out."""
+    found = []
+    for world, title, view, other in zip(aligned(worlds), titles, views, views[::-1], strict=True):
+        items = (
+            Cell(e, "plain" if [e] == list(other[at : at + 1]) else "plain bold chosen")
+            for at, e in enumerate(view)
+        )
+        sees = Table(f"{upper(victim)} sees", (TableRow({}, items=tuple(items) or (Cell("nothing"),)),), False)
+        found.append(replace(world, note=title, tables=(sees, world.tables[-1])))
+    return tuple(found)

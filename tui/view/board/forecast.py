@@ -13,8 +13,8 @@ from engine.language.program import Program
 from engine.language.readable import readable
 from levels.format.art import sprite_for
 from levels.format.page.attack import ForecastTable
-from levels.typed.attack.forecast import lies_in
-from tui.view.board.cast import COLUMN_WIDTH
+from levels.typed.attack.progress import lies_in
+from tui.view.board.bands import COLUMN_WIDTH
 from tui.view.board.description import (
     LOYAL,
     SILENCE,

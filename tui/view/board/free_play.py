@@ -7,7 +7,7 @@ from engine.model.nicknames import NICKNAMES
 from levels.phrases import amount
 from levels.war_room.free_play import CHALLENGES, LOYAL, Dials
 from tui.view.board.description import Columns, OrderBlock, ShownRun
-from tui.view.board.generals import army, controls, votes
+from tui.view.board.generals import army, votes
 from tui.view.board.scene import tray_of
 
 LABELS: Final = {
@@ -24,7 +24,7 @@ def board_of(dials: Dials, selected: int) -> Columns:
     """A dial's cursor position is its index in `LABELS`, and column 0."""
     machine = dials.setting(Random(0)).checked.scenario.called(NICKNAMES).machine
     lines = (
-        controls.dial_line(label, str(getattr(dials, name)), (at, 0))._replace(
+        army.dial_line(label, str(getattr(dials, name)), (at, 0))._replace(
             style="muted" if at and dials.game == CHALLENGES else "plain"
         )
         for at, (name, label) in enumerate(LABELS.items())

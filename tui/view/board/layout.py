@@ -6,12 +6,12 @@ from itertools import permutations
 from typing import Final
 
 from tui.view.board import pixels
-from tui.view.board.bands import Tables
-from tui.view.board.cast import (
+from tui.view.board.bands import (
     COLUMN_WIDTH,
     HEADS,
     ROOF_HEIGHT,
     Lanes,
+    Tables,
     can_double,
     draw_cast,
     draw_roof,
@@ -19,8 +19,17 @@ from tui.view.board.cast import (
     lanes_of,
     with_gutter,
 )
-from tui.view.board.colours import with_colours
-from tui.view.board.description import NEXT_PAGE, UNKNOWN, Cell, Columns, Figure, ShownRun, Table, TableRow
+from tui.view.board.description import (
+    NEXT_PAGE,
+    UNKNOWN,
+    Cell,
+    Columns,
+    Figure,
+    ShownRun,
+    Table,
+    TableRow,
+    with_colours,
+)
 from tui.view.board.queue import Queue
 from tui.view.board.rows import longest_label
 from tui.view.board.sidebar import draw_all_orders, draw_below, draw_beside

@@ -7,8 +7,7 @@ from itertools import groupby
 from typing import Final, NamedTuple
 
 from engine.util.grammar import quantity
-from tui.view.board.bands import draw_title
-from tui.view.board.cast import Lanes
+from tui.view.board.bands import Lanes, draw_title
 from tui.view.board.description import (
     FIRST_PAGE,
     NEXT_PAGE,

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from tui.view.board.cast import Lanes, bracketed, initial, shortened
+from tui.view.board.bands import Lanes, bracketed, initial, shortened
 from tui.view.board.description import SILENCE, Fate, Letter, Message, ShownRun
 from tui.view.draw.cells import cell_len
 from tui.view.draw.lines import Place, tone_of, wrap

@@ -1,11 +1,13 @@
 """The scene of a stage: what its board shows, what the cursor can change, and the animation of a run."""
 
-from collections.abc import Callable, Mapping, Sequence
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Final
+from functools import lru_cache
+from itertools import groupby
+from typing import TYPE_CHECKING, Final, Protocol
 
 from levels.phrases import shown, upper
-from tui.view.board.cursor import allowed, band_stops, neighbour, numbers
 from tui.view.board.description import FEW_OPTIONS, Columns, Option, Tray, digit_for
 from tui.view.board.layout import draw_board, film_ticks
 from tui.view.draw.body import Body, Prose, RenderContext, Row, Table
@@ -195,3 +197,109 @@ def tray_of(title: str, texts: Mapping[str, str], value: str, note: str = "") ->
         for at, (each, text) in enumerate(texts.items())
     )
     return Tray(f"{title}: type a number" if typed else title, tuple(options), note=note)
+
+
+# Where the arrows lead on a board. They go in the direction in which they point, and never wrap around.
+
+_Stops = dict[int, Place]
+"""A row's cursor positions, by column."""
+
+
+def band_stops(board: Columns) -> list[_Stops]:
+    """The rows under the cast that can be selected, from the top, whether or not they are in view."""
+    rows = list[_Stops]()
+    for world in board.worlds:
+        rows.append({at: e.control.at for at, e in enumerate(world.cast) if e.control and e.control.at})
+        rows += (each.stops for each in world.messages)
+        cells = (row.cells for table in world.tables for row in table.rows)
+        rows += ({at: each.at for at, each in own.items() if each.at} for own in cells)
+    return [each for each, _ in groupby(filter(None, rows))]  # The copies of a letter share one position.
+
+
+def order_stops(board: Columns) -> list[Place]:
+    return [line.at for block in board.orders for line in block.lines if line.at]
+
+
+def neighbour(board: Columns, cursor: Place, dx: int, dy: int) -> Place | None:
+    """The next position in a direction. Arrows leave Orders for the last row."""
+    rows, lines = band_stops(board), order_stops(board)
+    into_orders, out_of_orders = ((0, 1), (0, -1)) if board.side == "below" else ((1, 0), (-1, 0))
+    if cursor in lines:
+        if dy and 0 <= (at := lines.index(cursor) + dy) < len(lines):
+            return lines[at]
+        if not rows or (dx, dy) != out_of_orders:
+            return None
+        return rows[-1][max(rows[-1]) if dx else min(rows[-1])]
+    for y, row in enumerate(rows):
+        for column in (each for each, place in row.items() if place == cursor):
+            ahead = {e: at for e, at in row.items() if (e - column) * dx > 0}
+            if dy and 0 <= y + dy < len(rows):
+                ahead = rows[y + dy]
+            if ahead:
+                return ahead[min(ahead, key=lambda each: abs(each - column))]
+            return lines[0] if lines and (dx, dy) == into_orders else None
+    return None
+
+
+# Typing a number into a row whose options are numbers.
+
+
+@lru_cache(maxsize=16)
+def numbers(options: tuple[str, ...]) -> Mapping[str, str]:
+    """Map typed text to options, as in "3" -> "3 hours". Empty unless most are distinct numbers."""
+    found = [(match[0], option) for option in options if (match := re.match(r"\d[\d,]*(\.\d+)?", option))]
+    typed = {number.replace(",", ""): option for number, option in found}
+    return typed if len(typed) == len(found) > len(options) / 2 else {}
+
+
+def append_digit(typed: str, key: str, known: Mapping[str, str]) -> str:
+    """The text after a digit or a point. A leading zero is dropped; single digits replace each other."""
+    replaces = (typed == "0" and key != ".") or all(len(number) == 1 for number in known)
+    return key if replaces else typed + key
+
+
+def allowed(known: Mapping[str, str]) -> str:
+    """Describe the valid numbers, for an error message."""
+    ordered = sorted(known, key=float)
+    if float(ordered[-1]) - float(ordered[0]) == len(ordered) - 1:
+        return f"a number from {ordered[0]} to {ordered[-1]}"
+    return "one of " + ", ".join(ordered if len(ordered) <= 10 else [*ordered[:4], "…", ordered[-1]])
+
+
+# The footer of a board.
+
+_LABELS: Final = {
+    "act": "run",
+    "up": "move",
+    "cycle": "change",
+    "undo": "undo",
+    "hint": "hint",
+    "claim": "impossible",
+    "story": "story",
+}
+_SPARE: Final = ("story", "finish", "up", "next-panel", "undo")
+"""The commands that give way, in this order."""
+_MOST_KEYS: Final = 6
+
+
+class KeyNames(Protocol):
+    @property
+    def changed(self) -> Collection[str]: ...
+
+    def key(self, id: str) -> str: ...
+
+
+def footer_for(
+    keys: KeyNames, working: Collection[str], labels: Mapping[str, str], act: str = "act"
+) -> list[tuple[str, str]]:
+    """The (key, label) of enter, which is the command `act`, of the `working` commands, and of the help.
+
+    `labels` adds commands to the usual ones, or renames them.
+    """
+    shown = {id: text for id, text in (_LABELS | dict(labels)).items() if id in working or id == "act"}
+    for id in _SPARE:
+        if len(shown) > _MOST_KEYS:
+            shown.pop(id, None)
+    names = {id: keys.key(act if id == "act" else id) for id in shown}
+    names |= {} if "up" in keys.changed else {"up": "←↑↓→"}
+    return [*((names[id], text) for id, text in shown.items()), (keys.key("help"), "help")]

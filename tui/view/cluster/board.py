@@ -23,7 +23,7 @@ from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Drawing, Line, Place, Span, Spot
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels.assemble import LazyBoard
-from tui.view.stages.panels.rows import choice_row, option_row
+from tui.view.stages.panels.letter_keys import choice_row, option_row
 
 HELP: Final = KeyText(
     "The cluster runs by itself. {pointing}Select a process, and poke it with the keys below the picture. "

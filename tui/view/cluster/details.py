@@ -2,22 +2,21 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, fields, is_dataclass
 from enum import Enum
 from itertools import groupby, takewhile
 from operator import itemgetter
-from typing import Any, ClassVar, Final, Literal, NamedTuple
+from typing import Any, ClassVar, Final, Literal, NamedTuple, Self
 from zlib import crc32
 
 from engine.model.cluster.moment import HOLD, Change, Moment, Poke, Violation
 from engine.model.events import Message
 from engine.model.journal import Entry
 from engine.model.transitions import Model
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, upper
 from levels.phrases import count, format_sentence, orders_in, shown
 from levels.war_room.bugs import bug_as_cause, planted_bug
-from tui.view.cluster.claims import Claim
 from tui.view.draw.lines import InkLine, Span, Tone
 from tui.view.presenters import presenter_of
 from tui.view.presenters.base import UNSAID
@@ -304,3 +303,50 @@ def field_text(value: Any, nested: bool = False) -> str:
     else:
         return "none" if value in (None, "") else shown(value)
     return f"({', '.join(parts)})" if nested else ", ".join(parts) or "none"
+
+
+# The sentences of a running cluster, each with the typed facts that a test can check against the run.
+
+_PROCESSES = ("who", "whom")
+
+
+class Claim(str):
+    """A sentence, worded from its `kind` and its `facts`.
+
+    The value of a kind is its template. The facts `who` and `whom` are processes, or tuples of them. Any other
+    tuple is a list of names, and `entries` is a part of a log, which is shortened. "{who:asks|ask}" adds the
+    verb that agrees with its subject.
+    """
+
+    kind: Enum
+    facts: dict[str, Any]
+
+    @classmethod
+    def of(cls, kind: Enum, names: Sequence[str], facts: dict[str, Any]) -> Self:
+        claim = cls(
+            upper(kind.value.format_map({key: _worded(key, each, names) for key, each in facts.items()}))
+        )
+        claim.kind, claim.facts = kind, facts
+        return claim
+
+
+def shortened(entries: Sequence[str]) -> str:
+    """A part of a log: "a1", "a1 and a2" or "a1 to a5"."""
+    return f"{entries[0]} to {entries[-1]}" if len(entries) > 2 else join_names(entries)
+
+
+class _Names(NamedTuple):
+    names: list[str]
+    join: Callable[[Sequence[str]], str] = join_names
+
+    def __format__(self, verbs: str) -> str:
+        text = self.join(self.names)
+        return f"{text} {verbs.split('|')[len(self.names) > 1]}" if verbs else text
+
+
+def _worded(key: str, value: Any, names: Sequence[str]) -> object:
+    if key in _PROCESSES:
+        return _Names([names[each] for each in (value if isinstance(value, Iterable) else (value,))])
+    if key == "entries":
+        return _Names([*value], shortened)
+    return _Names([*map(str, value)]) if isinstance(value, tuple) else value

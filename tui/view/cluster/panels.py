@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from engine.checker.live.machine import LiveProtocol
-from engine.language.abbreviations import shortened_together
+from engine.language.readable import shortened_together
 from engine.model.events import Message
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import PropertyStatus
@@ -13,10 +13,9 @@ from tui.view.board.model import Panel
 from tui.view.cluster.details import Details, field_text
 from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.glyphs import Glyphs
-from tui.view.draw.grid import Cell, GridRow
+from tui.view.draw.grid import Cell, GridRow, StateTable
 from tui.view.draw.lines import Drawing, Line, Tone
 from tui.view.draw.rows import Rows
-from tui.view.draw.state_table import StateTable
 from tui.view.presenters import presenter_of
 
 INSPECT: Final = "inspect"

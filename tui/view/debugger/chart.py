@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, cycle, groupby
 from typing import Final, NamedTuple
 
-from engine.language.abbreviations import shortened
+from engine.language.readable import shortened
 from engine.language.setup import RESTART
 from engine.util.grammar import quantity
 from levels.explain.attack_story import WAIT, AttackStory

@@ -1,14 +1,28 @@
-"""Says what a tested win leaves open: the lines that never ran, the enemy that it met, and its proof."""
+"""The texts of a win: what was won, what was changed, how far it was checked, and what that leaves open."""
 
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
 from itertools import groupby
 from typing import Final
 
-from engine.util.grammar import full_stop, join_names, quantity
+from engine.util.grammar import full_stop, join_names, quantity, upper
 from levels.format.io.sanitize import clean
+from levels.typed.briefing import bounds, measure_meanings
+from levels.typed.caveats import caveats, counted_inputs, proof_limit, proof_scope
 from levels.typed.certify import summary
-from levels.typed.notes.inputs import counted_inputs, proof_limit, proof_scope
-from levels.typed.notes.unsupported import unsupported_in, with_block
-from levels.typed.rulings import Ruling
+from levels.typed.rulings import Ruling, without_comments
+from levels.typed.unsupported import unsupported_in, with_block
+from tui.view.debugger.results import (
+    amounts,
+    longer_offer,
+    mark,
+    score_note,
+    score_table,
+    search_limit,
+    unbroken,
+)
+from tui.view.draw.glyphs import Glyphs
+from tui.view.draw.lines import InkLine, crop, wrap
 
 PROVING: Final = "Looking for a proof now. It cannot change your stars."
 _MAX_RANGES: Final = 12
@@ -96,3 +110,104 @@ def proof_note(ruling: Ruling) -> str:
         return f"The search for a proof gave up on {join_names([each.title for each in ruling.tested])}."
     inputs = f", for {counted_inputs(ruling.page)}" if ruling.page.file.page.inputs else ""
     return f"The search for a proof has succeeded in every weather{inputs}."
+
+
+# The texts of a win: what was won, and one key away, how far it was checked.
+
+
+def paragraph(words: str, width: int, style: str = "plain") -> Iterator[InkLine]:
+    return (((each, style),) for each in wrap(" ".join(words.split()), width) if each)
+
+
+def verdict_line(ruling: Ruling) -> str:
+    """Whether a win is proved or tested. It claims only what was checked."""
+    page, setup = ruling.page, ruling.page.weathers[-1].setups[0]
+    if ruling.tested:
+        return "Tested, not proved: no run that was tried breaks it."
+    if any(map(bounds, page.weathers)) or setup.enemy.lies:
+        return "Proved within the search's limits: no such run breaks it."
+    inputs = " with the level's inputs" if page.file.page.inputs or page.is_service else ""
+    return f"Proved: no run{inputs} breaks it."
+
+
+def name_lines(ruling: Ruling, width: int) -> Iterator[InkLine]:
+    if ruling.name:
+        yield ((ruling.name.title, "loyal bold"),)
+        yield from paragraph(ruling.name.says, width)
+
+
+def score_line(ruling: Ruling) -> str:
+    if not ruling.scores:
+        return score_note(ruling) if ruling.best else ""
+    best = {name: ruling.best[name] for name in ruling.scores.keys() - ruling.records}
+    record = "every record" if ruling.scores.keys() == ruling.best.keys() else "the record"
+    comparison = f"Best known: {amounts(dict(sorted(best.items())))}." if best else f"That matches {record}."
+    endless = " It never stops sending, so its letters are not counted." if ruling.keeps_sending else ""
+    return f"Score: {amounts(ruling.scores)}. {comparison}{endless}"
+
+
+def contender_lines(ruling: Ruling, width: int) -> Iterator[InkLine]:
+    """The text for a protocol that the enemy has not finished with."""
+    if ruling.name:
+        yield from paragraph(f"If it holds, you have built: {ruling.name.title}", width, "loyal bold")
+    if ruling.scores:
+        yield from paragraph(score_line(ruling), width, "gold")
+    yield from paragraph("The first attack found nothing. You win if the longer one fails too.", width)
+
+
+def detail_lines(ruling: Ruling, winners: Sequence[Ruling], width: int, glyphs: Glyphs) -> Iterator[InkLine]:
+    """The verdicts with their inputs, steps and limits, and the scores of all the player's winners."""
+    verdicts = [f"{mark(result, glyphs)[0]} {each.title}: {result}." for each, result in ruling.results.items()]
+    for row in (verdicts[:4], verdicts[4:]):  # Wrapping could separate a mark from its weather.
+        yield from paragraph(" ".join(row), width, "gold" if ruling.tested else "loyal")
+    yield from paragraph(scope_note(ruling), width)
+    limits = unbroken(ruling), reach_note(ruling), search_limit(ruling), *caveats(ruling), longer_offer(ruling)
+    yield from paragraph(" ".join(limits), width)
+    yield from paragraph(never_ran_note(ruling), width, "gold")
+    if table := list(score_table(ruling, winners, width, glyphs)):
+        yield from ((), *table)
+    meanings = measure_meanings(ruling.page)
+    unusual = (name for name in ruling.best if name not in ("letters", "hours"))
+    yield from paragraph(" ".join(f"{upper(name)}: {meanings[name]}." for name in unusual), width, "muted")
+    yield from paragraph(score_note(ruling), width, "gold")
+
+
+# Draws the diff between a level's starter protocol and the player's fix.
+
+
+def changes(starter: str, fix: str, width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
+    """Draw the diff from `starter` to `fix`, without comments.
+
+    If it does not fit, it loses its context first, and then its end.
+    """
+    old, new = ([line for line in without_comments(each).split("\n") if line] for each in (starter, fix))
+    blocks = _blocks(old, new)
+    diffs = [[e for each in blocks for e in _excerpt(each, context, glyphs.more)] for context in (2, 1, 0)]
+    lines = next((each for each in diffs if len(each) < height), diffs[-1])
+    if len(lines) >= height:
+        lines[max(0, height - 2) :] = ["@"]
+    styles = {"+": "loyal bold", "-": "lie"}
+    spans = (
+        (f"  {glyphs.more}" if e[0] == "@" else f"{e[0]} {e[1:]}", styles.get(e[0], "muted")) for e in lines
+    )
+    return [(("Your fix", "gold bold"),), *(crop((each,), width, glyphs) for each in spans)]
+
+
+def _blocks(old: list[str], new: list[str]) -> list[list[str]]:
+    """The lines of a whole diff, split at each heading of a handler."""
+    blocks = [list[str]()]
+    for tag, old_start, old_end, start, end in SequenceMatcher(None, old, new).get_opcodes():
+        removed = (f"-{each}" for each in old[old_start:old_end] if tag != "equal")
+        for line in (*removed, *(f"{' ' if tag == 'equal' else '+'}{each}" for each in new[start:end])):
+            if line[1] != " ":
+                blocks.append([])
+            blocks[-1].append(line)
+    return blocks
+
+
+def _excerpt(block: list[str], context: int, gap: str) -> Iterator[str]:
+    """A block's heading and its changes, if it has any. `gap` ends a line after which others are left out."""
+    changed = [at for at, line in enumerate(block) if line[0] != " "]
+    shown = [at for at in range(len(block)) if any(not at or abs(at - each) <= context for each in changed)]
+    for at in shown:
+        yield block[at] if at + 1 in shown or at == shown[-1] else f"{block[at]}  {gap}"

@@ -1,18 +1,23 @@
 """The result of a typed protocol as plain text and as JSON."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import takewhile
 from textwrap import wrap
 from typing import Final
 
 from engine.language.readable import readable
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
+from levels.explain.why.questions import Answer
 from levels.typed.briefing import proof
-from levels.typed.caveats import caveats
-from levels.typed.notes.inputs import proved_inputs
-from levels.typed.notes.warnings import warning_texts
+from levels.typed.caveats import caveats, proved_inputs, warning_texts
 from levels.typed.rulings import Ruling
-from tui.view.debugger.board.recorded import turning_point_picture
+from tui.view.board.model import Board, Header, Panel
+from tui.view.board.scene import scene_of
+from tui.view.challenge_slides import poster
+from tui.view.debugger import run
+from tui.view.debugger.board.debugger import turning_point_picture
 from tui.view.debugger.notes import (
     enemy_note,
     failure_note,
@@ -31,12 +36,14 @@ from tui.view.debugger.results import (
     score_note,
     tried,
 )
-from tui.view.debugger.timeline import Timeline
-from tui.view.debugger.why.opening import first_link, opening_of
-from tui.view.debugger.why.subjects import promise_answer
-from tui.view.debugger.why.text import answer_objects, finding_lines, follow, hanging_indent
+from tui.view.debugger.run import Timeline
+from tui.view.debugger.why import answer_objects, finding_lines, follow, hanging_indent, promise_answer
+from tui.view.draw.body import Prose, RenderContext
+from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.glyphs import ASCII
-from tui.view.draw.lines import plain
+from tui.view.draw.lines import Drawing, Line, plain
+from tui.view.playback import Slide
+from tui.view.stages.scenes.hills.valley import Camp
 
 _MAX_EXPLANATION: Final = 15
 """The most lines that come before the verdicts of a failure."""
@@ -207,3 +214,74 @@ def as_object(level: str, ruling: Ruling, why: Sequence[int] = ()) -> dict[str, 
         "warnings": warning_texts(ruling),
         **(_service_fields(narrator) if ruling.page.scored.service else {}),
     }
+
+
+# Chooses the findings with which a long explanation opens.
+
+
+def opening_of(answer: Answer, heights: Sequence[int], room: int, is_violation: bool) -> list[int]:
+    """The indices of the findings that fit in `room` lines, in their order.
+
+    The first is always among them. In a violation, so is the one about the last step, and the cut is made
+    between the two, sparing the turning point. A stall has no such step, and keeps its beginning.
+    """
+    findings, order = answer.findings, list(range(len(heights)))
+    kept = {0}
+    if is_violation:
+        last = max(order, key=lambda at: (not findings[at].depth, findings[at].step, at))
+        turning = [at for at in order if findings[at].step == answer.step]
+        details = (each for at in (*turning, last) for each in _details(answer, at))
+        kept, order = {0, last}, [*order[1:3], *turning, *details, *order[last::-1], *order[last:]]
+    for at in order:
+        heading = next((each for each in range(at, -1, -1) if findings[each].depth < findings[at].depth), at)
+        if sum(heights[each] for each in {*kept, at, heading}) <= room:
+            kept |= {at, heading}
+        elif not is_violation:
+            if 1 < heading == at - 1:  # It would introduce nothing.
+                kept.remove(heading)
+            break
+    return sorted(kept)
+
+
+def _details(answer: Answer, at: int) -> Iterator[int]:
+    """The indices of the indented findings that follow one."""
+    return takewhile(lambda each: answer.findings[each].depth, range(at + 1, len(answer.findings)))
+
+
+def first_link(answer: Answer, opening: Sequence[int]) -> int:
+    """The number of the first link in these findings; 0 if they have none."""
+    counts = [sum(bool(part.question) for part in each.parts) for each in answer.findings]
+    return next((sum(counts[:at]) + 1 for at in opening if counts[at]), 0)
+
+
+# The result of a blank page as slides, for programs that use `OrdersWatcher`.
+
+
+@dataclass(frozen=True)
+class _StepExhibit(Exhibit):
+    narrator: Narrator = field(compare=False)
+    shown: int
+
+    def draw(self, room: RenderContext) -> Drawing:
+        _, draw, caption = run.views(self.narrator)[0]
+        return Drawing(draw(self.narrator, self.shown, caption, room.width, room.height, room.glyphs).lines)
+
+
+def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
+    """The slides for a verdict: one for each step of a failing run, or else a single poster.
+
+    A failure begins with its decisive step, which is all that one needs to see after a save.
+    """
+    lines = tuple(map(Line, paragraphs(ruling)))
+    if not ruling.verdict.attack or (narrator := narrator_of(ruling)) is None:
+        text, tone = headline(ruling)
+        return [poster(name, Camp("", marches=bool(ruling.verdict.holds)), Line(text[:60], tone), *lines)]
+    panel = Panel("run", "The run", Prose(lines), "more", "The failing run, in words.")
+    header = Header("", "", f"{name}: your protocol fails in {ruling.weather.title}", "")
+
+    def slide(shown: int) -> Slide:
+        return Slide(
+            Board(header, (panel,), status=status, build_scene=lambda: scene_of(_StepExhibit(narrator, shown)))
+        )
+
+    return list(map(slide, (narrator.decisive.number - 1, *range(len(narrator.story.steps)))))

@@ -1,21 +1,25 @@
 """Describes what a protocol has achieved: its weathers, its scores and its name."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from engine.checker.search.costs import ServiceCost, sends_after_end
-from engine.oracle.question import Result
+from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 from engine.util.grammar import full_stop, join_names, quantity, upper
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.format.io.sanitize import clean
+from levels.format.level import Level
 from levels.format.page.page import Page, Weather
 from levels.game.position import Position
+from levels.store.home import Home
+from levels.store.progress import OwnMark
 from levels.tasks.page import PageState
 from levels.typed.briefing import Section, amount, bounds, zero_note
 from levels.typed.certify import level_mistake
-from levels.typed.judging.par import par_of
 from levels.typed.rulings import LONGER, Ruling, tidied
+from levels.typed.wins import if_won, par_of
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import InkLine, Tone, crop, fill, fit, pad, width_of, wrap
 
@@ -283,3 +287,74 @@ def saved_texts(page: Page, position: Position, copies: Mapping[str, str] | None
     for name, text in (copies or {}).items():
         found.setdefault(text, f"The copy {clean(name)}")
     return found | {starter: "The starter"}
+
+
+# Finds the homework mark for a level in which the player first attacks a protocol, and then fixes it.
+
+FIX_ALONE: Final = "A fix alone earns no stars: they also need the attack by hand."
+
+
+def is_marked_by_part(level: Level) -> bool:
+    return bool(level.deal) and "attack" in level.data
+
+
+def attack_mark(level: Level, home: Home | None, limits: SearchLimits = DEFAULT_LIMITS) -> OwnMark | None:
+    """The homework's mark, which may draw on other attempts; None for other pages, or if nothing is saved."""
+    if home is None or not is_marked_by_part(level):
+        return None
+    from levels.course.export import own_mark
+
+    return own_mark(home, level.id, limits)
+
+
+# Describes how far an attack on a blank page has got.
+
+
+@dataclass(frozen=True)
+class Progress:
+    """What an attack has found so far.
+
+    Attributes:
+        results: by the number of the weather.
+        part: how much of the simulator's work is done, from 0 to 1.
+        if_won: the name and the scores of a win, once the calm run has passed.
+    """
+
+    results: Mapping[int, Result] = field(default_factory=dict)
+    part: float = 0
+    if_won: Ruling | None = None
+
+    @property
+    def score(self) -> str:
+        return f"If it holds: {amounts(self.if_won.scores)}." if self.if_won and self.if_won.scores else ""
+
+    @property
+    def contender(self) -> Ruling | None:
+        """`if_won`, once every weather has survived its first attack, and a long one is still to come."""
+        if self.if_won is None or len(self.results) < len(weathers := self.if_won.page.weathers):
+            return None
+        return self.if_won if "tested" in self.results.values() or any(map(bounds, weathers)) else None
+
+    @property
+    def percent(self) -> str:
+        """The progress, such as "42%", or "" at zero. It stops at 99%, as the planned steps are an estimate."""
+        return f"{min(99, int(100 * self.part))}%" if self.part else ""
+
+
+def following(
+    page: Page | None, text: str, show: Callable[[Progress], None], limits: SearchLimits = DEFAULT_LIMITS
+) -> SearchLimits:
+    """The limits, with callbacks that pass the progress of a search of `text` to `show`."""
+    now = Progress()
+
+    def update(progress: Progress) -> None:
+        nonlocal now
+        show(now := progress)
+
+    def on_result(number: int, result: Result) -> None:
+        # After a failure, harder weathers have no verdict.
+        results = {at: each for at, each in now.results.items() if result != "fails" or at < number}
+        ruling = now.if_won if now.results or page is None else if_won(page, text)
+        update(replace(now, results={**results, number: result}, if_won=None if result == "fails" else ruling))
+
+    return replace(limits, on_result=on_result, on_simulated=lambda part: update(replace(now, part=part)))

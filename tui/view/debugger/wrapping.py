@@ -1,11 +1,14 @@
-"""Cuts and word-wraps styled lines, such as highlighted code."""
+"""Colours the lines of a protocol, and cuts and word-wraps styled lines."""
 
+import keyword
 import re
 from collections.abc import Iterator, Sequence
+from typing import Final
 
+from engine.language.parse.outline import HEADING
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs
-from tui.view.draw.lines import Canvas, InkLine, plain, width_of, wrap
+from tui.view.draw.lines import Canvas, InkLine, Span, plain, width_of, wrap
 
 
 def _from(line: InkLine, start: int, end: int | None = None) -> InkLine:
@@ -73,3 +76,24 @@ def _caption(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: 
         shown[at] = f"{start}. {glyphs.more}", style
         lines = _paragraph(shown, width)
     return lines[:height]
+
+
+# Colours a line of a protocol.
+
+_TOKEN: Final = re.compile(
+    r"""(?P<muted>\#.*)|(?P<loyal>"[^"]*"?|'[^']*'?)|(?P<attack>\b(?:\d+|True|False|None)\b)"""
+    rf"|(?P<network>\b(?:{'|'.join(keyword.kwlist)})\b)|(?P<retreat>\b[A-Z]\w*)|(?P<gold>(?<![.\w])\w+(?=\())"
+)
+
+
+def highlighted(line: str) -> InkLine:
+    return tuple(_spans(line, "plain bold" if HEADING.fullmatch(line) else "plain"))
+
+
+def _spans(line: str, base: str) -> Iterator[Span]:
+    at = 0
+    for token in _TOKEN.finditer(line):
+        yield line[at : token.start()], base
+        yield token[0], base.replace("plain", token.lastgroup or "plain")
+        at = token.end()
+    yield line[at:], base

@@ -15,13 +15,11 @@ from tui.view.draw.body import Body, Prose
 from tui.view.draw.field import Field, Roads
 from tui.view.draw.glyphs import UNICODE, Glyphs
 from tui.view.draw.goal import Goal
-from tui.view.draw.grid import Grid
+from tui.view.draw.grid import Grid, StateTable
 from tui.view.draw.growth import Growth
-from tui.view.draw.ladder import Ladder
 from tui.view.draw.lines import InkLine, plain
-from tui.view.draw.pair import Pair
+from tui.view.draw.pair import Ladder, Pair
 from tui.view.draw.rows import Rows
-from tui.view.draw.state_table import StateTable
 from tui.view.draw.timeline import Timeline
 
 

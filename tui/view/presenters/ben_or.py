@@ -14,7 +14,7 @@ from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Place, tone_of
 from tui.view.presenters.base import Presenter, order_counts
-from tui.view.stages.scenes.schedule.cast import Sheet, person
+from tui.view.stages.scenes.schedule.rows import Sheet, person
 from tui.view.stages.scenes.sketch import columns
 
 COIN_FRAMES = ("( A )", " (|) ", "( R )", " (|) ")

@@ -12,10 +12,9 @@ from tui.view.board.scene import Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.presenters.base import Presenter
-from tui.view.stages.panels.moves import falls
+from tui.view.stages.panels.moves import pending
 from tui.view.stages.panels.visibility import Visibility
-from tui.view.stages.scenes.schedule.rows import CRASHES, event, marked, merged, state_table
-from tui.view.stages.scenes.schedule.state import figures
+from tui.view.stages.scenes.schedule.rows import CRASHES, event, figures, marked, merged, state_table
 
 
 def chart(sight: Visibility) -> Scene | None:
@@ -68,7 +67,7 @@ def chart(sight: Visibility) -> Scene | None:
 
 def _rows(sight: Visibility) -> dict[Place, Row]:
     """The cells of the crash table: column 1 is the general, followed by the outgoing messages."""
-    cells, rows = falls.panel(sight).body.choices(), {}
+    cells, rows = pending.crash_panel(sight).body.choices(), {}
     for place, choice in enumerate(sight.scene.batch):
         p, options = choice.subject.process, choice.options
         # Space toggles the crash, instead of going through every subset of the letters.

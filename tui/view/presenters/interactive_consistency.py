@@ -1,9 +1,8 @@
 """Interactive consistency: each tent checks the reports on every vote, and then counts the votes."""
 
-from engine.model.ballot import Ballot
+from engine.model.orders import Ballot
 from levels.phrases import shown
-from tui.view.accounts.base import Account, Cause, score, tally
-from tui.view.missing_reports import missing_reports
+from tui.view.accounts.base import Account, Cause, missing_reports, score, tally
 from tui.view.presenters.base import Presenter
 from tui.view.verdicts.toned import CAMP_WIDTH, YOU, YOUR, Caption, check_title, joined, wording_for
 

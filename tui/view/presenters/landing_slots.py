@@ -3,7 +3,7 @@
 from engine.model.day import TimeoutAction
 from levels.phrases import join_names
 from tui.view.presenters.base import Presenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
 
 
 class SlotNarrator(Narrator):

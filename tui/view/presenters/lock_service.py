@@ -6,8 +6,8 @@ from typing import Any
 from engine.model.day import TimeoutAction
 from engine.protocols.middleware.lock_service import Lease
 from tui.view.presenters.base import Notes, Presenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
-from tui.view.stages.scenes.schedule.trace import Step
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.rows import Step
 
 CLIENT_STAGES = {
     "waiting": "still waiting",

@@ -14,12 +14,11 @@ from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accept, Accepted, Acceptor, Prepare, Promise
 from engine.util.grammar import join_names
 from levels.phrases import plural, shown, upper
-from tui.view.cluster.claims import Claim
-from tui.view.cluster.details import Details, Look, Write
+from tui.view.cluster.details import Claim, Details, Look, Write
 from tui.view.draw.lines import InkLine, Span
 from tui.view.presenters.base import Notes, Presenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
-from tui.view.stages.scenes.schedule.trace import Step
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.rows import Step
 
 
 class Says(Enum):

@@ -9,14 +9,12 @@ from typing import Any
 from engine.model.cluster.moment import Change
 from engine.model.day import Line, TimeoutAction
 from engine.protocols.pbft.machine import LivePbft, requests_text
-from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange
-from engine.protocols.pbft.properties import executed
+from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange, executed
 from levels.phrases import number_word
-from tui.view.cluster.claims import Claim
-from tui.view.cluster.details import WRITES, Details, Look, Write
+from tui.view.cluster.details import WRITES, Claim, Details, Look, Write
 from tui.view.draw.lines import InkLine, Span
 from tui.view.presenters.base import Notes, Presenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
 
 
 class Says(Enum):

@@ -6,8 +6,8 @@ from engine.model.day import Line, TimeoutAction
 from engine.protocols.middleware.pubsub.qos import Again, MessageId, Packet
 from levels.phrases import join_names
 from tui.view.presenters.base import Notes, Presenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
-from tui.view.stages.scenes.schedule.trace import Step
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.rows import Step
 
 _BROKER = 0
 

@@ -8,12 +8,12 @@ from typing import Any, Final
 from engine.model.cluster.moment import RECENT_POKES, Change, Poke
 from engine.model.day import Line
 from engine.model.events import Message, Receive
-from engine.protocols.raft.properties import Record
 from engine.protocols.raft.state import (
     Appended,
     AppendEntries,
     Log,
     LogEntry,
+    Record,
     RequestVote,
     Server,
     Vote,
@@ -21,12 +21,11 @@ from engine.protocols.raft.state import (
     term_at,
 )
 from engine.util.grammar import join_names
-from tui.view.cluster.claims import Claim, shortened
-from tui.view.cluster.details import MAX_ITEMS, WRITES, Details, Look, Write
+from tui.view.cluster.details import MAX_ITEMS, WRITES, Claim, Details, Look, Write, shortened
 from tui.view.draw.lines import InkLine, Span, Tone
 from tui.view.presenters.base import Notes, Presenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
-from tui.view.stages.scenes.schedule.trace import Step
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.rows import Step
 
 _ROLES: Final[dict[str, Tone]] = {"leader": "gold", "candidate": "network", "follower": "plain"}
 _TERMS: Final = ("retreat", "loyal", "gold", "network")

@@ -9,8 +9,7 @@ from engine.model.orders import ORDERS
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
 from levels.phrases import number_word, shown
 from tui.view.accounts.base import Account, Cause
-from tui.view.cluster.claims import Claim
-from tui.view.cluster.details import Details, Look
+from tui.view.cluster.details import Claim, Details, Look
 from tui.view.draw.lines import InkLine
 from tui.view.presenters.base import Presenter, order_counts
 from tui.view.verdicts.toned import Caption

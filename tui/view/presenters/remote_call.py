@@ -7,8 +7,8 @@ from engine.protocols.middleware.remote_call import CLIENT, DEBIT, SERVER
 from levels.phrases import plural, upper
 from tui.view.presenters.base import Notes, Presenter
 from tui.view.stages.panels.visibility import Visibility, VisibleMessage
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
-from tui.view.stages.scenes.schedule.trace import Step
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.rows import Step
 
 
 class RemoteCallNarrator(Narrator):

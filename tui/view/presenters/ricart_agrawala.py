@@ -5,7 +5,7 @@ from typing import Any
 from engine.model.day import Line
 from tui.view.presenters.base import Notes
 from tui.view.presenters.lamport_mutex import MutexPresenter
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence, Narrator
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, Narrator
 
 
 class MutexNarrator(Narrator):

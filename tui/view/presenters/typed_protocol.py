@@ -7,8 +7,7 @@ from typing import Any, Final
 
 from engine.checker.live.cards import BELL, Local
 from engine.checker.live.machine import LiveProtocol
-from engine.language.abbreviations import abbreviated, shortened, shortened_together
-from engine.language.readable import has_seals, readable
+from engine.language.readable import abbreviated, has_seals, readable, shortened, shortened_together
 from engine.language.setup import CLIENT, DONE, READ, Letter
 from engine.model.cluster.moment import Caption, Change, Violation
 from engine.model.events import Message, Receive, Restart, Start, Timeout

@@ -11,11 +11,9 @@ from itertools import chain, product
 from operator import or_
 from typing import Final, Literal, NamedTuple, get_args
 
-from engine.checker.search.asynchronous.bits import bits_of
 from engine.checker.search.asynchronous.failing_runs import performed
-from engine.checker.search.asynchronous.relevance import local_graph, relevant_letters
-from engine.checker.search.asynchronous.steps import Act, Locals, Options, Step, Steps, replaced
-from engine.checker.search.asynchronous.symmetry import Symmetry, symmetries
+from engine.checker.search.asynchronous.relevance import Symmetry, local_graph, relevant_letters, symmetries
+from engine.checker.search.asynchronous.steps import Act, Locals, Options, Step, Steps, bits_of, replaced
 from engine.language.setup import RESTART, START
 
 Reduction = Literal["relevance", "postponing", "subsumption", "symmetry", "hurrying", "merging"]

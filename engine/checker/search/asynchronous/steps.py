@@ -1,11 +1,10 @@
 """The steps that one process can take, as cached tables. Its states are numbers, and messages are bits."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any, NamedTuple
 
-from engine.checker.search.asynchronous.bits import bits_of
 from engine.checker.world.acts import DEATH as DEATH
 from engine.checker.world.acts import Act as Act
 from engine.checker.world.acts import Event as Event
@@ -342,3 +341,13 @@ class IdleLetters:
 
 def _at(values: Variables, places: tuple[int, ...]) -> Variables:
     return tuple([values[at] for at in places])
+
+
+# Sets of messages as integers, with a bit for the number of each envelope.
+
+
+def bits_of(mask: int) -> Iterator[int]:
+    while mask:
+        lowest = mask & -mask
+        yield lowest.bit_length() - 1
+        mask ^= lowest

@@ -4,8 +4,8 @@ import ast
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from engine.language.parse.rewrites.survey import Survey
-from engine.language.parse.rewrites.trees import (
+from engine.language.parse.rewrites.survey import (
+    Survey,
     all_of,
     evaluated_before,
     expression,

@@ -4,8 +4,15 @@ import ast
 from typing import Any, Final
 
 from engine.language.parse import advice
-from engine.language.parse.rewrites.survey import Record, Survey
-from engine.language.parse.rewrites.trees import expression, is_pure, mapped, names_in, statements
+from engine.language.parse.rewrites.survey import (
+    Record,
+    Survey,
+    expression,
+    is_pure,
+    mapped,
+    names_in,
+    statements,
+)
 
 _SORTED: Final = "keep a sorted list, with .append(item), .sort() and .pop(0)"
 _RECORD: Final = "use a tuple, as in (rank, value), or a dictionary"

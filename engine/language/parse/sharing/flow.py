@@ -8,12 +8,11 @@ from contextlib import contextmanager
 from typing import Final
 
 from engine.language.library import ARGUMENTS, CHANGES, NO_ORDER
-from engine.language.parse.changes import root_of
 from engine.language.parse.expressions import has_effect, has_star
 from engine.language.parse.sharing.groups import Group, Hold, Sharing
-from engine.language.parse.sharing.uses import READING, Use, reading_of
+from engine.language.parse.sharing.nodes import READING, Use, reading_of
 from engine.language.parse.syntax import Invoke
-from engine.language.parse.views import view_name
+from engine.language.parse.views import root_of, view_name
 
 PASSING_ON: Final = ("dict", "list", "max", "min", "next", "sorted", "sum", "tuple", ARGUMENTS, NO_ORDER)
 """The built-in functions whose results can have parts of their arguments, other than iterators."""

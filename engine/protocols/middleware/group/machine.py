@@ -23,6 +23,7 @@ from engine.model.properties import Property
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, VERSION, Parameter, Protocol
 from engine.model.transitions import Model
 from engine.protocols.middleware.group.messages import (
+    PROPERTY_NAMES,
     Copy,
     Flush,
     GoOn,
@@ -30,10 +31,10 @@ from engine.protocols.middleware.group.messages import (
     Missing,
     News,
     Submission,
+    group_properties,
     ordinal,
 )
-from engine.protocols.middleware.group.properties import PROPERTY_NAMES, group_properties
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 MULTICASTS = ("best-effort", "reliable", "view-synchronous")
 ORDERINGS = ("none", "fifo", "total")

@@ -16,7 +16,7 @@ from engine.model.machine import Machine, Measure, Timing
 from engine.model.properties import Property, Verdict
 from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, FIFO, SEED, Parameter
 from engine.model.transitions import Model
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
 Stage = Literal["away", "waiting", "inside"]

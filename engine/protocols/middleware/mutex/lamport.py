@@ -16,7 +16,7 @@ from engine.protocols.middleware.mutex.common import (
     MutexMessage,
     MutexState,
 )
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,12 +13,13 @@ With any of these orders, a message is read only once. The quality levels are th
 """
 
 from dataclasses import dataclass
+from itertools import combinations
 from typing import Any, ClassVar, Final
 
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
 from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property
+from engine.model.properties import Property, PropertyKind, Verdict
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -31,9 +32,161 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.protocols.middleware.pubsub.properties import PROPERTY_NAMES, UNBLOCKED, service_properties
 from engine.protocols.middleware.pubsub.qos import Again, ConnectionState, Hop, MessageId, Packet
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
+
+# The properties of publish-subscribe, checked against what subscribers have read.
+
+PROPERTY_NAMES: Final = (
+    "at-least-once",
+    "at-most-once",
+    "up-to-date",
+    "fifo-order",
+    "causal-order",
+    "total-order",
+)
+UNBLOCKED: Final = "answer-unblocked"
+
+
+def service_properties(service: "PublishSubscribe") -> tuple[Property, ...]:
+    """The properties of a service, in the order of `PROPERTY_NAMES`, and one that causal order gives up."""
+    judge = _Readers(service)
+    sentences = {
+        "at-least-once": ("every subscriber reads every message on his topic", "a message is never read"),
+        "at-most-once": ("nobody reads a message twice", "somebody reads a message twice"),
+        "up-to-date": (
+            "in the end every subscriber knows the last message on his topic",
+            "in the end a subscriber does not know the last message on his topic",
+        ),
+        "fifo-order": (
+            "everybody reads each publisher's messages in order",
+            "somebody reads a publisher's messages out of order",
+        ),
+        "causal-order": (
+            "nobody reads an answer before its question",
+            "somebody reads an answer before its question",
+        ),
+        "total-order": (
+            "all read messages in the same order",
+            "two subscribers read messages in different orders",
+        ),
+    }
+    judges = (judge.least, judge.most, judge.newest, judge.fifo, judge.causal, judge.total)
+    kinds: tuple[PropertyKind, ...] = ("eventually", "always", "eventually", "always", "always", "always")
+    promises = (
+        Property(name, kind, by, *sentences[name])
+        for name, kind, by in zip(PROPERTY_NAMES, kinds, judges, strict=True)
+    )
+    unblocked = Property(
+        UNBLOCKED,
+        "eventually",
+        judge.unblocked,
+        "nobody who has read the question holds back the answer",
+        "somebody has read the question, but holds back the answer forever",
+        promised=False,
+    )
+    return (*promises, unblocked)
+
+
+class _Readers:
+    """Checks each property against the readers' states."""
+
+    def __init__(self, service: "PublishSubscribe") -> None:
+        self.service = service
+
+    def _live_readers(self, configuration: Configuration) -> list[tuple[int, Any]]:
+        """The live readers, with their states: all subscribers, and the publisher who answers."""
+        answerer = [self.service.answerer] if self.service.answerer else []
+        people = [*answerer, *self.service.subscribers]
+        return [(p, configuration.states[p]) for p in people if p not in configuration.crashed]
+
+    def least(self, model: Model, configuration: Configuration) -> Verdict:
+        service = self.service
+        published = [
+            (publisher, number)
+            for publisher in service.publishers
+            if publisher not in configuration.crashed
+            for number in range(1, configuration.states[publisher].cried + 1)
+        ]
+        for p, reader in self._live_readers(configuration):
+            if p in service.latecomers:
+                continue
+            for ident in published:
+                wanted = ident[0] != p and service.topic(ident[0]) == service.topic(p)
+                if wanted and ident not in reader.read:
+                    why = (
+                        "holds it back" if any(each.ident == ident for each in reader.held) else "never got it"
+                    )
+                    return Verdict(False, f"{model.name(p)} does not read {service.title(ident)}: he {why}")
+        return Verdict(True, "everybody who subscribed from the start has read every message")
+
+    def most(self, model: Model, configuration: Configuration) -> Verdict:
+        for p, reader in self._live_readers(configuration):
+            for ident in reader.read:
+                times = reader.read.count(ident)
+                if times > 1:
+                    title = self.service.title(ident)
+                    often = "twice" if times == 2 else f"{times} times"
+                    return Verdict(False, f"{model.name(p)} reads {title} {often}")
+        return Verdict(True, "nobody reads anything twice")
+
+    def newest(self, model: Model, configuration: Configuration) -> Verdict:
+        broker = configuration.states[0]
+        for p, reader in self._live_readers(configuration):
+            last = broker.last[self.service.topic(p)]
+            if last is not None and last.publisher != p and last.ident not in reader.read:
+                return Verdict(False, f"{model.name(p)} does not know {self.service.title(last.ident)}")
+        return Verdict(True, "everybody knows the last message on his topic")
+
+    def fifo(self, model: Model, configuration: Configuration) -> Verdict:
+        for p, reader in self._live_readers(configuration):
+            for early, late in combinations(_unique(reader.read), 2):
+                if early[0] == late[0] and early[1] > late[1]:
+                    titles = self.service.title(early), self.service.title(late)
+                    return Verdict(False, f"{model.name(p)} reads {titles[0]} before {titles[1]}")
+        return Verdict(True, "everybody reads each publisher's messages in order")
+
+    def causal(self, model: Model, configuration: Configuration) -> Verdict:
+        service = self.service
+        if not service.answerer:
+            return Verdict(True, "nobody answers anything", stated=False)
+        question, answer = (1, 1), (service.answerer, 1)
+        for p, reader in self._live_readers(configuration):
+            read = _unique(reader.read)
+            if answer in read and question not in read[: read.index(answer)]:
+                return Verdict(False, f"{model.name(p)} reads the answer before its question")
+        return Verdict(True, "nobody reads the answer before its question")
+
+    def unblocked(self, model: Model, configuration: Configuration) -> Verdict:
+        if not self.service.answerer:
+            return Verdict(True, "nobody answers anything", stated=False)
+        question, answer = (1, 1), (self.service.answerer, 1)
+        for p, reader in self._live_readers(configuration):
+            if question in reader.read and any(each.ident == answer for each in reader.held):
+                return Verdict(False, f"{model.name(p)} has read the question, but holds back the answer")
+        return Verdict(True, "nobody who has read the question holds back the answer")
+
+    def total(self, model: Model, configuration: Configuration) -> Verdict:
+        readers = self._live_readers(configuration)
+        if len(readers) < 2:
+            return Verdict(True, "there are fewer than two readers", stated=False)
+        for (p, one), (q, other) in combinations(readers, 2):
+            mine, theirs = _unique(one.read), _unique(other.read)
+            common = [ident for ident in mine if ident in theirs]
+            for early, late in combinations(common, 2):
+                if theirs.index(early) > theirs.index(late):
+                    titles = self.service.title(early), self.service.title(late)
+                    why = f"{model.name(p)} reads {titles[0]} before {titles[1]}, {model.name(q)} the other way"
+                    return Verdict(False, why)
+        return Verdict(True, "all read in the same order")
+
+
+def _unique(read: tuple[tuple[int, int], ...]) -> list[tuple[int, int]]:
+    """The messages read, without duplicates, in the order in which they were first read."""
+    return list(dict.fromkeys(read))
+
+
+# Publish-subscribe: a broker forwards messages, decoupling publishers from subscribers.
 
 BROKER: Final = 0
 PUBLISH: Final = "cry"

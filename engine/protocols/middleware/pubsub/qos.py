@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from engine.model.events import Command, Send, SetTimer
-from engine.util.fast_replace import replace
+from engine.util.fast_dataclasses import replace
 
 MessageId = tuple[int, int]
 """A message's publisher (its process number) and number, from 1."""

@@ -21,7 +21,6 @@ from levels.course.grading.marking.lateness import (
     lateness,
 )
 from levels.course.grading.marking.marks import Mark, Marks, _Entry, _fingerprints, _Person
-from levels.course.grading.ownership.copies import Suspect, is_released
 from levels.course.grading.reports.cells import Cell
 from levels.course.numbers import out_of, points_text
 from levels.course.pack import round_points
@@ -420,3 +419,30 @@ def _reason_if_accepted(row: Mark, case: Mark) -> str:
     if case.verdict == "disputed":
         return f"the lecturer accepted the result that the game recorded; for today's judge, {row.reason}"
     return row.reason if case.level else "another attempt was accepted by the lecturer"
+
+
+# Lets one decision settle a copied file, whose case has a row for each of the students who submitted it.
+
+_SOUND: Final = ("ok", "unfinished")
+
+
+class Suspect(NamedTuple):
+    """A student's part in a case of copying: the rows of the shared attempts, and the lecturer's decisions."""
+
+    rows: Sequence[Mark]
+    decisions: Decisions
+
+
+def is_released(student: str, code: str, suspects: Mapping[str, Suspect]) -> bool:
+    """Whether the decisions about the others in a case have settled this student's empty row.
+
+    They must all be confirmed. If the attempts bear this student's ID in every file, any decision will do.
+    """
+    own = suspects[student]
+    others = [suspects[id] for id in own.rows[0].same_as if id in suspects]
+    if own.decisions.cases.get(code) or not others or any(row.suspicion for row in own.rows):
+        return False
+    are_copies = all(row.verdict == "other-student" for each in others for row in each.rows)
+    is_original = are_copies and all(row.verdict in _SOUND for row in own.rows)
+    enough = ("accepted", "confirmed", "mark") if is_original else ("confirmed",)
+    return all(each.decisions.ruling(code) in enough for each in others)

@@ -15,8 +15,7 @@ from levels.course.identity import (
     plain_words,
     values,
 )
-from levels.course.roster import Roster, Student
-from levels.course.roster_columns import PARTICIPANT
+from levels.course.roster import PARTICIPANT, Roster, Student
 from levels.phrases import join_names
 
 Source = Literal["file name", "hand-in", "assignment", ""]

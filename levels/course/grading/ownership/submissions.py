@@ -20,9 +20,8 @@ from typing import IO, Final
 from levels.course.grading.platforms.downloads import BLACKBOARD_RECEIPT, GRADESCOPE_METADATA, parse_path
 from levels.course.identity import Identity
 from levels.format.io.errors import file_error
-from levels.format.io.files import Unreadable, read_bytes, reason
+from levels.format.io.files import Unreadable, decode, read_bytes, reason
 from levels.format.io.sanitize import clean
-from levels.format.io.text_encoding import decode
 from levels.store.backup import is_backup
 from levels.store.transcript import MAX_BYTES, MAX_HEADER
 
@@ -144,7 +143,7 @@ def _metadata_files(files: Mapping[str, object]) -> list[str]:
 
 
 def _read_submitters(stream: IO[bytes], name: str) -> _Submitters:
-    from levels.course.grading.platforms.gradescope import read_submitters
+    from levels.course.grading.platforms.downloads import read_submitters
 
     found = read_submitters(stream, name)
     return {name.removesuffix(GRADESCOPE_METADATA) + folder: people for folder, people in found.items()}

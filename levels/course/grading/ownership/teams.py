@@ -1,4 +1,4 @@
-"""Shares a submission with the rest of its group where that is safe, and names everyone who may be left out.
+"""Shares a submission with the rest of its group where that is safe, and tells apart students with one name.
 
 A roster's groups may be teams, or just tutorial groups. So a file that is named after one student is not
 enough to give the others a mark.
@@ -10,7 +10,7 @@ from dataclasses import replace
 from levels.course.grading.graded import Graded
 from levels.course.grading.ownership.owners import group_named, named_after
 from levels.course.grading.platforms.downloads import parse_path, path_parts
-from levels.course.identity import GROUP_WORDS, plain_words
+from levels.course.identity import GROUP_WORDS, plain_words, same_id
 from levels.course.roster import Roster
 from levels.phrases import join_names
 
@@ -89,3 +89,23 @@ def _credited(files: Iterable[Graded]) -> set[str]:
 
 def _labels(ids: Sequence[str], roster: Roster | None) -> str:
     return join_names([roster.by_id[id].label if roster and id in roster.by_id else id for id in ids])
+
+
+# Tells apart students who are known only by the same name, because there is no roster.
+
+
+def with_namesakes_apart(files: Sequence[Graded]) -> list[Graded]:
+    """Add the account's number to a name that several accounts of the platform have: “Ada Lovelace 47”."""
+
+    def number(file: Graded) -> str:
+        return file.account.value if file.account and file.source == "file name" else ""
+
+    accounts: dict[str, set[str]] = {}
+    for file in filter(number, files):
+        accounts.setdefault(same_id(file.student), set()).add(number(file))
+    return [
+        replace(file, student=f"{file.student} {number(file)}")
+        if number(file) and len(accounts[same_id(file.student)]) > 1
+        else file
+        for file in files
+    ]

@@ -1,4 +1,4 @@
-"""Finds the variant that a student was assigned, from the lecturer's key or from a hashed table.
+"""Finds the variant or the exam that a student was assigned, and the students who played another.
 
 The key never leaves the lecturer. Autograders use the table instead.
 """
@@ -6,18 +6,20 @@ The key never leaves the lecturer. Autograders use the table instead.
 import hashlib
 import json
 import secrets
+from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import product
 from typing import Any, Final, Protocol
 
+from levels.course.assignment_folder import played_versions
+from levels.course.grading.graded import Attempt, Graded, Suspicion
 from levels.course.grading.homework import Homework
 from levels.course.identity import same_id
 from levels.course.roster import Roster, Student
 from levels.course.sheet import Row
 from levels.course.variants import variant, variants
-from levels.course.versions import played_versions
 from levels.format.level import Level
 
 _PUBLIC_COST: Final = 2**15
@@ -139,3 +141,30 @@ def _hashed(id: str, salt: str, cost: int) -> str:
     if not salt:
         return hashlib.sha256(b"strategikon " + text).hexdigest()[:32]
     return hashlib.scrypt(text, salt=bytes.fromhex(salt), n=cost, r=8, p=1, maxmem=2**26, dklen=16).hex()
+
+
+# Finds the students who sat another exam than their class. Anybody can rehearse a number of their choice.
+
+
+def with_other_exams_flagged(files: Sequence[Graded]) -> list[Graded]:
+    """For grading without a pack. The class's exam is the one that the most students sat, if there is one."""
+    sat = {(file.student or file.file, e.level) for file in files for e in file.attempts if e.right is not None}
+    ranked = Counter(exam for _, exam in sat).most_common(2)
+    if len(ranked) < 2:
+        return list(files)
+    (first, most), (_, fewer) = ranked
+    set_exam = first if most > fewer else ""
+    why = (
+        f"most of the class sat {set_exam}"
+        if set_exam
+        else "the class sat several exams, and none is the main one"
+    )
+
+    def flagged(attempt: Attempt) -> Attempt:
+        return (
+            attempt
+            if attempt.right is None or attempt.level == set_exam
+            else replace(attempt, suspicion=Suspicion("exam", why))
+        )
+
+    return [replace(file, attempts=tuple(map(flagged, file.attempts))) for file in files]

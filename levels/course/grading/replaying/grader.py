@@ -11,22 +11,26 @@ from typing import TYPE_CHECKING, Any, Final
 
 from engine.model.versions import RulesVersion
 from engine.simulator.host import EnemyUnavailableError
-from levels.course.attack_marks import has_attack
+from levels.course.assignment_folder import played_versions, unrestricted
 from levels.course.grading.graded import Attempt, Graded, Suspicion, Verdict
 from levels.course.grading.homework import Homework
-from levels.course.grading.matching.edit_history import EditHistory
 from levels.course.grading.matching.known_protocols import KnownProtocols
+from levels.course.grading.matching.signatures import EditHistory
 from levels.course.grading.ownership.owners import Owners, owners_of, player_id
 from levels.course.grading.ownership.submissions import Submission
 from levels.course.grading.platforms.downloads import parse_path
 from levels.course.grading.replaying.assigned_variants import ByTable, VariantLookup
-from levels.course.grading.replaying.attack_searches import FixSearches
 from levels.course.grading.replaying.attempt_analysis import AttemptAnalysis, analyze_attempt
-from levels.course.grading.replaying.attempt_result import with_lines_waived, with_result
+from levels.course.grading.replaying.attempt_result import (
+    earlier_format,
+    format_mismatch,
+    with_lines_waived,
+    with_result,
+)
 from levels.course.grading.replaying.failed_tries import AnalysisErrors, Tries
-from levels.course.grading.replaying.pack_formats import earlier_format, format_mismatch
 from levels.course.grading.replaying.searches import (
     CardSearches,
+    FixSearches,
     Guard,
     Interrupted,
     Needs,
@@ -35,14 +39,14 @@ from levels.course.grading.replaying.searches import (
     Searches,
 )
 from levels.course.identity import same_id
+from levels.course.night_marks import has_attack
 from levels.course.pack import Pack
 from levels.course.roster import Roster
 from levels.course.variants import variants
-from levels.course.versions import played_versions, unrestricted
 from levels.format.level import Level
+from levels.format.play_digest import identity
 from levels.format.play_id import fits
 from levels.format.upgrade.archived_levels import played_version
-from levels.format.wording import identity
 from levels.game.homework import has_own_deal
 from levels.game.level_cache import SharedLevelCache
 from levels.game.move_rules import Refused

@@ -12,7 +12,7 @@ worker that needs a verdict searches for it. Others wait for it, and leave their
 import gc
 import os
 import signal
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from math import inf
@@ -23,7 +23,7 @@ from threading import Thread
 from time import monotonic, sleep
 from typing import Any, Final
 
-from engine.language.run.handler_cache import forget_handler_runs
+from engine.language.run.interpreter import forget_handler_runs
 from engine.simulator.deno_host import cpu_seconds
 from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
 from engine.simulator.workers import use_one_worker
@@ -413,3 +413,13 @@ def _limit_memory() -> None:
         # A forked worker starts with its parent's data, however large that is.
         inherited = int(Path("/proc/self/statm").read_bytes().split()[5]) * resource.getpagesize()
         resource.setrlimit(resource.RLIMIT_DATA, (inherited + MEMORY,) * 2)
+
+
+# Reports an unavailable enemy once for a whole class.
+
+
+def raise_enemy_error(files: Iterable[Graded]) -> None:
+    """Raise the first `EnemyUnavailableError` that grading these files met, if any."""
+    for file in files:
+        if file._enemy_error:
+            raise EnemyUnavailableError(file._enemy_error)

@@ -5,16 +5,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import escape
 from typing import Final
 
-from levels.course.attack_marks import has_attack, has_fix
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
-from levels.course.grading.reports.insights import Insight
+from levels.course.grading.reports.insights import SPREAD_STYLE, Insight
 from levels.course.grading.reports.mistake_report import MISTAKE_STYLE
-from levels.course.grading.reports.spreads import SPREAD_STYLE
 from levels.course.grading.reports.summary import head_count, needs_review
+from levels.course.night_marks import has_attack, has_fix
 from levels.course.numbers import points_text
 from levels.format.page.page import page_of
-from levels.typed.notes.inputs import proof_scope
+from levels.typed.caveats import proof_scope
 
 _STYLE: Final = """
 :root { color-scheme: light dark; --line: #8886; --good: #2e7d4f; --some: #b07a1e; --bad: #c2452f }

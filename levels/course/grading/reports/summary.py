@@ -15,8 +15,7 @@ from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.platforms.uploads import EmailUpload, WorksheetUpload
 from levels.course.identity import values
 from levels.course.numbers import points_text
-from levels.course.roster import Roster
-from levels.course.roster_columns import PARTICIPANT
+from levels.course.roster import PARTICIPANT, Roster
 from levels.format.io.sanitize import clean
 from levels.phrases import count, join_names
 

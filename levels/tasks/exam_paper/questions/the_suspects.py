@@ -6,8 +6,7 @@ from engine.model.orders import ORDERS, Order
 from engine.oracle.epistemic.possible_traitors import Mark, classify_processes, consistent_sets
 from engine.util.grammar import join_names
 from levels.phrases import shown
-from levels.tasks.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
-from levels.tasks.exam_paper.questions.votes import run_from_reports
+from levels.tasks.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom, run_from_reports
 
 MARKS: tuple[Mark, ...] = ("loyal", "traitor", "cannot tell")
 

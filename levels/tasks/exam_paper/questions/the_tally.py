@@ -4,8 +4,7 @@ from dataclasses import dataclass
 
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from levels.phrases import shown
-from levels.tasks.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
-from levels.tasks.exam_paper.questions.votes import run_from_reports
+from levels.tasks.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom, run_from_reports
 
 
 @dataclass(frozen=True, slots=True)

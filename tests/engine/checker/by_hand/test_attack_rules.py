@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from engine.checker.by_hand.decisions import DecisionError, parse_script, script_of
-from engine.checker.by_hand.literals import message_text, parse_message
+from engine.checker.by_hand.naming import message_text, parse_message
 from engine.checker.by_hand.position import Position
 from engine.checker.search.rounds.forgery import situations
 from engine.judge.hand_attacks import searched_wins
@@ -15,16 +15,14 @@ from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.page.page import page_of
 from levels.typed.attack import words
-from levels.typed.attack.forging import blank_forms
-from levels.typed.attack.options import items, options
+from levels.typed.attack.options import blank_forms, items, options
 from levels.typed.attack.random_play import random_attack
 from levels.typed.rulings import read, tidied
 from tests.levels.typed.attacks import after, attack_level, start_of
 from tests.levels.typed.ids import PAGES
 from tests.soak import soak_except
-from tui.view.debugger.board.attack import AttackView, board_for
+from tui.view.debugger.board.attack import AttackView, Queue, board_for
 from tui.view.debugger.board.debugger import Debugger
-from tui.view.debugger.board.queue import Queue
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import width_of
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.live.surroundings import MAX_REQUESTS
+from engine.checker.live.clock import MAX_REQUESTS
 from engine.checker.world.trace import Trace
 from levels.explain.story import Story
 from levels.game import moves
@@ -10,7 +10,7 @@ from levels.game.move_rules import Refused
 from levels.typed.live import attack_film, live_clock, same_attack, storm_film
 from levels.typed.rulings import read, rule, tidied
 from levels.war_room.cluster import moment_of
-from levels.war_room.protocol_cluster import open_protocol
+from levels.war_room.own_clusters import open_protocol
 from tests.levels.typed import samples, treaty
 from tests.levels.typed.service.samples import RIGHT, WRONG, text_of
 from tests.levels.typed.service.worlds import FAILS_IN, PAGE, Game

@@ -15,13 +15,12 @@ from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.relevance import local_graph
 from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import ConflictError, Steps, replaced
-from engine.checker.search.renamed_inputs import is_renaming
+from engine.checker.search.slicing import is_renaming
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.run import typed_machine
 from engine.language.run.call_frame import Meter
-from engine.language.run.handler_cache import run_handler
-from engine.language.run.interpreter import logged
+from engine.language.run.interpreter import logged, run_handler
 from engine.oracle.question import SearchLimits
 from levels.typed.rulings import read
 from tests.engine.simulator.simulated import random_run

@@ -21,7 +21,7 @@ from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.typed.live import live_clock
 from levels.typed.rulings import read, rule, scores_if_won, tidied
-from levels.war_room.protocol_cluster import open_protocol
+from levels.war_room.own_clusters import open_protocol
 from tests.engine.checker.live.test_protocols import assert_plays_as_told, run
 from tests.engine.simulator.simulated import first_failure, short_runs
 from tests.levels.typed.doorbell import doorbell_text

@@ -9,7 +9,7 @@ import pytest
 from engine.checker.search.asynchronous.safety import Safety
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.world.transitions import World
-from levels.course.grading.replaying.last_try import last_protocol
+from levels.course.grading.replaying.failed_tries import last_protocol
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of

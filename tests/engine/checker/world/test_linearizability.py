@@ -5,8 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.checker.world.history import History
-from engine.checker.world.history_records import Entry
+from engine.checker.world.history import Entry, History
 from engine.checker.world.linearizability import Operation, conflict, is_linearizable
 from engine.language.setup import REPLY, REQUEST, Letter
 from tests.levels.typed.service.worlds import PAGE

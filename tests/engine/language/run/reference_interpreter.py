@@ -21,7 +21,6 @@ from engine.language.library import (
     frozen,
     with_item,
 )
-from engine.language.parse.changes import Extend
 from engine.language.parse.syntax import (
     MAX_NUMBER,
     Action,
@@ -29,6 +28,7 @@ from engine.language.parse.syntax import (
     Invoke,
     cannot_be_undone,
 )
+from engine.language.parse.views import Extend
 from engine.language.run import call_frame
 from engine.language.run.call_frame import MAX_SET_DEPTH, Statement, Stop, _added_items
 from engine.language.run.compiler import Body, Bound, Jump, Store, Value

@@ -10,7 +10,7 @@ from engine.language.parse.sharing.lowering import Lowered
 from engine.language.parse.syntax import CodeError, Vocabulary, parse_expression, parse_statements
 from engine.language.run import function_writer, interpreter
 from engine.language.run.call_frame import MAX_WORK, Meter
-from engine.language.run.handler_cache import _Watched
+from engine.language.run.interpreter import _Watched
 from engine.language.values import FrozenDict, Record, _sort_key, items_of, nesting, set_depth, size_of
 from tests.engine.language.harness import GIVEN, parsed, protocol
 from tests.engine.language.parse.test_fuzz import FIRST, GROWTH

@@ -6,8 +6,8 @@ from contextlib import suppress
 import pytest
 
 from engine.language.parse.syntax import CodeError
-from engine.language.run.booleans import unboxed
 from engine.language.run.recording.executions import ABSENT
+from engine.language.values import unboxed
 from levels.explain.why.dataflow import access
 from levels.explain.why.questions import Value
 from levels.explain.why.record import Record

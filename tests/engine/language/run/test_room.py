@@ -5,9 +5,8 @@ import tracemalloc
 import pytest
 
 from engine.language.parse.syntax import CodeError
-from engine.language.run.booleans import boxed
 from engine.language.run.call_frame import is_out_of_room
-from engine.language.values import brief, items_of, text_of
+from engine.language.values import boxed, brief, items_of, text_of
 from tests.engine.language.harness import in_the_game
 from tests.levels.typed.doorbell import judged
 

@@ -3,11 +3,10 @@
 import tomllib
 from random import Random
 
-from engine.model.cluster.clock import Clock, without_limits
+from engine.model.cluster.clock import Clock, run_script, without_limits
 from engine.model.cluster.moment import LEADER, Poke, TimedPoke
-from engine.model.cluster.pokes import run_script
 from levels.format.build_model import build
-from levels.format.poke_text import parse_poke
+from levels.format.clock_table import parse_poke
 from levels.format.scenario import Scenario
 from levels.war_room import Setting, ready_made
 

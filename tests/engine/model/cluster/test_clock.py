@@ -6,8 +6,8 @@ from random import Random
 import pytest
 
 from engine.model.agents import Loyal, Seeded
+from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import HOLD, Poke
-from engine.model.cluster.pokes import poke
 from engine.model.machine import Timing
 from engine.model.run import Run
 from levels.war_room import ready_made, setting_of_file

@@ -4,10 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import ImpossiblePoke, Poke
-from engine.model.cluster.pokes import poke
-from engine.protocols.pbft.messages import NewView, ViewChange
-from engine.protocols.pbft.properties import executed
+from engine.protocols.pbft.messages import NewView, ViewChange, executed
 from tests.engine.model.cluster.clocks import clock_for, play
 from tests.soak import soak, soak_except
 

@@ -6,7 +6,7 @@ import pytest
 
 from engine.model.cluster.moment import ImpossiblePoke, Poke, TimedPoke
 from engine.protocols.paxos import machine as paxos
-from engine.protocols.pbft.properties import executed
+from engine.protocols.pbft.messages import executed
 from engine.protocols.raft import machine as raft
 from tests.engine.model.cluster.clocks import clock_for, play, random_script, run_to
 from tests.soak import soak, soak_except

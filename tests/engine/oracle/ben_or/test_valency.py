@@ -17,8 +17,7 @@ from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous, Crash
 from engine.model.transitions import Faults
-from engine.oracle.ben_or.phase_graph import Graph
-from engine.oracle.ben_or.phase_votes import Rules
+from engine.oracle.ben_or.phase_graph import Graph, Rules
 from engine.oracle.ben_or.position import Event, InTransit, apply_events
 from engine.oracle.possible_decisions import Valences, valences
 from engine.oracle.question import SearchLimits

@@ -19,7 +19,7 @@ from engine.oracle.question import Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos_search
 from engine.protocols.middleware.gossip_membership import GossipMembership
 from engine.protocols.paxos.machine import Paxos
-from engine.protocols.paxos.properties import chosen
+from engine.protocols.paxos.messages import chosen
 from engine.protocols.pbft.machine import Pbft
 from tests.soak import soak
 

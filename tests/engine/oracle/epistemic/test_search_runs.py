@@ -20,8 +20,7 @@ from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.fewest_explaining_lies import LieExplainer
 from engine.oracle.epistemic.knowledge import completed_rounds
 from engine.oracle.epistemic.nearest_worlds import worlds
-from engine.oracle.epistemic.obligations import duty
-from engine.oracle.epistemic.possible_traitors import consistent_sets, received_orders
+from engine.oracle.epistemic.possible_traitors import consistent_sets, duty, received_orders
 from engine.oracle.epistemic.search_runs import STEP_COST, IndistinguishableRuns, other_inputs, view_until
 from engine.oracle.question import SearchLimitExceeded, SearchLimits, Unanswerable
 from engine.protocols import machine

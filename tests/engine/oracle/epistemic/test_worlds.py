@@ -11,10 +11,9 @@ from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
 from engine.oracle.epistemic.nearest_worlds import worlds
-from engine.oracle.epistemic.obligations import duty
-from engine.oracle.epistemic.possible_traitors import received_orders
+from engine.oracle.epistemic.possible_traitors import duty, received_orders
 from engine.oracle.epistemic.worlds import behaviours, indistinguishable_worlds, refuting_world
-from engine.oracle.oral.sure_votes import sure_votes
+from engine.oracle.oral.lemmas import sure_votes
 from engine.protocols.oral.oral_messages import OralMessages
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import ic, om, say, two

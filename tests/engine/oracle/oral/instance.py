@@ -3,8 +3,7 @@
 from dataclasses import dataclass
 
 from engine.model.orders import ATTACK, RETREAT, Order
-from engine.oracle.oral.count_before_start import Condition, costs
-from engine.oracle.oral.knapsack import INFINITE_COST, Costs
+from engine.oracle.oral.knapsack import INFINITE_COST, Condition, Costs, costs
 
 
 @dataclass(frozen=True, slots=True)

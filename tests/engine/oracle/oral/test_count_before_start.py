@@ -7,8 +7,8 @@ import pytest
 from engine.model.configuration import Configuration
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.transitions import Model
-from engine.oracle.oral.count_before_start import Condition
 from engine.oracle.oral.count_by_path import Tables
+from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.lemmas import prove
 from engine.protocols.oral.oral_messages import OralMessages
 from tests.engine.oracle.armies import Setting, army, seated, settings_of

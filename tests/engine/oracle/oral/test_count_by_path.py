@@ -12,7 +12,7 @@ from engine.model.agents import Flip, Loyal
 from engine.model.configuration import Configuration
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.lazy_run import LazyRun
+from engine.oracle.answers import LazyRun
 from engine.oracle.oral.count_by_path import Tables, Violation
 from engine.oracle.oral.solver import answer, fewest_lies
 from engine.oracle.question import SearchLimitExceeded, SearchLimits

@@ -16,7 +16,7 @@ from engine.model.scripted_agents import Says, Script, Tells
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
 from engine.oracle.explore import explore
-from engine.oracle.oral.count_before_start import Condition
+from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.solver import answer, attack_hint, fewest_lies
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.protocols import machine

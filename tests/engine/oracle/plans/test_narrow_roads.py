@@ -11,9 +11,8 @@ from engine.model.run import Run
 from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Case, Enemy, inputs, placements
 from engine.oracle.plans.assessment import assess
-from engine.oracle.plans.attacks import attack
+from engine.oracle.plans.attacks import SearchBudget, attack
 from engine.oracle.plans.narrow_roads import max_link_load
-from engine.oracle.plans.outcomes import SearchBudget
 from engine.oracle.plans.plan import Plan, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS
 from tests.soak import soak

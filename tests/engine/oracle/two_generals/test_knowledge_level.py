@@ -10,8 +10,7 @@ from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
-from engine.oracle.epistemic.knowledge import depth_over_runs, ladder
-from engine.oracle.two_generals.knowledge_level import is_message_plan
+from engine.oracle.epistemic.knowledge import depth_over_runs, is_message_plan, ladder
 from engine.protocols import machine
 from tests.engine.oracle.letters import plan, plans, positions
 from tests.engine.worlds import two

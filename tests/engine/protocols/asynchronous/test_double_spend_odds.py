@@ -7,13 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from engine.protocols.asynchronous.double_spend_odds import (
-    FORMULAS,
-    catch_up,
-    exact,
-    nakamoto,
-    percent,
-)
+from engine.protocols.asynchronous.longest_chain import FORMULAS, catch_up, exact, nakamoto, percent
 from tests.soak import scaled
 
 TENTH = Fraction(1, 10)

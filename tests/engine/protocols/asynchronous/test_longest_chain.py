@@ -16,8 +16,7 @@ from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import chances
 from engine.protocols import PROTOCOLS, machine
-from engine.protocols.asynchronous.double_spend_odds import exact, nakamoto, percent
-from engine.protocols.asynchronous.longest_chain import Branch, LongestChain
+from engine.protocols.asynchronous.longest_chain import Branch, LongestChain, exact, nakamoto, percent
 from tests.engine.worlds import entries
 
 

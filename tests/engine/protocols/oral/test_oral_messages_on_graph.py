@@ -13,10 +13,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Agent, Flip, Silent
-from engine.model.ballot import Ballot
 from engine.model.configuration import Choice, Configuration
 from engine.model.events import Message, RoundEnd
-from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
@@ -26,7 +25,7 @@ from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, TooLarge, machine
 from engine.protocols.graph import harary_graph, neighbours, path_between, vertex_disjoint_paths
-from engine.protocols.oral.disjoint_paths import RegularSetFinder
+from engine.protocols.oral.oral_messages_on_graph import RegularSetFinder
 from tests.engine.worlds import Told, decided, entries, om
 from tests.soak import scaled
 
@@ -467,7 +466,7 @@ class TestRefused:
     @pytest.mark.parametrize("most", [4, 5])
     def test_the_search_limit_is_exact(self, most: int, monkeypatch: pytest.MonkeyPatch) -> None:
         """On `STREET` these sets are tried: L1; L1 and L2; L1 and L3; L2; L2 and L3, which succeeds."""
-        monkeypatch.setattr("engine.protocols.oral.disjoint_paths.MAX_CANDIDATE_SETS", most)
+        monkeypatch.setattr("engine.protocols.oral.oral_messages_on_graph.MAX_CANDIDATE_SETS", most)
         if most == 5:
             assert omp(4, 1, edges=STREET, neighbours=2).machine.rounds == 3
         else:

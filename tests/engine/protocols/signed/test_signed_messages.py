@@ -39,8 +39,8 @@ from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.signed.common import Letters, SignedState
-from engine.protocols.signed.shared_keys import Pool
 from engine.protocols.signed.signed_messages import SignedMessages
+from engine.protocols.signed.traitor_moves import Pool
 from tests.engine.protocols.sealed_orders import Spread, outcomes, violations
 from tests.engine.worlds import decided, entries
 from tests.soak import scaled, soak

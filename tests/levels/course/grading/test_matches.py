@@ -9,11 +9,9 @@ import pytest
 
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import homework_of
-from levels.course.grading.matching.edit_history import EditHistory, Signature
-from levels.course.grading.matching.match_report import match_html, match_summary
-from levels.course.grading.matching.matches import compare
+from levels.course.grading.matching.matches import compare, match_html, match_summary
 from levels.course.grading.matching.protocol_shape import shape_of
-from levels.course.grading.matching.signatures import MIN_SIZE, signatures_of
+from levels.course.grading.matching.signatures import MIN_SIZE, EditHistory, Signature, signatures_of
 from levels.course.grading.ownership.submissions import Submission
 from levels.course.grading.replaying.grader import Grader
 from levels.format.load import loads

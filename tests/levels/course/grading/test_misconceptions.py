@@ -112,8 +112,8 @@ def test_a_student_who_wins_the_night_got_past_the_mistake():
     [
         "replaying.failed_tries.kind_of_mistake",
         "replaying.failed_tries.Tries.watch",
-        "matching.edit_history.EditHistory.watch",
-        "matching.edit_history.EditHistory.signatures",
+        "matching.signatures.EditHistory.watch",
+        "matching.signatures.EditHistory.signatures",
     ],
 )
 def test_a_bug_in_the_analysis_is_reported_and_costs_no_mark(monkeypatch, name):

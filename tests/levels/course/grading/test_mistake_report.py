@@ -8,8 +8,7 @@ from pathlib import Path
 import pytest
 
 from engine.checker.search.verdicts import Verdict
-from levels.course.grading.reports.lecture_data import read_mistakes
-from levels.course.grading.reports.mistake_report import percent
+from levels.course.grading.reports.mistake_report import percent, read_mistakes
 from levels.format.orders.stages import nights_of
 from levels.typed import rulings
 from tests.levels.course.grading.plays import shipped

@@ -5,11 +5,10 @@ from pathlib import Path
 import pytest
 
 from levels.format.campaign import shipped
-from levels.lecture.room.lecture import Lecture
+from levels.lecture.room.lecture import Lecture, restore, save
 from levels.lecture.room.room import Refused, Room
-from levels.lecture.room.saving import restore, save
 from tui.view.pages.hall.show import Show
-from tui.web.phones.polling import Polling
+from tui.web.phones.server import Polling
 
 # Page numbers in three-tents.
 PREDICTION, DECISION, RESULT = 8, 9, 10

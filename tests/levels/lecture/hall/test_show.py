@@ -6,7 +6,7 @@ import pytest
 
 from levels.format import campaign
 from levels.format.load import loads
-from levels.lecture.hall.predictions import audience_predictions
+from levels.lecture.hall.ballot import audience_predictions
 from tests.levels.samples import LEVEL
 from tests.levels.typed.ids import ON_A_BOARD
 from tui.view.pages.hall.pages import HallSlide

@@ -15,8 +15,7 @@ from levels.format.load import loads
 from levels.game.level_cache import LevelCache
 from levels.game.play import start
 from levels.key_text import DEFAULT_KEYS
-from levels.lecture.hall.ballot import Ballot, ballot_of
-from levels.lecture.hall.predictions import audience_predictions, stage_of
+from levels.lecture.hall.ballot import Ballot, audience_predictions, ballot_of, stage_of
 from levels.phrases import number_word
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage

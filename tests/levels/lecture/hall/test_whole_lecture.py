@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from levels.codex.entries import entries
+from levels.codex import entries
 from levels.game.level_cache import LevelCache
 from levels.lecture.hall.ballot import ballot_of
 from levels.lecture.hall.outcome import outcome

@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from levels.lecture.room.army import PHASES, Army, breakable_deals
-from levels.lecture.room.view import protocol_picks
+from levels.lecture.room.room import protocol_picks
 from tests.levels.lecture.room.halls import answer_at_random, finish, hall
 from tui.view.playback import slides_of
 

@@ -9,7 +9,7 @@ from websockets.exceptions import ConnectionClosed
 
 from levels.lecture.room.room import _CODE_CHARACTERS, Room
 from tui.web.phones.address import LOOPBACK, Address
-from tui.web.phones.bots import Bot, open_socket
+from tui.web.phones.demo import Bot, open_socket
 from tui.web.phones.server import CODE_CHECKS_PER_SECOND, MAX_CONNECTIONS, WRONG_CODE, Server
 
 

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from levels.lecture.room.saving import SaveError, restore, save
+from levels.lecture.room.lecture import SaveError, restore, save
 from tests.levels.lecture.room.halls import answer_at_random, finish, hall
 
 

@@ -10,10 +10,10 @@ from random import Random
 import pytest
 from websockets.exceptions import ConnectionClosed
 
+from levels.lecture.room.lecture import restore, save
 from levels.lecture.room.room import MAX_PLAYERS, Room
-from levels.lecture.room.saving import restore, save
 from tui.web.phones.address import LOOPBACK, Address, AddressError
-from tui.web.phones.bots import Bot, open_socket, run_bots
+from tui.web.phones.demo import Bot, open_socket, run_bots
 from tui.web.phones.server import FULL, REPLACED, WRONG_CODE, RateLimit, Server, reserve_connections
 
 pytestmark = pytest.mark.slow

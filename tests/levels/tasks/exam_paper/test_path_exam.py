@@ -9,7 +9,7 @@ import pytest
 from levels.course.variants import exam_variants
 from levels.format.campaign import shipped
 from levels.format.exam_file import PATH_EXAMS, QUESTIONS, exam_id, exam_seed
-from levels.game.exams import new_exam
+from levels.game.today import new_exam
 from levels.store.home import Home
 from levels.tasks.exam_paper.paper import generators, make_question, questions
 from tests.levels.tasks.exam_paper.test_questions import Places, check

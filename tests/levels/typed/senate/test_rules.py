@@ -11,7 +11,7 @@ from engine.checker.world.path import PathStep
 from engine.checker.world.state import Envelope
 from engine.language.seals import Seal
 from engine.language.setup import TIMER, Letter
-from engine.simulator.candidates import candidates
+from engine.simulator.schedule import candidates
 from levels.format.io.errors import LevelErrors
 from levels.typed.rulings import read, tidied
 from tests.levels.typed.doorbell import doorbell, judged

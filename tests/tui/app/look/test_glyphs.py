@@ -5,7 +5,7 @@ from dataclasses import fields as all_fields
 import pytest
 from rich.cells import cell_len
 
-from tui.app.look.glyphs import supports_unicode
+from tui.app.input.terminal import supports_unicode
 from tui.view.draw.glyphs import ASCII, UNICODE, spell
 
 WORDS = ("name", "keys", "city_small", "city", "city_large")

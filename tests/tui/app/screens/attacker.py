@@ -1,6 +1,6 @@
 """Makes the decisions of an attack with keys or clicks. It reads the screen's objects only to find those."""
 
-from engine.checker.by_hand.literals import parse_message
+from engine.checker.by_hand.naming import parse_message
 from engine.checker.by_hand.rules import attempt, decide
 from engine.language.seals import seals_in
 from levels.typed.attack.options import Item, items, options

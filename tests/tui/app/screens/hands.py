@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from unittest.mock import patch
 
 from tui.app.input.keymap import BY_ID
-from tui.app.screens.confirm import Confirm
+from tui.app.screens.dialogs import Confirm
 from tui.app.screens.window import Dialog
 from tui.app.widgets.choice_list import Choices
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.panel import PanelView
-from tui.view.board.cursor import order_stops
 from tui.view.board.description import ALL_ORDERS, FIRST_PAGE, NEXT_PAGE, SELECT_ONLY, TOOLS, Tray
+from tui.view.board.scene import order_stops
 from tui.view.draw.lines import Place
 
 ARROWS = {"down": (0, 1), "right": (1, 0), "up": (0, -1), "left": (-1, 0)}

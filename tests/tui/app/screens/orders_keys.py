@@ -2,9 +2,8 @@
 
 from itertools import count
 
-from levels.cards.drafts import drafted
 from levels.cards.edits import Edit
-from levels.cards.lie_switches import switches
+from levels.cards.outcome_table import drafted, switches
 from levels.tasks.orders import CLAIM, label_of
 from tests.tui.app.screens.attack_plans import plan
 from tui.view.board.cards.attack import changes_at

@@ -13,7 +13,7 @@ from levels.tasks.day import END
 from tests.tui.app.screens.hands import routes
 from tests.tui.app.screens.orders_keys import make_move
 from tests.tui.app.screens.player import Player
-from tui.view.board.cursor import numbers
+from tui.view.board.scene import numbers
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.game_board import board_of

@@ -6,7 +6,7 @@ import pytest
 
 from levels.format import campaign
 from levels.store.home import Home
-from levels.store.students import Students
+from levels.store.records import Students
 from tests.tui.app.screens.player import CampaignScreen, PlayScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tui.view.game_board import board_of

@@ -15,9 +15,7 @@ from tests.tui.app.screens.orders_keys import TOOLS
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tui.app.input.keymap import BY_ID
-from tui.app.screens.campaign.chapter_end import ChapterEnd
-from tui.app.screens.campaign.lesson_end import LessonEnd
-from tui.app.screens.campaign.path_end import PathEnd
+from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd, PathEnd
 from tui.app.screens.window import Dialog
 from tui.view.board.description import DIGITS
 from tui.view.pages.campaign.cards import exam_card, main_path

@@ -9,7 +9,7 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.pages.attack.editor import FixScreen
 from tui.view.pages.campaign.cards import complete, main_path
 from tui.view.pages.campaign.navigation import current_track, next_in_track, track_ids
-from tui.view.pages.campaign.path_end import farewell
+from tui.view.pages.campaign.summaries import farewell
 
 pytestmark = pytest.mark.slow
 

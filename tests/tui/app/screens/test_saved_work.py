@@ -7,8 +7,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.store.home import Home
 from tests.tui.app.screens.player import player
-from tui.app.screens.dialogs import Notice
-from tui.app.screens.menu import Menu
+from tui.app.screens.dialogs import Menu, Notice
 from tui.cli.entry import run
 from tui.view.pages.hall.show import save_show, show_for
 

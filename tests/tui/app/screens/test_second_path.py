@@ -18,7 +18,7 @@ from tests.tui.app.screens.player import Player, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tests.tui.app.screens.test_main_path import go_on, level_of, win
 from tests.tui.readable.test_evidence import open_stage
-from tui.app.screens.campaign.path_end import PathEnd
+from tui.app.screens.campaign.after_win import PathEnd
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame, campaign
 from tui.view.pages.campaign.cards import main_path

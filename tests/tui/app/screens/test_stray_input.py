@@ -16,8 +16,7 @@ from tests.tui.app.screens.generals.test_oracle import quick, until
 from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, Player, PlayScreen, keys, player
 from tui.app.input.guard import AUTO_REPEAT, InputGuard
 from tui.app.screens import worker
-from tui.app.screens.confirm import Confirm
-from tui.app.screens.dialogs import Notice
+from tui.app.screens.dialogs import Confirm, Notice
 from tui.app.screens.worker import Wait
 
 pytestmark = pytest.mark.slow

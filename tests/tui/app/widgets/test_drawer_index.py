@@ -2,7 +2,7 @@
 
 import pytest
 
-from tui.app.widgets.drawer import Index
+from tui.app.widgets.regions import Index
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from tests.tui.boards import BOARDS
 from tui.app.widgets import footer, header, status
-from tui.app.widgets.drawer import Drawer, name_of, short
+from tui.app.widgets.regions import Drawer, name_of, short
 from tui.view.board.model import Header
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import ASCII, UNICODE

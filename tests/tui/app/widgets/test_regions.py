@@ -5,7 +5,7 @@ from itertools import combinations, product
 from textual.geometry import Size
 
 from tui.app.widgets.regions import SpaceRequest, arrange
-from tui.view.draw import prompts
+from tui.view.draw import goal
 
 
 def test_parts_stay_on_the_screen_and_never_overlap():
@@ -19,7 +19,7 @@ def test_parts_stay_on_the_screen_and_never_overlap():
 
 
 def test_the_longest_prediction_that_check_allows_is_whole_beside_long_texts() -> None:
-    needs = SpaceRequest(story=8, rules=8, hand=prompts.LINES, question=prompts.LINES, terms=True)
+    needs = SpaceRequest(story=8, rules=8, hand=goal.LINES, question=goal.LINES, terms=True)
     regions = arrange(needs, Size(80, 22)).regions
-    assert regions["#hand"].height == prompts.LINES
+    assert regions["#hand"].height == goal.LINES
     assert regions["#story"].bottom == regions["#hand"].y < regions["#rules"].y

@@ -10,9 +10,8 @@ from levels.stage.tree import TimelineStep
 from tests.tui.boards import BOARDS, NEXT_STAGE, after
 from tests.tui.view.stages.panels.reading import panel
 from tui.view.draw.body import RenderContext, Row, drawn
-from tui.view.draw.camps import Camp, Road
 from tui.view.draw.chronicle import Chronicle, Event
-from tui.view.draw.field import Field
+from tui.view.draw.field import Camp, Field, Road
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.goal import Goal
 from tui.view.draw.grid import Cell, Grid, GridRow

@@ -3,13 +3,12 @@
 from contextlib import suppress
 from dataclasses import replace
 
+from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import ImpossiblePoke
-from engine.model.cluster.pokes import poke
 from tests.engine.model.cluster.clocks import random_script
 from tui.view.cluster import details_of
 from tui.view.cluster.board import story_of
-from tui.view.cluster.claims import Claim
-from tui.view.cluster.details import NEWS
+from tui.view.cluster.details import NEWS, Claim
 from tui.view.draw.lines import wrap
 
 

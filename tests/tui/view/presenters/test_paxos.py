@@ -5,12 +5,12 @@ from itertools import islice, pairwise
 
 import pytest
 
+from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import Poke, TimedPoke
-from engine.model.cluster.pokes import poke
 from engine.oracle.question import DEFAULT_LIMITS
 from engine.protocols.paxos.machine import MUTANTS
 from engine.protocols.paxos.messages import Accept, Accepted, Prepare, Promise
-from levels.format.poke_text import parse_poke
+from levels.format.clock_table import parse_poke
 from levels.war_room.bugs import find_bug
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.ready_made import situation

@@ -6,12 +6,12 @@ from dataclasses import replace
 import pytest
 
 from engine.model.agents import Seeded
+from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import ImpossiblePoke, Poke, TimedPoke
-from engine.model.cluster.pokes import poke
 from engine.oracle.question import DEFAULT_LIMITS
 from engine.protocols.pbft.machine import MUTANTS
 from engine.protocols.pbft.messages import Commit, NewView, Prepare, ViewChange
-from levels.format.poke_text import parse_poke
+from levels.format.clock_table import parse_poke
 from levels.war_room.bugs import find_bug
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.ready_made import situation

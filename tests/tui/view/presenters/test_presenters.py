@@ -13,10 +13,9 @@ from engine.protocols import PROTOCOLS
 from levels.war_room import Sandbox, example
 from tests.engine.protocols.added.first_reply import FirstReply
 from tui.view import presenters as protocols
-from tui.view.cluster.claims import Claim
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.cluster.details import Claim
+from tui.view.draw.grid import Cell, Grid, GridRow, StateTable
 from tui.view.draw.signs import meanings
-from tui.view.draw.state_table import StateTable
 from tui.view.presenters import presenter_of
 from tui.view.presenters.base import Presenter
 from tui.view.presenters.flood_set import FloodSetPresenter

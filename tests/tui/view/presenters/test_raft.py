@@ -5,7 +5,7 @@ import pytest
 from engine.model.cluster.moment import TimedPoke
 from engine.oracle.question import DEFAULT_LIMITS
 from engine.protocols.raft.machine import MUTANTS
-from levels.format.poke_text import parse_poke
+from levels.format.clock_table import parse_poke
 from levels.war_room.bugs import find_bug
 from levels.war_room.cluster import ClusterGame
 from levels.war_room.ready_made import situation

@@ -9,8 +9,7 @@ from textual.content import Content
 from textual.geometry import Offset, Region
 from textual.widgets import Static
 
-from levels.codex.entries import Entry, entries, search
-from levels.codex.page import ShownEntry, level_titles, lines, page, wrapped
+from levels.codex import Entry, ShownEntry, entries, level_titles, lines, page, search, wrapped
 from levels.format.io.sanitize import clean
 from levels.store.progress import on_path
 from tui.app.input.keymap import bindings
@@ -19,7 +18,7 @@ from tui.app.screens.base import GameScreen
 from tui.app.screens.window import ClosesOnce
 from tui.app.stylesheets import STYLES
 from tui.app.widgets.clickable_footer import KeyLine
-from tui.app.widgets.cursor import cell_of
+from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
 from tui.view.draw.glyphs import ASCII, UNICODE
 

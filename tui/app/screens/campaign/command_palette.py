@@ -12,16 +12,15 @@ from engine.util.grammar import upper
 from levels.key_text import fill_keys
 from tui.app.input.keymap import BY_ID, shown
 from tui.app.screens.base import GameScreen
-from tui.app.screens.campaign.lesson_end import LessonEnd
+from tui.app.screens.campaign.after_win import LessonEnd, PathEnd
 from tui.app.screens.campaign.level_list import NUMERALS
-from tui.app.screens.campaign.path_end import PathEnd
 from tui.app.screens.window import ClosesOnce
 from tui.app.stylesheets import STYLES
-from tui.view.pages.campaign import path_end
+from tui.view.pages.campaign import summaries
 from tui.view.pages.campaign.cards import cards, chapter_name, complete, exam_card, main_ids, main_path
-from tui.view.pages.campaign.lesson_end import TITLE, lesson_won
 from tui.view.pages.campaign.navigation import bug_label
 from tui.view.pages.campaign.search import find_levels
+from tui.view.pages.campaign.summaries import LESSON_TITLE, lesson_won
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card
@@ -62,9 +61,13 @@ class Commands(Provider):
                 yield "Open the codex", BY_ID["codex"].help, partial(game.show_codex, screen.entry())
         if self._lesson_won:
             show = partial(game.push_screen, LessonEnd(game.pack, game.lesson))
-            yield TITLE, "Your stars, and what each level proved.", show
+            yield LESSON_TITLE, "Your stars, and what each level proved.", show
         if self._has_ended:
-            yield path_end.TITLE, "Your stars, and what you worked out.", lambda: game.push_screen(PathEnd())
+            yield (
+                summaries.PATH_TITLE,
+                "Your stars, and what you worked out.",
+                lambda: game.push_screen(PathEnd()),
+            )
         yield from self._exam()
 
     def _exam(self) -> Iterator[tuple[str, str, IgnoreReturnCallbackType]]:

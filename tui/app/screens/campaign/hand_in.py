@@ -1,18 +1,21 @@
-"""Writes the submission file and shows what it contains."""
+"""Homework on the title screen: replays its games to show the marks, and writes the submission."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from textual.content import Content
 from textual.message import Message
+from textual.widget import Widget
 from textual.widgets import Static
-from textual.worker import get_current_worker
+from textual.worker import Worker, get_current_worker
 
 from engine.oracle.question import SearchLimits
 from levels.course.export import NothingPlayed, NotWritten, write_submission
 from levels.course.pack import Pack
 from levels.stage.turns import Stopped
 from levels.store.home import Home
+from levels.store.progress import Progress
 from tui.app.look.rich_text import prose
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.worker import throttled
@@ -65,3 +68,22 @@ class HandInScreen(Notice):
     def on_hand_in_screen_written(self, event: Written) -> None:
         text = Content("\n").join([prose(line) for line in event.lines])
         self.query_one("VerticalScroll > Static", Static).update(text)
+
+
+# Replays a homework's games in the background, so that the level list can show their marks.
+
+
+def start_marking(owner: Widget, home: Home, show: Callable[[Progress], None]) -> Worker[object]:
+    def work() -> None:
+        from levels.course.export import marked_progress
+
+        job = get_current_worker()
+
+        def stop() -> bool:
+            yield_to_ui()
+            return job.is_cancelled
+
+        with suppress(Stopped):
+            owner.call_later(show, marked_progress(home, SearchLimits(stop=stop)))
+
+    return run_job(owner, work, group="session")

@@ -10,25 +10,22 @@ from textual.content import Content
 from textual.geometry import Offset, Region, Size
 from textual.widgets import Static
 
-from levels.format.exam_file import EXAM
+from levels.format.exam_file import EXAM, today_id
 from levels.format.io.errors import LevelErrors
-from levels.format.today_file import today_id
 from levels.format.tracks import Track
 from levels.store.progress import on_path
-from levels.store.recorder import Busy
-from levels.store.transcript import TranscriptError
+from levels.store.transcript import Busy, TranscriptError
 from tui.app.input.keymap import bindings
 from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign import banner as campaign_banner
+from tui.app.screens.campaign.banner import TrackTabs
 from tui.app.screens.campaign.level_list import Road
 from tui.app.screens.campaign.overview import Overview, only_once
 from tui.app.screens.campaign.page_list import PageList, SecondPath
-from tui.app.screens.campaign.track_tabs import TrackTabs
 from tui.app.widgets.clickable_footer import KeyLine
-from tui.app.widgets.cursor import cell_of
+from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
-from tui.view.pages.campaign.cards import complete, main_ids, title_of
-from tui.view.pages.campaign.homework import heading, homework_of
+from tui.view.pages.campaign.cards import complete, heading, homework_of, main_ids, title_of
 from tui.view.pages.campaign.navigation import (
     counted_in,
     current_track,
@@ -37,7 +34,7 @@ from tui.view.pages.campaign.navigation import (
     switch_track,
     track_of,
 )
-from tui.view.pages.campaign.new_levels import mark_seen, unseen
+from tui.view.pages.campaign.tracks import mark_seen, unseen
 
 if TYPE_CHECKING:
     from textual.worker import Worker as Job
@@ -102,7 +99,7 @@ class CampaignScreen(GameScreen):
     def on_screen_resume(self) -> None:
         self.after_refresh_if_open(self._load_scores)
         if self._overview._awaits_marks and self._marking is None:
-            from tui.app.screens.campaign.marking import start_marking
+            from tui.app.screens.campaign.hand_in import start_marking
 
             self._marking = start_marking(self, self.game.home, self._show_marks)
 
@@ -439,7 +436,7 @@ class CampaignScreen(GameScreen):
     def do_summary(self) -> None:
         chapter = self._overview.chapter(self._level().id)
         if chapter is not None and complete(chapter, self._overview.progress) and chapter.summary:
-            from tui.app.screens.campaign.chapter_end import ChapterEnd
+            from tui.app.screens.campaign.after_win import ChapterEnd
 
             window = ChapterEnd(chapter, self._overview.progress, "", self.game.ascii)
             self.app.push_screen(window, lambda id: self._play(id) if id else None)

@@ -25,14 +25,12 @@ from levels.game.dares import dare, may_dare
 from levels.game.fooled import FriendMessage
 from levels.game.move_rules import NOTHING_TO_UNDO, Refused
 from levels.key_text import KeyText
-from levels.stage.advice.claim_texts import NOT_SHOWN, TOO_EARLY
+from levels.stage.advice.claims import NOT_SHOWN, TOO_EARLY
 from levels.tasks.orders import CLAIM
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.cards.attack import COMMANDS, TRICKS, Attacking
-from tui.app.screens.cards.editing import EDITS, Editing
-from tui.app.screens.cards.mode import OrdersMode
-from tui.app.screens.confirm import Confirm
-from tui.app.screens.dialogs import Notice
+from tui.app.screens.cards.editing import EDITS, Editing, OrdersMode
+from tui.app.screens.dialogs import Confirm, Notice
 from tui.app.screens.friend import ToFriend
 from tui.app.screens.worker import Wait
 from tui.view.board.cards.board import CardsBoard
@@ -286,8 +284,8 @@ class CardsEditor(OrdersMode):
         self._screen.say(str(error), "gold")
 
     def _go_live(self) -> None:
-        from levels.war_room.orders_cluster import known_attack, open_cluster
-        from tui.app.screens.cluster.cards import OrdersClusterScreen
+        from levels.war_room.own_clusters import known_attack, open_cluster
+        from tui.app.screens.cluster.protocol import OrdersClusterScreen
 
         attack = known_attack(self._screen.session.step.position)
         cluster = open_cluster(self._board.night, self._board.now.orders, attack)

@@ -1,4 +1,4 @@
-"""The running cluster with a typed protocol, on top of its editor or of the chart of a run."""
+"""The running cluster with a player's own protocol, on top of the screen on which it was written."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -10,14 +10,13 @@ from engine.checker.live.machine import NewRequest
 from levels.format.page.page import Page
 from levels.game import moves
 from levels.game.session import Session
-from levels.typed.live import Film, own_film
-from levels.typed.reruns.attack_clock import EditedClock
+from levels.typed.live import EditedClock, Film, own_film
 from levels.war_room.cluster import ClusterGame
-from levels.war_room.protocol_cluster import READ, TAKE_OVER, from_the_start, moments_so_far
+from levels.war_room.own_clusters import READ, TAKE_OVER, from_the_start, moments_so_far
 from tui.app.screens.cluster.screen import ClusterScreen
-from tui.app.screens.pages.film_saving import save_film
-from tui.app.screens.pages.pins import choose_pins, pins_of
-from tui.app.widgets.board_space import OWN_PANELS
+from tui.app.screens.pages.asking import choose_pins, pins_of
+from tui.app.screens.pages.storm import save_film
+from tui.app.widgets.board import OWN_PANELS
 from tui.view.board.model import Board
 from tui.view.cluster import details_of
 from tui.view.cluster.board import cluster_on, story_of
@@ -187,3 +186,49 @@ class ProtocolClusterScreen(ClusterScreen):
             self._on_step(sum(time <= self.clock.moment.time for time in self._film.times))
         self.clock.pause()
         self.dismiss()
+
+
+# The running cluster with a player's standing orders, on top of the board where they are written.
+
+
+class OrdersClusterScreen(ClusterScreen):
+    def __init__(self, session: Session, show_attack: Callable[[], None] | None = None) -> None:
+        """`show_attack` replays a known attack on these orders, on the board below."""
+        super().__init__(session)
+        self._show_attack = show_attack
+        self.clock.running = False  # An undisturbed run is over in seconds.
+
+    def inactive_commands(self) -> set[str]:
+        return super().inactive_commands() | {"request", *(["find-bug"] if self._show_attack is None else [])}
+
+    def footer_keys(self) -> list[tuple[str, str]]:
+        key, keys = self.game.keyring.key("find-bug"), super().footer_keys()
+        others = [each for each in keys if each[0] != key]
+        return [(key, "replay the attack"), *others] if self._show_attack else keys
+
+    def button_labels(self) -> dict[str, str]:
+        return super().button_labels() | ({"find-bug": "the attack"} if self._show_attack else {})
+
+    def entry(self) -> str:
+        return ""
+
+    def do_lie(self) -> None:
+        if self.session.batch or not self.session.part.words:
+            super().do_lie()
+        else:
+            self.say("You have no lie to tell now. A lie needs somebody with orders to read it.", "gold")
+
+    def do_find_bug(self) -> None:
+        if self._show_attack is None:
+            self.say("To search every run, go back with {leave}, and run your orders.", "gold")
+        else:
+            self.clock.pause()
+            self.dismiss()
+            self.app.call_after_refresh(self._show_attack)
+
+    def do_leave(self) -> None:
+        if self.view.in_drawer:
+            self.view.close()
+        else:
+            self.clock.pause()
+            self.dismiss()

@@ -3,26 +3,31 @@
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
+from time import monotonic
+from typing import Final
 
 from textual import on
 from textual.app import ComposeResult
 from textual.geometry import Offset
+from textual.timer import Timer
 
-from engine.model.cluster.moment import Poke, PokeKind
+from engine.model.cluster.moment import Moment, Poke, PokeKind
 from engine.model.events import Message
-from levels.format.poke_text import poke_text
+from levels.format.clock_table import poke_text
 from levels.game import moves
 from levels.game.move_rules import Refused
+from levels.game.play import play
+from levels.game.position import Step
 from levels.game.session import Session
-from levels.war_room import cluster, cluster_moves
+from levels.war_room import cluster
+from levels.war_room.cluster import MARK, moment_of, next_time
 from levels.war_room.setting import Setting
 from tui.app.input.keymap import BY_ID, bindings
 from tui.app.screens.base import GameScreen
-from tui.app.screens.cluster.clock import RealTime
 from tui.app.screens.cluster.find_bug import FindBug
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.generals.keys.board_keys import tab_labels
-from tui.app.screens.worker import Worker
+from tui.app.screens.worker import BACKGROUND, Worker
 from tui.app.stylesheets import STYLES
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.clickable_footer import KeyLine
@@ -223,7 +228,7 @@ class ClusterScreen(GameScreen):
 
     def _poke(self, kind: PokeKind, target: int | None = None) -> None:
         poke = Poke(kind, self._selected if target is None else target)
-        text = {"drop": cluster_moves.drop_text, "hold": cluster_moves.hold_text}.get(kind)
+        text = {"drop": cluster.drop_text, "hold": cluster.hold_text}.get(kind)
         news = text(self.clock.step.position, poke.target) if text else ""
         self._play(moves.Interfere(poke_text(poke)), then=lambda: self.say(news, "gold") if news else None)
 
@@ -252,7 +257,7 @@ class ClusterScreen(GameScreen):
         self._poke("restart" if self._selected in self.clock.moment.now.crashed else "crash")
 
     def do_split(self) -> None:
-        self._play(moves.Interfere(poke_text(cluster_moves.change_side(self.clock.moment, self._selected))))
+        self._play(moves.Interfere(poke_text(cluster.change_side(self.clock.moment, self._selected))))
 
     def do_drop(self) -> None:
         self._poke_message("drop")
@@ -272,7 +277,7 @@ class ClusterScreen(GameScreen):
 
     @property
     def _next_message(self) -> int | None:
-        return cluster_moves.next_message(self.clock.moment, self._selected)
+        return cluster.next_message(self.clock.moment, self._selected)
 
     # The traitor's messages.
 
@@ -343,7 +348,7 @@ class ClusterScreen(GameScreen):
             self.say(f"The clock will run {self._speed}.", "muted")
 
     def do_step(self) -> None:
-        self._travel(lambda: cluster_moves.to_next_event(self.session.step.position))
+        self._travel(lambda: cluster.to_next_event(self.session.step.position))
 
     def do_earlier(self) -> None:
         self._travel(lambda: [moves.Undo()])
@@ -355,13 +360,13 @@ class ClusterScreen(GameScreen):
         self._travel(lambda: [moves.Restart()])
 
     def do_undo(self) -> None:
-        self._travel(lambda: [cluster_moves.before_last_poke(self.session.step.position)])
+        self._travel(lambda: [cluster.before_last_poke(self.session.step.position)])
 
     def do_branch(self) -> None:
         def tell() -> None:
-            self.say(cluster_moves.branch_text(self.session.step.position), "gold")
+            self.say(cluster.branch_text(self.session.step.position), "gold")
 
-        self._travel(lambda: [cluster_moves.next_branch(self.session.step.position)], tell)
+        self._travel(lambda: [cluster.next_branch(self.session.step.position)], tell)
 
     def _travel(self, find: Callable[[], list[moves.Move]], then: Callable[[], None] = lambda: None) -> None:
         """Pause, and make the moves that `find` returns for the paused position."""
@@ -431,3 +436,98 @@ class ClusterScreen(GameScreen):
     def _on_row_clicked(self, event: PanelView.Pressed) -> None:
         if command := {"hand": "right", LIES: "send", "messages": "drop"}.get(event.panel_id):
             self.action_command(command)
+
+
+# Lets a cluster run in real time on a screen.
+
+SLOWDOWNS: Final = (100, 50, 20, 10, 5, 2, 1)
+"""The speeds, as real milliseconds for each simulated one."""
+
+FRAME, CALM_FRAME = 0.048, 0.5
+"""The seconds between two frames, normally and with reduced motion."""
+
+
+class RealTime:
+    """Plays `RunTo` for each frame, but commits only a few of these steps, which become the history.
+
+    Its timer runs only while time passes. Without a terminal there is none, and tests call `advance`.
+
+    Attributes:
+        running: whether the player wants time to pass. Even then, the clock stops while the cluster is idle.
+    """
+
+    def __init__(
+        self, screen: GameScreen, session: Session, worker: Worker, redraw: Callable[[], None]
+    ) -> None:
+        self._screen, self._session, self._worker, self._redraw = screen, session, worker, redraw
+        self._frame: Step | None = None
+        self._timer: Timer | None = None
+        self._ticked = self._owed = 0.0
+        self.running, self.slowdown = not self.moment.time, 20
+
+    @property
+    def step(self) -> Step:
+        """The step on the screen."""
+        return self._frame or self._session.step
+
+    @property
+    def moment(self) -> Moment:
+        return moment_of(self.step.position)
+
+    @property
+    def passing(self) -> bool:
+        position = self.step.position
+        return self.running and not position.refusal("clock") and next_time(position) is not None
+
+    def commit(self) -> None:
+        """Add the frame on the screen to the history, so that a move can start from it."""
+        if self._worker.wait is BACKGROUND:
+            self._worker.cancel()
+        if self._frame:
+            self._session.commit(self._frame)
+        self._frame = None
+
+    def pause(self) -> None:
+        self.commit()
+        self.running = False
+
+    def change_speed(self, by: int) -> None:
+        self.slowdown = SLOWDOWNS[max(0, min(len(SLOWDOWNS) - 1, SLOWDOWNS.index(self.slowdown) + by))]
+
+    def update_timer(self) -> None:
+        app = self._screen.game
+        wanted = self.passing and self._screen.is_current and not app.is_headless
+        if wanted and not self._timer:
+            self._ticked = monotonic()
+            self._timer = self._screen.set_interval(FRAME if app.motion else CALM_FRAME, self._tick)
+        elif self._timer and not wanted:
+            self._timer.stop()
+            self._timer = None
+
+    def _tick(self) -> None:
+        if not self._worker.busy:
+            # A machine that cannot keep up runs the cluster more slowly.
+            seconds, self._ticked = min(monotonic() - self._ticked, CALM_FRAME), monotonic()
+            self.advance(seconds)
+
+    def advance(self, seconds: float) -> None:
+        """Show the frame after this much real time."""
+        if not self.passing:
+            return
+        position, before = self._session.step.position, self.moment
+        target = before.time + self._owed + 1_000 * seconds / self.slowdown
+
+        def compute(_: object) -> Step:
+            step = play(position, moves.RunTo(int(target)))
+            _ = board_of(step).scene
+            return step
+
+        def show(step: Step) -> None:
+            self._frame, self._owed = step, min(target - moment_of(step.position).time, MARK)
+            if len(self.moment.violations) > len(before.violations):
+                self.running = False
+            if not self.passing or self.moment.time // MARK > before.time // MARK:
+                self.commit()
+            self._redraw()
+
+        self._worker.start(compute, show, BACKGROUND)

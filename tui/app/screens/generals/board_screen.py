@@ -19,14 +19,11 @@ from tui.app.input.keymap import BY_ID, Scope, bindings
 from tui.app.screens.animator import Animator
 from tui.app.screens.base import GameScreen
 from tui.app.screens.dialogs import Notice
-from tui.app.screens.generals.display.films import MoveAnimations
-from tui.app.screens.generals.display.story_line import StoryLine
+from tui.app.screens.generals.display.story_line import MoveAnimations, StoryLine, SymbolHints, symbols_on
 from tui.app.screens.generals.keys import board_keys as _board_keys
-from tui.app.screens.generals.keys.navigation import Navigation
-from tui.app.screens.generals.moves.history import History
-from tui.app.screens.generals.moves.move_sender import MoveSender
+from tui.app.screens.generals.keys.board_keys import Navigation
+from tui.app.screens.generals.moves.history import History, MoveSender
 from tui.app.screens.generals.moves.oracle_queries import OracleQueries
-from tui.app.screens.generals.sign_notes import SymbolHints, symbols_on
 from tui.app.screens.worker import QUICK, Finder, Wait, Worker
 from tui.app.stylesheets import STYLES
 from tui.app.widgets.board import BoardView
@@ -36,7 +33,7 @@ from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView
 from tui.view.board.key_action import KeyAction
 from tui.view.board.model import Board, Panel, with_dots
-from tui.view.board_queries import batch_of, step_from
+from tui.view.board_queries import batch_of, step_from, story_text
 from tui.view.draw.body import Prose
 from tui.view.draw.goal import Goal
 from tui.view.draw.lines import Line, Tone
@@ -44,7 +41,6 @@ from tui.view.draw.pair import Pair
 from tui.view.draw.timeline import Timeline
 from tui.view.game_board import board_of
 from tui.view.pages.campaign.codex_entry import entry_named
-from tui.view.story import story_text
 
 REPLAYS = _board_keys.REPLAY_COMMANDS
 

@@ -14,22 +14,20 @@ from levels.game.move_rules import Refused
 from levels.game.play import play
 from levels.game.position import Position, Step
 from levels.game.session import Session
-from levels.stage.advice.claim_texts import NOT_SHOWN, TOO_EARLY
-from levels.stage.advice.claims import CLAIM_TERMS
+from levels.stage.advice.claims import CLAIM_TERMS, NOT_SHOWN, TOO_EARLY
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import amount
 from levels.stage.task import Task
 from tui.app.input.keymap import BY_ID, Scope, scope_commands, shown
 from tui.app.screens.base import END_DISTANCE
-from tui.app.screens.confirm import Confirm
-from tui.app.screens.dialogs import Argue, BeginAgain, Missed
+from tui.app.screens.dialogs import Argue, BeginAgain, Confirm, Missed
 from tui.app.screens.generals.board_screen import BoardScreen
-from tui.app.screens.generals.keys import pages
-from tui.app.screens.generals.keys.footer import footer
+from tui.app.screens.generals.keys import controls
+from tui.app.screens.generals.keys.board_keys import footer
 from tui.app.screens.generals.keys.handler import KeyHandler
-from tui.app.screens.generals.moves.predicting import INVITATION, PredictionPrompt
-from tui.app.screens.generals.watch import WatchScreen
+from tui.app.screens.generals.moves.oracle_queries import INVITATION, PredictionPrompt
+from tui.app.screens.generals.replay import WatchScreen
 from tui.app.screens.worker import QUICK, Wait
 from tui.app.widgets.panel import PanelView
 from tui.view.board.key_action import KeyAction
@@ -148,7 +146,7 @@ class PlayScreen(BoardScreen):
         if not self.is_on_scene:
             super().do_next_panel()
         else:
-            pages.next_pane(self)
+            controls.next_pane(self)
 
     def button_labels(self) -> dict[str, str]:
         """The labels of the touch buttons that depend on the moment; "" if the command does not apply."""

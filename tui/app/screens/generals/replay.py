@@ -9,7 +9,7 @@ from levels.game.position import Step
 from levels.game.recording import RecordedPlay
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.generals.board_screen import REPLAYS, BoardScreen
-from tui.view.read_only import PANEL
+from tui.view.game_board import PANEL
 
 AUTOPLAY_SECONDS = 2.0
 """Seconds per step during autoplay."""
@@ -141,3 +141,20 @@ class ReplayScreen(BoardScreen):
         key = self.game.keyring.key
         words = {key("by-itself"): "stop"} if self._autoplay is not None else {}
         return [(each, words.get(each, label)) for each, label in super().footer_keys()]
+
+
+# Steps through a winning line that the oracle found.
+
+
+class WatchScreen(BoardScreen):
+    """A read-only board on top of the play screen. Escape returns to the game."""
+
+    END = "This is the end of the solution."
+    READ_ONLY = True
+
+    def do_act(self) -> None:
+        self.do_later()
+
+    def do_leave(self) -> None:
+        if not self.close_panel():
+            self.app.pop_screen()

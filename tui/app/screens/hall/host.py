@@ -10,12 +10,10 @@ from textual.widgets import Static
 from levels.lecture.room.lecture import GAMES, Lecture
 from tui.app.input.keymap import BY_ID, bindings
 from tui.app.screens.base import GameScreen
-from tui.app.screens.confirm import Confirm
-from tui.app.screens.dialogs import Notice
+from tui.app.screens.dialogs import Confirm, Notice
 from tui.app.screens.playback import PlaybackScreen
-from tui.app.widgets.camp import render_camp_slide
 from tui.app.widgets.clickable_footer import KeyLine
-from tui.app.widgets.join import join_line, join_page
+from tui.app.widgets.join import join_line, join_page, render_camp_slide
 from tui.app.widgets.status import StatusLine
 from tui.app.widgets.wall import render_slide
 from tui.view.pages.hall.projector import answered_fractions, page_of, replay_of, timer_of

@@ -15,26 +15,21 @@ from levels.format.page.page import page_of
 from levels.game.session import Session
 from levels.store.drafts import Draft
 from levels.typed.briefing import sections
+from levels.typed.caveats import warning_text
 from levels.typed.completion import completion
-from levels.typed.notes.warnings import warning_text
 from levels.typed.rulings import Ruling, tidied
 from tui.app.input.keymap import BY_ID, bindings
 from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.after_win import ends_path, go_on
-from tui.app.screens.dialogs import Notice
-from tui.app.screens.menu import Menu
+from tui.app.screens.dialogs import Menu, Notice
 from tui.app.screens.pages.dialogs import Briefing, Next, Victory, sections_text
 from tui.app.screens.pages.editor.code_check import MistakeCheck
-from tui.app.screens.pages.editor.draft import DraftSync
-from tui.app.screens.pages.editor.hints import show_hint
+from tui.app.screens.pages.editor.draft import DraftSync, append_orders, choose_protocol, replace_text
 from tui.app.screens.pages.editor.host import tell
 from tui.app.screens.pages.editor.previews import Previews
-from tui.app.screens.pages.editor.prompts import FindPrompt, LinePrompt
-from tui.app.screens.pages.editor.proof import ProofSearch
-from tui.app.screens.pages.editor.results import Results
-from tui.app.screens.pages.editor.search import EnemySearch
-from tui.app.screens.pages.editor.sources import append_orders, choose_protocol, replace_text
-from tui.app.screens.pages.editor.status import result_status, search_status, untried_status
+from tui.app.screens.pages.editor.prompts import FindPrompt, LinePrompt, show_hint
+from tui.app.screens.pages.editor.results import Results, result_status, search_status, untried_status
+from tui.app.screens.pages.editor.search import EnemySearch, ProofSearch
 from tui.app.screens.pages.run import FailureScreen, RunScreen
 from tui.app.screens.worker import Worker
 from tui.app.stylesheets import STYLES

@@ -20,31 +20,38 @@ from levels.format.page.page import Page, page_of
 from levels.game.session import Session
 from levels.store.progress import OwnMark
 from levels.typed.briefing import Section, sections
-from levels.typed.judging.par import par_of
-from levels.typed.notes.sizes import size_warnings
+from levels.typed.caveats import size_warnings
 from levels.typed.rulings import Ruling
+from levels.typed.wins import par_of
 from tui.app.look.rich_text import keys_line, styled_line
 from tui.app.screens.animator import Animator
 from tui.app.screens.dialogs import Notice
-from tui.app.screens.pages.film_saving import save_film
-from tui.app.screens.pages.storm import FRAME_ROWS, MAX_ROWS, MIN_ROWS, Storm
+from tui.app.screens.pages.storm import FRAME_ROWS, MAX_ROWS, MIN_ROWS, Storm, save_film
 from tui.app.screens.window import Reading, titled_box
 from tui.app.screens.worker import BACKGROUND, Worker
 from tui.app.widgets.selectable import Drawn
-from tui.view.debugger.changes import changes
-from tui.view.debugger.film import win_film
-from tui.view.debugger.marks import FIX_ALONE, attack_mark, is_marked_by_part
-from tui.view.debugger.notes import enemy_note
+from tui.view.debugger.board.animation import win_film
+from tui.view.debugger.notes import (
+    changes,
+    detail_lines,
+    enemy_note,
+    name_lines,
+    paragraph,
+    score_line,
+    verdict_line,
+)
 from tui.view.debugger.results import (
+    FIX_ALONE,
+    attack_mark,
+    is_marked_by_part,
     longer_offer,
     mark,
     section_lines,
     victory,
 )
-from tui.view.debugger.win import detail_lines, name_lines, paragraph, score_line, verdict_line
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import InkLine
-from tui.view.pages.campaign.homework import MARKING
+from tui.view.pages.campaign.cards import MARKING
 
 _WIDTH: Final = 74
 _NOTICE_WIDTH: Final = 68

@@ -9,29 +9,25 @@ from textual.app import ComposeResult
 from engine.checker.world.trace import Trace
 from engine.util.grammar import upper
 from levels.explain.edits import Edit
-from levels.explain.facts.steps import short
+from levels.explain.facts import short
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story, StoryStep
 from levels.format.level import Level
 from levels.game.dares import dare_with, may_dare_with
 from levels.game.move_rules import Refused
 from levels.game.session import Session
-from levels.typed.caveats import caveats
+from levels.typed.caveats import caveats, run_caveats, warning_texts
 from levels.typed.live import Film, attack_film
-from levels.typed.notes.run_caveats import run_caveats
-from levels.typed.notes.warnings import warning_texts
 from levels.typed.rulings import Ruling
-from levels.war_room.protocol_cluster import open_protocol
+from levels.war_room.own_clusters import open_protocol
 from tui.app.input.keymap import BY_ID, bindings, shown
 from tui.app.screens.base import END_DISTANCE, GameScreen
 from tui.app.screens.cluster.protocol import ProtocolClusterScreen
-from tui.app.screens.dialogs import Notice
+from tui.app.screens.dialogs import Menu, Notice
 from tui.app.screens.friend import ToFriend
-from tui.app.screens.menu import Menu
-from tui.app.screens.pages.asking import Asking
+from tui.app.screens.pages.asking import Asking, choose_pins, pins_of
 from tui.app.screens.pages.dialogs import task_notice
-from tui.app.screens.pages.film_saving import save_film
-from tui.app.screens.pages.pins import choose_pins, pins_of
+from tui.app.screens.pages.storm import save_film
 from tui.app.screens.window import ClosesOnce
 from tui.app.screens.worker import Wait, Worker
 from tui.app.stylesheets import STYLES
@@ -40,10 +36,8 @@ from tui.app.widgets.selectable import Drawn
 from tui.app.widgets.status import StatusLine
 from tui.view.debugger import run
 from tui.view.debugger.board.code import CodePane
-from tui.view.debugger.board.debugger import Debugger
-from tui.view.debugger.board.recorded import recording_of
-from tui.view.debugger.board.run_legend import run_legend
-from tui.view.debugger.board.targets import ChartRow, CodeWindow, Subject, subjects, subjects_at
+from tui.view.debugger.board.debugger import Debugger, recording_of, run_legend
+from tui.view.debugger.board.frame import ChartRow, CodeWindow, Subject, subjects, subjects_at
 from tui.view.debugger.report import steps
 from tui.view.debugger.results import effort_note, title_line, weathers
 from tui.view.draw.lines import Drawing, InkLine, width_of

@@ -1,21 +1,31 @@
-"""The animation of a protocol in its hardest weather, above the text of a dialog."""
+"""Plays the animation of a protocol in its hardest weather, and saves a run as an animation."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from itertools import cycle
-from typing import Any, Final
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final, cast
 
+from textual.screen import Screen
+
+from engine.oracle.question import SearchLimits
+from levels.format.io.files import reason
+from levels.format.io.sanitize import clean
 from levels.typed.live import Film
 from levels.typed.rulings import Ruling
 from tui.app.screens.animator import Animator
-from tui.app.screens.pages.pins import pins_of
+from tui.app.screens.dialogs import Notice
+from tui.app.screens.pages.asking import pins_of
 from tui.app.screens.window import Dialog
-from tui.app.screens.worker import BACKGROUND, Worker
-from tui.view.debugger.board.animation import pacing, show_frame
+from tui.app.screens.worker import BACKGROUND, Wait, Worker
+from tui.platform import IN_BROWSER
+from tui.view.debugger.board.animation import pacing, show_frame, win_film
 from tui.view.debugger.board.board import ProtocolBoard
 from tui.view.debugger.board.live import clock_board
-from tui.view.debugger.film import win_film
 from tui.view.draw.lines import InkLine
+
+if TYPE_CHECKING:
+    from tui.app.main import StrategikonApp
 
 FRAME_ROWS: Final = 3
 """The rows that a full-screen dialog needs for its two borders and its keys."""
@@ -71,3 +81,28 @@ class Storm:
         if self._show is None:
             return []
         return show_frame(ruling.page, *self._show, self._time, width, height, self._dialog.game.glyphs)
+
+
+# Saves a recorded run as an animation, and tells the player where it is.
+
+
+def save_film(screen: Screen[Any], worker: Worker, make_film: Callable[[], Film]) -> None:
+    from tui.capture.film import animation_of, save
+
+    app = cast("StrategikonApp", screen.app)
+    folder = Path() if IN_BROWSER else app.home.path / "animations"
+
+    def work(limits: SearchLimits) -> list[str]:
+        film = make_film()
+        svg = animation_of(film, limits, pins_of(app, film.level))
+        try:
+            path = save(svg, folder, film.level) if svg else folder
+        except OSError as error:
+            return [f"Could not save the animation in {clean(str(folder), 300)}: {reason(error)}."]
+        where = f"{path.name} is in your downloads." if IN_BROWSER else clean(str(path), 300)
+        return ["Send this file to a friend. Any browser plays it, and it does not show your code.", "", where]
+
+    def show(lines: list[str]) -> None:
+        app.push_screen(Notice("The animation", lines).add_class("-wide"))
+
+    worker.start(work, show, Wait("Drawing the animation", "input", has_bar=False, has_count=False))

@@ -18,15 +18,15 @@ from textual.worker import get_current_worker
 
 from levels import war_room
 from levels.war_room import PROTOCOLS, Field, Setting, Verb
-from levels.war_room.wording import protocol_title
+from levels.war_room.typed import protocol_title
 from tui.app.input.keymap import bindings
 from tui.app.look.rich_text import keys_line, prose
-from tui.app.screens.war_room.base import Lines, WarRoomBase
 from tui.app.screens.war_room.form import Change, Changes, FormState, Line
-from tui.app.screens.war_room.save import SaveLevel
+from tui.app.screens.war_room.situations import Lines, WarRoomBase
 from tui.app.screens.window import Dialog, steady, titled_box
+from tui.app.widgets.choice_list import Choices
 from tui.app.widgets.clickable_footer import KeyLine
-from tui.app.widgets.cursor import cell_of
+from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
 from tui.platform import IN_BROWSER, run_job, yield_to_ui
 from tui.view.pages.campaign.codex_entry import entry_named
@@ -390,3 +390,42 @@ class WarRoomScreen(WarRoomBase):
             self.redraw()
             if again:
                 self.do_write()
+
+
+# The dialog for saving a war room setup as a level.
+
+NOTE = "The goal is to break or keep a protocol guarantee. The oracle checks the level before saving it."
+
+
+class SaveLevel(Dialog[tuple[str, int] | None]):
+    """Asks for the level's name and goal. Escape cancels."""
+
+    KEYS = (("enter", "save"), ("up down", "goal"), ("esc", "cancel"))
+    BINDINGS = [("escape", "leave", "cancel"), ("up", "move(-1)", "up"), ("down", "move(1)", "down")]
+
+    def __init__(self, goals: Sequence[str], ascii: bool, name: str = "", complaint: str = "") -> None:
+        super().__init__()
+        self._goals, self._ascii = tuple(goals), ascii
+        self._name, self._error_text = name, complaint
+
+    def compose(self) -> ComposeResult:
+        with titled_box("Save as a level"):
+            yield Static(prose(NOTE))
+            yield steady(Input(self._name, placeholder="level name", max_length=60))
+            yield Choices(self._goals, ascii=self._ascii, id="goals")
+            yield Static(id="complaint")
+            yield Static(keys_line(*self.KEYS), classes="keys")
+
+    def on_mount(self) -> None:
+        self.complain(prose(self._error_text))
+
+    def action_move(self, step: int) -> None:
+        self.query_one(Choices).move(step)
+
+    def on_input_submitted(self, event: Input.Submitted) -> None:
+        event.stop()
+        name = event.value.strip()
+        self.dismiss((name, self.query_one(Choices).cursor) if name else None)
+
+    def action_leave(self) -> None:
+        self.dismiss(None)

@@ -21,8 +21,7 @@ from levels.cards.attack_edits import (
 from levels.cards.lie_form import LieForm, Part
 from levels.cards.tricks import Trick, longer_hold, next_delay
 from levels.fates import Journey
-from tui.view.board.cards.changes import Change, Focus
-from tui.view.board.cards.crashes import crash_of
+from tui.view.board.cards.crashes import Change, Focus, crash_of
 from tui.view.board.cards.entries import BLANKS, LETTERS, VICTIMS, Entry, entries_of, further_lies, tricks_in
 from tui.view.board.cards.wording import wording_of
 from tui.view.board.description import digit_for

@@ -16,14 +16,21 @@ from tui.view.board.cards.messages import Telling
 from tui.view.board.cards.orders import Card, orders_of, other_settings, spare_cards
 from tui.view.board.cards.wording import value_colours
 from tui.view.board.cards.world import columns_in, opening_world, run_world, tally_of
-from tui.view.board.description import FEW_OPTIONS, Columns, Option, OrderBlock, ShownRun, Tray, outcome_table
-from tui.view.board.worlds import compared
+from tui.view.board.description import (
+    FEW_OPTIONS,
+    Columns,
+    Option,
+    OrderBlock,
+    ShownRun,
+    Tray,
+    compared,
+    outcome_table,
+)
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing, Place
-from tui.view.stages.scenes.orders.listing import WRITING, Listing, Progress, line_at
+from tui.view.stages.scenes.orders.listing import WRITING, Listing, Progress, draw_code, draw_handler, line_at
 from tui.view.stages.scenes.orders.picture import progress_at
 from tui.view.stages.scenes.orders.run import NightRun
-from tui.view.stages.scenes.orders.typed import draw_code, draw_handler
 
 
 class CardsBoard(NamedTuple):

@@ -9,8 +9,7 @@ from engine.language.parse.syntax import CodeError
 from tui.view.board.cards.attack import changes_at
 from tui.view.board.cards.board import CardsBoard
 from tui.view.board.cards.entries import BLANKS, LETTERS, VICTIMS
-from tui.view.board.cursor import band_stops, order_stops
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Scene, band_stops, order_stops
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.stages.scenes.orders.run import BOXES

@@ -19,7 +19,7 @@ from engine.util.grammar import without_article
 from levels.fates import journeys_of, reactions_of
 from levels.format.orders.night import Night
 from levels.key_text import KeyText, template
-from tui.view.board.colours import colours_of
+from tui.view.board.description import colours_of
 from tui.view.draw.lines import tone_of
 from tui.view.stages.scenes.orders.run import NightRun
 

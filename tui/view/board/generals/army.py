@@ -1,14 +1,33 @@
 """The cast of an army, and what its generals do at dawn."""
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from engine.model.configuration import Choice
 from engine.model.machine import Machine
 from engine.model.nicknames import label_of
 from engine.model.orders import ATTACK, ORDERS, RETREAT
-from tui.view.board.description import LOYAL, UNKNOWN, Cell, Figure, Message, ShownRun, Table, outcome_table
+from levels.game.answers import Answer
+from levels.phrases import shown, upper
+from levels.stage.snapshot import Snapshot
+from tui.view.board.description import (
+    LOYAL,
+    UNKNOWN,
+    Cell,
+    Figure,
+    Message,
+    OrderBlock,
+    OrderLine,
+    ShownRun,
+    Table,
+    outcome_table,
+)
+from tui.view.board_queries import cycle_direction
+from tui.view.draft import Dial
+from tui.view.draw.body import Row
+from tui.view.draw.lines import Place
 from tui.view.presenters import presenter_of
 from tui.view.stages.panels.visibility import Visibility
 
@@ -101,3 +120,35 @@ def world_of(sight: Visibility, messages: Sequence[Message], tables: Sequence[Ta
     # With seals, the rounds are what the puzzle is about.
     rounds, is_sealed = sight.model.machine.rounds, presenter_of(sight.model.machine).signed
     return replace(world, rounds=rounds if rounds > 1 or is_sealed else 0, needs_rounds=is_sealed)
+
+
+# Turns a stage's choices into what the cursor can change: letters, dials and switches.
+
+
+def cycling(name: str, answer: Answer) -> Row:
+    """A row that space gives its next label."""
+    labels = answer.choice.labels
+    following = labels[(labels.index(answer.label) + cycle_direction(answer.choice)) % len(labels)]
+    return Row((name,), answer.place, answer.label, options=labels, state="open", turns=following)
+
+
+def switch(name: str, place: int | None, label: str) -> Row:
+    """A row that drafts one alternative at space or a click. The cursor alone chooses nothing."""
+    return Row((name,), place, turns=label, state="open")
+
+
+def shown_answer(snapshot: Snapshot, choice: Choice, default: str = "") -> Answer:
+    """The answer to a task's only choice: the draft, or else the one that enter would give."""
+    return Answer(choice, snapshot.drafts.get(0) or default or choice.labels[0], 0, 0)
+
+
+def dial_line(title: str, value: str, at: Place | None) -> OrderLine:
+    return OrderLine(f"{upper(title)} [{shown(value)}]" if at else f"{upper(title)}: {shown(value)}", at=at)
+
+
+def of_plan(dials: Iterable[Dial]) -> tuple[tuple[OrderBlock, ...], Mapping[Place, Row]]:
+    """A line of Orders for each setting of a plan, and the rows of those that can be changed."""
+    placed = {(each.place, 0): each for each in dials}
+    lines = (dial_line(each.title, each.value, at if each.open else None) for at, each in placed.items())
+    rows = {at: replace(each.row, why=each.text) for at, each in placed.items() if each.open}
+    return (OrderBlock("", tuple(lines)),), rows

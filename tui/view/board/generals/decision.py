@@ -6,17 +6,17 @@ from typing import Any, Final
 
 from engine.model.orders import ATTACK
 from engine.model.run import Run
-from engine.oracle.epistemic.obligations import duty
+from engine.oracle.epistemic.possible_traitors import duty
 from engine.util.grammar import with_verb
 from levels.key_text import KeyText
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, ShownRun, Table
-from tui.view.board.generals import army, controls, letters, votes
+from tui.view.board.generals import army, letters, votes
 from tui.view.board.scene import Scene
 from tui.view.presenters import presenter_of
 from tui.view.stages.panels.visibility import Visibility, full_visibility
-from tui.view.verdicts.dawn import Dawning
+from tui.view.verdicts.headline import Dawning
 
 DECISION: Final = (0, 0)
 """The cursor position of the decision."""
@@ -34,14 +34,14 @@ def build(snapshot: Snapshot, sight: Visibility) -> Scene:
 
 def asking(snapshot: Snapshot, sight: Visibility, general: int, last: str = "") -> Scene:
     """What the general knows, with his decision under him. Where a mistake costs a star, it starts empty."""
-    machine, answer = sight.model.machine, controls.shown_answer(snapshot, snapshot.batch[0], last)
+    machine, answer = sight.model.machine, army.shown_answer(snapshot, snapshot.batch[0], last)
     is_empty = snapshot.costly and not snapshot.drafts
     own = Cell("decide", "gold", DECISION) if is_empty else Cell(shown(answer.label), answer.label, DECISION)
     # In a larger army, the counting is left to the player.
     is_counted = presenter_of(machine).signed or machine.processes <= 3
     counted = [votes.counted(sight, [general])] if is_counted else []
     tables = *counted, army.outcome(sight, False, {general: own})
-    row = controls.cycling("Your decision", answer)
+    row = army.cycling("Your decision", answer)
     return Scene(
         Columns((inbox_world(sight, general, tables),)),
         {DECISION: replace(row, value="", turns=answer.label) if is_empty else row},

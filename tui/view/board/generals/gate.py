@@ -21,7 +21,7 @@ from tui.view.board.description import (
     Weight,
     outcome_table,
 )
-from tui.view.board.generals import controls
+from tui.view.board.generals import army
 from tui.view.board.generals.letters import place_of
 from tui.view.board.scene import Scene
 from tui.view.draw.lines import Place
@@ -91,7 +91,7 @@ def build(snapshot: Snapshot, model: Model, answers: Answers) -> Scene:
     world = world_of(names, presenter.needs(), rows, marches, True)
     return Scene(
         Columns((replace(world, is_scrolling=True),), side="below"),
-        {at: controls.cycling("This letter", opened[key]) for at, key in keys.items()},
+        {at: army.cycling("This letter", opened[key]) for at, key in keys.items()},
         keys={at: (key,) for at, key in keys.items()},
         letters=letter_keys([each.choice for each in opened.values()]),
         is_run=is_run,

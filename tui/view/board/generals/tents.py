@@ -12,7 +12,7 @@ from levels.option_text import option_text
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, Figure, Message, OrderBlock, Table
-from tui.view.board.generals import army, controls, letters, votes
+from tui.view.board.generals import army, letters, votes
 from tui.view.board.generals.letters import place_of
 from tui.view.board.scene import Scene
 from tui.view.draw.body import Row
@@ -21,8 +21,7 @@ from tui.view.stages.panels.letter_keys import letters as letter_keys
 from tui.view.stages.panels.moves import tricks
 from tui.view.stages.panels.optional.purse import balance
 from tui.view.stages.panels.visibility import Visibility, full_visibility, run_visibility
-from tui.view.verdicts.example import shows_example, with_lies
-from tui.view.verdicts.headline import account_of, headline
+from tui.view.verdicts.headline import account_of, headline, shows_example, with_lies
 
 _LETTERS = ("word", "fate", "replay")
 
@@ -93,7 +92,7 @@ def _changeable(snapshot: Snapshot, sight: Visibility, answers: _Open) -> _Open:
 def _open_messages(sight: Visibility, own: _Open, is_run: bool, found: _Controls) -> tuple[Message, ...]:
     """Messages, in which the player can change their `own` letters."""
     for key, each in own.items():
-        found.add(place_of(key), controls.cycling(f"To {sight.name(key.receiver)}", each), [key])
+        found.add(place_of(key), army.cycling(f"To {sight.name(key.receiver)}", each), [key])
     rows = letters.rows_of(sight, sight.visible_messages, is_run, own)
     return tuple(_with_row_control(each, found) for each in rows) if len(own) > len(sight.processes) else rows
 
@@ -128,7 +127,7 @@ def _cast(figures: Iterable[Figure], opened: _Open, found: _Controls) -> tuple[F
             at, is_taken = place_of(Key("seat", 0, 0, general, 0)), general in taken
             is_only = option.label == answer.label and len(seats) == 1
             label = labels[(labels.index(option.label) + is_only) % len(labels)]
-            found.add(at, replace(controls.switch("Be him", answer.place, label), chosen=is_taken), seats)
+            found.add(at, replace(army.switch("Be him", answer.place, label), chosen=is_taken), seats)
             control = Cell("you", "gold bold", at) if is_taken else Cell("be him", "muted", at)
             cast[general] = cast[general]._replace(control=control)
     return tuple(cast)
@@ -140,9 +139,9 @@ def _orders(model: Model, opened: _Open, found: _Controls) -> tuple[OrderBlock, 
     for key, answer in opened.items():
         if key.kind not in (*_LETTERS, "seat"):
             at, choice = place_of(key), answer.choice
-            found.add(at, controls.cycling("Your move", answer), [key])
+            found.add(at, army.cycling("Your move", answer), [key])
             found.texts[at] = {each: option_text(model, choice, each) for each in choice.labels}
-            lines.append(controls.dial_line(choice.subject.text, found.texts[at][answer.label], at))
+            lines.append(army.dial_line(choice.subject.text, found.texts[at][answer.label], at))
     return (OrderBlock("", tuple(lines)),) if lines else ()
 
 

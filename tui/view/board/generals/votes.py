@@ -4,8 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from engine.model.ballot import Ballot
-from engine.model.orders import ORDERS
+from engine.model.orders import ORDERS, Ballot
 from levels.phrases import shown
 from tui.view.board.description import MISSING, UNKNOWN, Cell, Table, TableRow
 from tui.view.board.generals.army import PROTOCOLS

@@ -23,10 +23,10 @@ from tui.view.board.description import (
     ShownRun,
     Table,
     TableRow,
+    aligned,
     outcome_table,
 )
 from tui.view.board.generals import army
-from tui.view.board.worlds import aligned
 from tui.view.draw.lines import Place
 from tui.view.stages.panels.visibility import Visibility, full_visibility
 

@@ -8,21 +8,21 @@ from typing import Final, NamedTuple
 
 from engine.checker.live.clock import moment_at
 from engine.model.cluster.moment import Moment
+from engine.util.grammar import upper
 from levels.explain.highlights import summary_without_code
 from levels.explain.narrator import Narrator
 from levels.explain.story import StoryStep
 from levels.format.page.page import Page
-from levels.typed.live import Film
-from levels.typed.reruns.attack_clock import AttackClock
+from levels.typed.live import AttackClock, Film, storm_film
+from levels.typed.rulings import Ruling
 from tui.view.cluster import details_of
 from tui.view.cluster.board import story_of
 from tui.view.debugger.board.board import Parts, ProtocolBoard
-from tui.view.debugger.board.debugger import Debugger, failure_caption
-from tui.view.debugger.board.frame import without_timers
+from tui.view.debugger.board.debugger import BEGINNING, Debugger, failure_caption, recording_of
+from tui.view.debugger.board.frame import Pins, without_timers
 from tui.view.debugger.board.live import clock_board, frame_of, live_parts, outcome_of, steady_text
 from tui.view.debugger.board.network import MIN_HEIGHT
-from tui.view.debugger.board.pins import Pins
-from tui.view.debugger.board.recorded import BEGINNING, recording_of
+from tui.view.debugger.results import amounts
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import InkLine, Span, fit, width_of
 
@@ -179,3 +179,18 @@ def _step_frame(
         is_framed=not debugger.board.survey.has_map,  # A map needs those columns.
     )
     return debugger.board.draw(without_timers(frame), parts, width, height, glyphs).lines
+
+
+# Records a sample run of a winning protocol, to be shown after the win or saved to a file.
+
+
+def win_film(ruling: Ruling) -> Film:
+    """Record a sample run of a winning protocol.
+
+    Its titles have the protocol's real name, its scores, and whether it is proved.
+    """
+    assert ruling.program is not None
+    page, verdict = ruling.page, "tested, not proved" if ruling.tested else "survives every weather"
+    film = storm_film(page, ruling.program, ruling.name.title if ruling.name else "A protocol that wins")
+    scores = f": {amounts(ruling.scores)}" if ruling.scores else ""
+    return film._replace(subtitle=f"{film.subtitle}\n{upper(verdict)}{scores}")

@@ -1,25 +1,115 @@
 """Lays out the panels of the board for any size: Map, State and Votes, then Messages and Code, then Outcome."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
+from itertools import accumulate
 from typing import Final, NamedTuple
 
+from engine.language.values import unboxed
 from engine.util.grammar import quantity
 from levels.explain.highlights import Highlights
+from levels.format.art import sprite_for
+from tui.view.board import pixels
+from tui.view.board.bands import COLUMN_WIDTH, bracketed
+from tui.view.board.description import LOYAL, Figure
 from tui.view.debugger.board import network
-from tui.view.debugger.board.boxes import GAP, Box, Row, joined
-from tui.view.debugger.board.cast import Cast
-from tui.view.debugger.board.columns import Painter
-from tui.view.debugger.board.fitting import Fit, fitted
-from tui.view.debugger.board.frame import TIMERS, Frame, is_deed, without_timers
-from tui.view.debugger.board.pins import Pins
-from tui.view.debugger.board.shapes import Shape
-from tui.view.debugger.board.survey import Survey, Variable
-from tui.view.debugger.board.tables import Table
-from tui.view.debugger.board.targets import Target
+from tui.view.debugger.board.columns import REMOVED, Drawn, Painter
+from tui.view.debugger.board.frame import (
+    TIMERS,
+    Cell,
+    Frame,
+    Pins,
+    Process,
+    Target,
+    is_deed,
+    target,
+    without_timers,
+)
+from tui.view.debugger.board.survey import Shape, Survey, Variable
+from tui.view.debugger.board.tables import Fit, Table, fitted
+from tui.view.debugger.wrapping import _wrapped
+from tui.view.draw.body import RenderContext
+from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import ASCII, Glyphs
-from tui.view.draw.lines import Drawing, InkLine
+from tui.view.draw.lines import Drawing, InkLine, Span, Spot, crop, fill, plain, width_of
+from tui.view.stages.scenes.sketch import Sketch
+
+# Puts titled panels into rows that share their borders.
+
+GAP: Final = len(" │ ")
+_JOINTS: Final = {(True, True): "├┼┤", (False, True): "╭┬╮", (True, False): "╰┴╯"}
+"""The left, middle and right joints of a border, by whether a vertical line goes up, and down, from it."""
+
+
+class Box(NamedTuple):
+    """A titled panel. `note` follows the title, if there is room."""
+
+    title: str
+    width: int
+    drawing: Drawing
+    note: str = ""
+
+
+class Row(NamedTuple):
+    height: int
+    boxes: Sequence[Box]
+
+
+def joined(rows: Sequence[Row], is_framed: bool, glyphs: Glyphs) -> Drawing:
+    """Join rows of panels into one drawing, with shared borders.
+
+    Each row takes one more line for its titles. `is_framed` adds a last line, and two columns on each side.
+    """
+    lines, spots, above, rule = list[InkLine](), list[Spot](), list[int](), ""
+    for height, boxes in rows:
+        *lefts, end = accumulate((each.width + GAP for each in boxes), initial=2 * is_framed)
+        walls = [each - 2 for each in ((*lefts, end) if is_framed else lefts[1:])]
+        rule = _rule(end - GAP + 2 * is_framed, above, walls, glyphs)
+        lines.append(_titled(rule, boxes, lefts, glyphs))
+        for box, left in zip(boxes, lefts, strict=True):
+            spots += (replace(e, x=e.x + left, y=e.y + len(lines)) for e in box.drawing.spots if e.y < height)
+        for y in range(height):
+            line = [span for box in boxes for span in (*_line(box, y, glyphs), (f" {glyphs.wall} ", "line"))][
+                :-1
+            ]
+            lines.append(
+                ((f"{glyphs.wall} ", "line"), *line, (f" {glyphs.wall}", "line")) if is_framed else tuple(line)
+            )
+        above = walls
+    return Drawing([*lines, *([((_rule(len(rule), above, [], glyphs), "line"),)] if is_framed else [])], spots)
+
+
+def stacked(upper: Box, lower: Box, glyphs: Glyphs) -> Box:
+    """Join two panels into one. The lower takes one more line for its title."""
+    above = [*upper.drawing.lines, _titled(glyphs.rule * upper.width, [lower], [0], glyphs)]
+    spots = [*upper.drawing.spots, *(replace(each, y=each.y + len(above)) for each in lower.drawing.spots)]
+    return upper._replace(drawing=Drawing([*above, *lower.drawing.lines], spots))
+
+
+def _line(box: Box, y: int, glyphs: Glyphs) -> InkLine:
+    return fill(crop(box.drawing.lines[y] if y < len(box.drawing.lines) else (), box.width, glyphs), box.width)
+
+
+def _rule(width: int, above: list[int], below: list[int], glyphs: Glyphs) -> str:
+    symbols = [glyphs.rule] * width
+    for x in (each for each in {*above, *below} if 0 <= each < width):
+        joint = _JOINTS[x in above, x in below][(x > 0) + (x == width - 1)]
+        symbols[x] = glyphs.crossing if glyphs.name == "ascii" else joint
+    return "".join(symbols)
+
+
+def _titled(rule: str, boxes: Sequence[Box], lefts: list[int], glyphs: Glyphs) -> InkLine:
+    line, x = list[Span](), 0
+    for box, left in zip(boxes, lefts, strict=True):
+        label = (f" {box.title} ", "gold bold"), (box.note and f"{glyphs.dot} {box.note} ", "muted")
+        title = crop(label, box.width - 1, glyphs)
+        line += (rule[x : max(1, left)], "line"), *title
+        x = max(1, left) + width_of(title)
+    return *line, (rule[x:], "line")
+
+
+# Lays out the panels of the board for any size: Map, State and Votes, then Messages and Code, then Outcome.
 
 WIDE: Final = 96
 """From this width on, the Map is beside State."""
@@ -305,3 +395,104 @@ def _around_selected(table: Drawing, frame: Frame, height: int) -> Drawing:
     skipped = max(0, min(selected - height // 2, len(table.lines) - height))
     spots = [replace(each, y=each.y - skipped) for each in table.spots if each.y > skipped or not skipped]
     return Drawing([*table.lines[:1], *table.lines[1 + skipped :]], spots)
+
+
+# Draws State as on the paths: a column for each process, with its sprite above its variables.
+
+_ROLE_SPRITES: Final = {
+    "author": "scribe",
+    "lock": "porter",
+    "store": "granary",
+    **dict.fromkeys(("server", "broker", "node", "phone"), "computer"),
+}
+_STATUSES: Final = {"dead": "dead", "crashed": "down", "cut off": "cut"}
+
+
+def figure_of(process: Process, sprites: Mapping[str, str]) -> Figure:
+    """See `AttackTable.sprites`."""
+    if process.status == "traitor":
+        return Figure(process.name, "traitor", "gold")
+    true = (name for name, value in process.values.items() if unboxed(value) is True)
+    usual = _ROLE_SPRITES.get(process.role) or sprite_for(process.role)
+    sprite = next((sprites[each] for each in (*true, process.name, process.role) if each in sprites), usual)
+    return Figure(process.name, sprite, "lie" if process.is_victim else LOYAL, is_down=process.is_down)
+
+
+def _votes(tally: InkLine) -> list[InkLine]:
+    """Split a tally before each vote but the first, and remove the padding of the missing ones."""
+    parts = [list[Span]()]
+    for text, style in tally:
+        if text == "[" and parts[-1][2:]:
+            parts.append([])
+        parts[-1].append((f" {text.strip()}" if style == "line" else text, style))
+    return list(map(tuple, parts))
+
+
+class Cast:
+    """Lays out the `variables` of a frame. With one role and enough room, their titles are at the left."""
+
+    def __init__(self, frame: Frame, variables: Sequence[Drawn], width: int, glyphs: Glyphs) -> None:
+        roles = [each.role for each in frame.processes]
+        self._processes = sorted(frame.processes, key=lambda each: roles.index(each.role))
+        self._selected, self._room = frame.selected, RenderContext(width, glyphs=glyphs)
+        traitors = sum(each.status == "traitor" for each in frame.processes)
+        width, loyal = width - COLUMN_WIDTH * traitors, max(1, len(roles) - traitors)
+        margin = max((cell_len(each.variable.title) + 1 for each in variables), default=0)
+        self._margin = margin if len(set(roles)) == 1 and (width - margin) // loyal > COLUMN_WIDTH else 0
+        self.lane = (width - self._margin) // loyal
+        """The width of a loyal process's column."""
+        self._rows = list[tuple[Drawn, int, dict[int, list[InkLine]]]]()
+        bottoms = dict.fromkeys(roles, 0)
+        for drawn in variables if self.lane >= COLUMN_WIDTH else ():
+            own = {e.number: list(self._lines(drawn, e.number)) for e in frame.processes}
+            self._rows.append((drawn, bottoms[drawn.variable.role], own))
+            bottoms[drawn.variable.role] += max(map(len, own.values()))
+        self.height = 1 + max(bottoms.values())
+        """The lines below the sprites."""
+
+    def _title(self, drawn: Drawn) -> InkLine:
+        variable = drawn.variable
+        style = "plain under" if variable.is_on_disk else "gold" if is_deed(variable.name) else "muted"
+        return ((variable.title, style),)
+
+    def _lines(self, drawn: Drawn, process: int) -> Iterator[InkLine]:
+        """One process's cells of a variable, with as many on a line as fit."""
+        own = [each for each in drawn.columns if process in each.cells]
+        filled = [each for each in own if plain(each.cells[process]).strip() != self._room.glyphs.dot]
+        *above, line = [()] if self._margin or not own else _wrapped(self._title(drawn), self.lane, 1)
+        yield from above
+        for column in filled or own[:1]:
+            (key, style), cell = column.key, column.cells[process]
+            has_key = filled and key and column.key != REMOVED and drawn.shape is not Shape.LIST
+            cell = ((f" {key}", style), *cell) if has_key else cell
+            for part in _votes(cell) if drawn.shape is Shape.VOTES else [cell]:
+                if line and width_of(line) + cell_len(plain(part).rstrip()) > self.lane - (not self._margin):
+                    yield line
+                    line = () if plain(part).startswith((" ", "*")) else ((" ", "plain"),)
+                *whole, line = list(_wrapped((*line, *part), self.lane, 1)) or [()]
+                yield from whole
+        yield from [line] if own else ()
+        yield from [((f" (+{drawn.more})", "muted"),)] if own and drawn.more else ()
+
+    def draw(self, sprites: Mapping[str, str], tall: int) -> Drawing:
+        """`tall` is the height of the sprites."""
+        sheet = Sketch(self._room, tall + self.height)
+        widths = [COLUMN_WIDTH if each.status == "traitor" else self.lane for each in self._processes]
+        lefts = accumulate(widths, initial=self._margin)
+        for process, left, width in zip(self._processes, lefts, widths, strict=False):
+            figure, centre = figure_of(process, sprites), left + COLUMN_WIDTH // 2
+            pixels.paint(sheet, centre, tall, figure, 1, (COLUMN_WIDTH, tall))
+            is_selected = process.number == self._selected
+            name, status = bracketed(process.name, is_selected), _STATUSES.get(process.status, "")
+            x = max(left, centre - cell_len(f"{name} {status}".strip()) // 2)
+            sheet.stamp(x, tall, name, "gold bold chosen" if is_selected else "plain bold")
+            label = crop(((f" {status}", "lie"),), max(1, left + width - x - len(name)), sheet.glyphs)
+            sheet.spans(x + cell_len(name), tall, label if status else ())
+            sheet.spots += (Spot((process.number, 0), y, left, width) for y in range(tall + 1))
+            for drawn, top, own in self._rows:
+                if self._margin:
+                    sheet.spans(0, tall + 1 + top, self._title(drawn))
+                for y, line in enumerate(own[process.number], tall + 1 + top):
+                    sheet.spans(left, y, line)
+                    sheet.spots.append(target(Cell(process.number, drawn.variable.name), y, left, width))
+        return sheet.drawing()

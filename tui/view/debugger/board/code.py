@@ -8,16 +8,15 @@ from io import StringIO
 from textwrap import dedent
 from typing import Final, NamedTuple
 
-from engine.language.abbreviations import abbreviated
+from engine.language.parse.advice import straightened
 from engine.language.parse.outline import HEADING
-from engine.language.parse.spelling import straightened
+from engine.language.readable import abbreviated
 from engine.language.setup import ERROR, Block
 from levels.explain.long_values import changed_part
 from levels.explain.narrator import Narrator
 from levels.explain.story import DEATH, StoryStep
-from tui.view.debugger.board.targets import CodeLine, CodeWindow, target
-from tui.view.debugger.highlight import highlighted
-from tui.view.debugger.wrapping import _paragraph, _scroll_marks, _wrapped
+from tui.view.debugger.board.frame import CodeLine, CodeWindow, target
+from tui.view.debugger.wrapping import _paragraph, _scroll_marks, _wrapped, highlighted
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span, crop, fill, restyle
 

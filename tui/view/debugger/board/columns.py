@@ -6,15 +6,15 @@ from functools import cached_property, partial
 from itertools import islice, zip_longest
 from typing import Any, Final
 
-from engine.language.abbreviations import are_told_apart, shortened, shortened_together, side_by_side
-from engine.language.readable import readable
-from engine.language.run.booleans import unboxed
+from engine.language.readable import are_told_apart, readable, shortened, shortened_together, side_by_side
 from engine.language.seals import Seal, parts_of, words_in
-from engine.language.values import items_of
+from engine.language.values import items_of, unboxed
 from tui.view.debugger.board.frame import TIMERS, Frame, Process, is_deed
-from tui.view.debugger.board.shapes import (
+from tui.view.debugger.board.survey import (
     Shape,
+    Survey,
     Tallies,
+    Variable,
     Vote,
     compact,
     counted,
@@ -23,7 +23,6 @@ from tui.view.debugger.board.shapes import (
     shape_of,
     tallies_of,
 )
-from tui.view.debugger.board.survey import Survey, Variable
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import ASCII, Glyphs
 from tui.view.draw.lines import InkLine, Span, plain, width_of

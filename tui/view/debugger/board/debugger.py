@@ -1,29 +1,48 @@
 """The board of a recorded run at one step. Its Messages are the chart, beside the code of that step."""
 
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cached_property, partial
 from itertools import groupby, islice
+from operator import attrgetter
 from typing import Final
 
-from engine.language.abbreviations import shortened_together
+from engine.checker.world.history import History
+from engine.checker.world.state import State
+from engine.language.readable import shortened_together
+from engine.language.run.machine import Variables
+from engine.util.cached import cache_by_identity
 from engine.util.grammar import upper
 from levels.explain.highlights import highlights
 from levels.explain.narrator import Narrator
 from levels.explain.story import StoryStep
-from tui.view.debugger.board.board import WIDE, Parts, ProtocolBoard
-from tui.view.debugger.board.boxes import GAP, Box, Row, joined
+from tui.view.debugger.board.board import GAP, WIDE, Box, Parts, ProtocolBoard, Row, joined
 from tui.view.debugger.board.code import CodePane
+from tui.view.debugger.board.columns import legend
 from tui.view.debugger.board.fitted_chart import FittedChart
-from tui.view.debugger.board.recorded import recording_of
-from tui.view.debugger.board.targets import ChartRow, CodeWindow, subjects, target
+from tui.view.debugger.board.frame import (
+    ChartRow,
+    CodeWindow,
+    Flight,
+    Frame,
+    Pins,
+    Process,
+    Status,
+    Values,
+    running_timers,
+    service_deeds,
+    shown_values,
+    subjects,
+    target,
+)
+from tui.view.debugger.board.survey import MAX_FRAMES, Survey
 from tui.view.debugger.chart import Chart, _is_crowded
 from tui.view.debugger.chart import Row as StepRow
-from tui.view.debugger.why.panel import open_answer, outcome
-from tui.view.debugger.why.reading import Reading
+from tui.view.debugger.why import Reading, open_answer, outcome
 from tui.view.debugger.wrapping import _from
 from tui.view.draw.glyphs import Glyphs, spell
-from tui.view.draw.lines import Drawing, Span, Spot, fill, plain, restyle
+from tui.view.draw.lines import Drawing, InkLine, Span, Spot, fill, plain, restyle
 
 _GUTTER: Final = 5
 _TALL: Final = 28
@@ -186,3 +205,119 @@ def wrong_replies(narrator: Narrator) -> str:
 def failure_caption(narrator: Narrator) -> list[Span]:
     """The styled texts that say what went wrong in a run. They are empty if it does not fail."""
     return [(upper(narrator.consequence), "lie bold"), (wrong_replies(narrator), "lie")]
+
+
+# The symbols of a recorded run, for the help screen.
+
+
+def run_legend(narrator: Narrator, glyphs: Glyphs, left: str, right: str) -> list[tuple[str, str]]:
+    """Each symbol with its meaning. `left` and `right` name the keys that move by one step."""
+    service = narrator.story.service
+    who = service.role if service else "process"
+    timeline = [
+        (glyphs.hollow + glyphs.full + glyphs.star, f"a client's request arrives, and a {who} replies"),
+        (glyphs.hollow + glyphs.lane_ahead, "a request without a reply; a write may still take effect"),
+        (f"{glyphs.cross} 47", "a ticket with one of the replies that cannot all be true"),
+        ("late", "a letter that arrives after a timeout, or after a newer one from its sender"),
+    ]
+    return [
+        *legend(glyphs),
+        *(timeline if service else ()),
+        (glyphs.bullet, f"a step of this {who}: one handler runs"),
+        (glyphs.rule + glyphs.right, "the letter that it reads, from its sender"),
+        ("(step 2)", "the step in which that letter was sent"),
+        (glyphs.lane_ahead + glyphs.cross, "a letter that is lost"),
+        (glyphs.lane_ahead + glyphs.hollow, "a letter that has not arrived when the run ends"),
+        (
+            glyphs.star,
+            "a reply to a client, or any other output" if service else "an action of the task",
+        ),
+        (glyphs.cross, f"the {who} {narrator.words.crashes}, and restarts"),
+        (glyphs.dagger, f"the {who} stops for good"),
+        (f"12{glyphs.cursor}", "a line that runs in this step; click any line, value or letter to ask why"),
+        (f"12{glyphs.right}", "the line that an answer is about"),
+        ("12 *", "a line that you have just edited"),
+        (glyphs.wire_draft, "in the code, the rest of the line above"),
+        (glyphs.dot * 3, f"steps that are left out; the {left} and {right} keys go through them"),
+    ]
+
+
+# The frames of a run that the enemy has found, one for each step.
+
+BEGINNING: Final = StoryStep(-1, -1, "")
+"""Stands for the moment before the first step."""
+
+
+class Recording:
+    def __init__(self, narrator: Narrator) -> None:
+        self._narrator, self._story, world = narrator, narrator.story, narrator.story.trace.world
+        self._starts = world.variables(self._story.trace.states[0])
+        present = (at for at, name in enumerate(self._story.names) if name not in world.setup.away)
+        self._steps = {at: [each for each in self._story.steps if each.process == at] for at in present}
+
+    @cached_property
+    def survey(self) -> Survey:
+        steps, opening = self._story.steps, self._narrator.decisive
+        sample = sorted({*steps[:: 1 + len(steps) // MAX_FRAMES], opening, steps[-1]}, key=attrgetter("number"))
+        frames = [self.frame(BEGINNING), *map(self.frame, sample)]
+        return Survey(self._story.program, self._story.trace.world.setup, self._starts, frames)
+
+    def board(self, pins: Pins | None = None) -> ProtocolBoard:
+        return ProtocolBoard(
+            self.survey, highlights(self._narrator), {} if pins is None else pins, self._narrator.votes
+        )
+
+    def frame(self, step: StoryStep) -> Frame:
+        """The frame after a step, with the message that the step receives, or else those that it sends.
+
+        A message that it sends is always included if it is lost.
+        """
+        flights = [Flight(*step.letter.envelope, progress=1)] if step.letter else []
+        flights += (
+            Flight(*each.envelope, 0.5, each.lost) for each in step.sent if each.lost or not step.letter
+        )
+        history = self._state(step).history
+        processes = tuple(self._process(each, step) for each in self._steps)
+        return Frame(processes, tuple(flights), step.process, frozenset(history.replies if history else ()))
+
+    def _state(self, step: StoryStep) -> State:
+        states = self._story.trace.states
+        return states[min(step.at + 1, len(states) - 1)]
+
+    def _process(self, number: int, step: StoryStep) -> Process:
+        story, state, role = self._story, self._state(step), self._story.machine.role_ids[number]
+
+        def values(variables: Variables, timed: State, history: History | None) -> Values:
+            own = shown_values(story.program, role, variables)
+            own |= service_deeds(story.program, role, number, history)
+            return own | running_timers(story.trace.world, timed, number)
+
+        done = bisect_right(self._steps[number], step.number, key=attrgetter("number"))
+        last = self._steps[number][done - 1] if done else BEGINNING
+        now = before = values(last.after if done else self._starts[number], self._state(last), state.history)
+        if number == step.process:
+            earlier = story.trace.states[step.at]
+            before = values(step.before, earlier, earlier.history)
+        statuses: dict[Status, bool] = {
+            "traitor": number in story.trace.world.traitors,
+            "dead": number in state.down,
+            "crashed": step.crashed and number == step.process,
+            "cut off": number in state.cut_off,
+        }
+        status: Status = next((each for each, applies in statuses.items() if applies), "")
+        is_victim = (
+            step.number >= self._narrator.decisive.number and number in highlights(self._narrator).victims
+        )
+        return Process(
+            number, story.names[number], role, now, before, status, statuses["cut off"], None, is_victim
+        )
+
+
+@cache_by_identity(4)
+def recording_of(narrator: Narrator) -> Recording:
+    return Recording(narrator)
+
+
+def turning_point_picture(narrator: Narrator, width: int, glyphs: Glyphs) -> list[InkLine]:
+    recording, step = recording_of(narrator), narrator.decisive
+    return recording.board().still(recording.frame(step), f"after step {step.number}", width, glyphs)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from engine.language.abbreviations import shortened
+from engine.language.readable import shortened
 from levels.explain.narrator import Narrator
 from levels.explain.story import StoryStep
 from tui.view.debugger.chart import _MARGIN, Chart, Row, _is_crowded

@@ -8,9 +8,10 @@ from engine.checker.world.history import History
 from engine.checker.world.state import State
 from engine.checker.world.transitions import World
 from engine.language.program import Program
-from engine.language.run.booleans import unboxed
 from engine.language.run.machine import Variables
 from engine.language.setup import Letter
+from engine.language.values import unboxed
+from tui.view.draw.lines import Drawing, Spot
 
 Status = Literal["", "traitor", "dead", "crashed", "cut off"]
 Values = Mapping[str, Any]
@@ -114,3 +115,97 @@ def service_deeds(program: Program, role_id: str, process: int, history: History
             latest = unboxed(values) if values[1:] else (*values, kind)[0]
             found[f"{kind}()" if values else PLAIN_DEEDS] = (latest,)
     return found
+
+
+# The variables that the player wants to see first, or not at all.
+
+Choice = Literal["pinned", "hidden"]
+Pins = dict[str, Choice]
+"""The player's choice for each variable, by its name. The board decides about all others."""
+
+_NEXT: Final[dict[Choice | None, Choice]] = {None: "pinned", "pinned": "hidden"}
+
+
+def cycle(pins: Pins, name: str) -> None:
+    """Switch a variable to its next setting: from automatic to pinned, to hidden, and back to automatic."""
+    if following := _NEXT.get(pins.pop(name, None)):
+        pins[name] = following
+
+
+# The things on a board that the mouse can point at.
+
+
+@dataclass(frozen=True)
+class Link:
+    """A link of the answer on screen, by its place in `Answer.links`."""
+
+    place: int
+
+
+@dataclass(frozen=True)
+class Sentence:
+    """A finding of the answer on screen, by its place in `Answer.findings`."""
+
+    place: int
+
+
+@dataclass(frozen=True)
+class Promise:
+    """The text of the Outcome panel, apart from its links."""
+
+
+@dataclass(frozen=True)
+class Cell:
+    """A variable or an output in State."""
+
+    process: int
+    name: str
+
+
+@dataclass(frozen=True)
+class ChartRow:
+    """A row of Messages. A step's row 0 is what triggers it, and its outputs follow."""
+
+    step: int
+    row: int
+
+
+@dataclass(frozen=True)
+class CodeLine:
+    number: int
+
+
+@dataclass(frozen=True)
+class CodeWindow:
+    """The visible part of code that scrolls: `height` of its `total` rows, from row `top` on."""
+
+    top: int
+    height: int
+    total: int
+
+    def scrolled(self, by: int) -> int:
+        """The value of `top` after scrolling down `by` rows, stopping at either end."""
+        return max(0, min(self.top + by, self.total - self.height))
+
+
+Subject = Link | Sentence | Promise | Cell | ChartRow | CodeLine | CodeWindow
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Target(Spot):
+    """A clickable region that records what is drawn in it."""
+
+    subject: Subject
+
+
+def target(subject: Subject, y: int, x: int, width: int) -> Target:
+    return Target((-1, 0), y, x, width, subject=subject)
+
+
+def subjects(drawing: Drawing) -> list[Subject]:
+    return [each.subject for each in drawing.spots if isinstance(each, Target)]
+
+
+def subjects_at(drawing: Drawing, x: int, y: int) -> list[Subject]:
+    """What is drawn at a point. Drawings list a part before the whole that contains it."""
+    return [e.subject for e in drawing.spots_on(y) if isinstance(e, Target) and e.x <= x < e.x + e.width]

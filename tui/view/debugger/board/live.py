@@ -8,21 +8,20 @@ from typing import Final
 from engine.checker.live.cards import SO_FAR
 from engine.checker.live.clock import ProtocolClock
 from engine.checker.live.machine import LiveProtocol
-from engine.checker.live.storm import storm
+from engine.checker.live.script import storm
 from engine.language.setup import CLIENT
 from engine.model.cluster.moment import Moment
-from engine.model.owner import Owner
+from engine.model.configuration import Owner
 from engine.model.transitions import Model
 from engine.util.cached import cache_by_identity
-from levels.typed.reruns.attack_clock import AttackClock
+from levels.typed.live import AttackClock
 from tui.view.cluster import panels
 from tui.view.cluster.details import Details
 from tui.view.cluster.picture import Picture
-from tui.view.debugger.board.board import Parts, ProtocolBoard
-from tui.view.debugger.board.boxes import Box
+from tui.view.debugger.board.board import Box, Parts, ProtocolBoard
+from tui.view.debugger.board.debugger import recording_of
 from tui.view.debugger.board.frame import Flight, Frame, Process, Status, service_deeds, shown_values
 from tui.view.debugger.board.network import MIN_HEIGHT, message_list
-from tui.view.debugger.board.recorded import recording_of
 from tui.view.debugger.board.survey import MAX_FRAMES, Survey
 from tui.view.debugger.wrapping import _paragraph
 from tui.view.draw.body import RenderContext

@@ -6,9 +6,9 @@ from itertools import count, product
 from math import cos, sin, tau
 from typing import Any, Final
 
-from engine.language.abbreviations import shortened
+from engine.language.readable import shortened
 from engine.language.setup import Letter
-from levels.explain.facts.values import contains
+from levels.explain.facts import contains
 from tui.view.debugger.board.columns import block
 from tui.view.debugger.board.frame import Flight, Frame, Process
 from tui.view.debugger.board.survey import Survey

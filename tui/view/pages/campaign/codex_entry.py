@@ -1,6 +1,6 @@
 """Finds the codex entry for the current screen."""
 
-from levels.codex.entries import entry_about
+from levels.codex import entry_about
 from levels.format.exam_file import EXAM, exam_seed
 from levels.game.session import Session
 

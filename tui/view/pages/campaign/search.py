@@ -4,11 +4,11 @@ import re
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
-from levels.codex.entries import entries
+from levels.codex import entries
 from levels.format.tracks import extras, listings
 from tui.view.pages.campaign.cards import cards, main_path
 from tui.view.pages.campaign.navigation import bug_label, listing_of
-from tui.view.pages.campaign.path_end import REAL_NAMES
+from tui.view.pages.campaign.summaries import REAL_NAMES
 from tui.view.pages.campaign.tracks import pages_of
 
 if TYPE_CHECKING:

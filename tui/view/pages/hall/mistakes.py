@@ -9,8 +9,7 @@ from textwrap import wrap
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data
 from engine.language.parse.syntax import CodeError
-from levels.course.grading.replaying.failed_tries import FailedTry
-from levels.course.grading.replaying.last_try import LastTry
+from levels.course.grading.replaying.failed_tries import FailedTry, LastTry
 from levels.course.grading.reports.misconceptions import Mistake, NightMistakes
 from levels.course.grading.reports.mistake_report import ExampleText, place_of, shares
 from levels.explain.narrator import Narrator
@@ -24,7 +23,7 @@ from tui.view.board.cards.board import CardsBoard
 from tui.view.board.cards.scene import watched_scene
 from tui.view.board.scene import scene_of
 from tui.view.debugger import run as page_run
-from tui.view.debugger.board.recorded import turning_point_picture
+from tui.view.debugger.board.debugger import turning_point_picture
 from tui.view.debugger.report import steps
 from tui.view.draw.body import RenderContext, Row
 from tui.view.draw.exhibit import Exhibit

@@ -5,8 +5,7 @@ from math import ceil
 from engine.model.orders import ATTACK
 from levels.lecture.room.army import PHASES, Army
 from levels.lecture.room.lecture import GAMES, Lecture
-from levels.lecture.room.room import Result
-from levels.lecture.room.view import rules
+from levels.lecture.room.room import Result, rules
 from tui.view.pages.hall.pages import HallSlide
 from tui.view.playback import Slide, slides_of
 

@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from levels.codex.entries import Entry
-from levels.codex.talks import slides_of
+from levels.codex import Entry, slides_of
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.game.level_cache import LevelCache

@@ -1,4 +1,4 @@
-"""The letter keys for the player's pending choices."""
+"""The letter keys and the rows for the player's pending choices."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -8,6 +8,7 @@ from engine.model.configuration import Choice
 from engine.model.orders import ATTACK, RETREAT
 from levels.phrases import BOTH, NOTHING, TIE
 from tui.view.board.key_action import KeyAction
+from tui.view.draw.body import Row
 
 ORDER_KEYS = (KeyAction("a", ATTACK, "attack"), KeyAction("r", RETREAT, "retreat"))
 FAULT_KEYS = {"capture": "x", "delay": "z", "crash": "k"}
@@ -98,3 +99,28 @@ def enter_label(batch: Sequence[Choice]) -> str:
         if kind in kinds:
             return word
     return "send"
+
+
+# Rows for choices: one for the whole choice, or one for each option.
+
+
+def choice_row(
+    cells: tuple[str, ...],
+    place: int,
+    value: str,
+    options: tuple[str, ...],
+    why: str,
+    open_: bool = True,
+    shows: int = 1,
+) -> Row:
+    """A row with an editable value, or a read-only one if `open_` is false."""
+    if not open_:
+        return Row(cells, value=value, shows=shows, why=why)
+    return Row(cells, place, value, shows, options, state="open", why=why)
+
+
+def option_row(
+    cells: tuple[str, ...], place: int, value: str, options: tuple[str, ...], label: str, why: str = ""
+) -> Row:
+    """The row for `label` in a list of alternatives, of which `value` is selected."""
+    return Row(cells, place, value, options=options, sets=label, chosen=value == label, state="open", why=why)

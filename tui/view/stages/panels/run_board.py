@@ -6,9 +6,8 @@ from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.history import log, map, process_state, timeline
-from tui.view.stages.panels.knowledge import ladder, notes
-from tui.view.stages.panels.moves import decision, falls, gate, inbox, outbox, outcome, pending, tricks, votes
+from tui.view.stages.panels.history import log, process_state, timeline
+from tui.view.stages.panels.moves import decision, gate, outbox, pending, tricks, votes
 from tui.view.stages.panels.visibility import Visibility
 
 ChoicePanels = tuple[list[Panel | None], str]
@@ -20,7 +19,7 @@ def board(scene: Snapshot, sight: Visibility) -> Board:
         return generic(scene, sight)
     kinds = {"seat": seat_panels, "word": message_panels, "fate": delivery_panels, "decision": decision_panels}
     panels, status = kinds.get(kind(scene), other_panels)(sight)
-    views = [map.panel(sight), timeline.panel(sight), log.panel(sight)]
+    views = [timeline.map_panel(sight), timeline.timeline_panel(sight), log.panel(sight)]
     shown = {panel.id for panel in panels if panel is not None}
     return assemble_board(scene, sight, [*panels, *views], status, closing="dawn" if "dawn" in shown else "")
 
@@ -29,18 +28,20 @@ def generic(scene: Snapshot, sight: Visibility) -> Board:
     """The board for any protocol and any role."""
     vote_panel = votes.panel(sight) if sight.viewers is None else own_votes(sight)
     states = process_state.panel(sight)
-    if states is not None and (vote_panel is not None or falls.fits(sight) or tricks.panel(sight) is not None):
+    if states is not None and (
+        vote_panel is not None or pending.fits(sight) or tricks.panel(sight) is not None
+    ):
         states = as_tab(states)
     panels = [
         pending.panel(sight),
         vote_panel,
         states,
-        ladder.panel(sight) if sight.is_two_generals and sight.viewers is None else None,
+        gate.ladder_panel(sight) if sight.is_two_generals and sight.viewers is None else None,
         valency_panel(sight),
         goal.panel(scene, sight),
-        inbox.panel(sight, "more") if sight.seats and sight.relays_orders else None,
-        map.panel(sight),
-        timeline.panel(sight),
+        decision.inbox_panel(sight, "more") if sight.seats and sight.relays_orders else None,
+        timeline.map_panel(sight),
+        timeline.timeline_panel(sight),
         log.panel(sight),
     ]
     return assemble_board(scene, sight, panels, pending.status(sight))
@@ -81,17 +82,22 @@ def seat_panels(sight: Visibility) -> ChoicePanels:
 def message_panels(sight: Visibility) -> ChoicePanels:
     # A traitor with a restricted view is not shown the loyal generals' votes.
     vote_panel = votes.panel(sight) if sight.viewers is None else None
-    panels = [outbox.panel(sight), vote_panel, goal.panel(sight.scene, sight), inbox.panel(sight, "more")]
+    panels = [
+        outbox.panel(sight),
+        vote_panel,
+        goal.panel(sight.scene, sight),
+        decision.inbox_panel(sight, "more"),
+    ]
     return panels, outbox.status(sight)
 
 
 def delivery_panels(sight: Visibility) -> ChoicePanels:
     goal_panel = goal.panel(sight.scene, sight)
     if sight.is_two_generals:
-        low = outcome.panel(sight)
-        return [gate.panel(sight), ladder.panel(sight), low, as_tab(goal_panel)], gate.status(sight)
+        low = gate.outcomes_panel(sight)
+        return [gate.gate_panel(sight), gate.ladder_panel(sight), low, as_tab(goal_panel)], gate.status(sight)
     vote_panel = votes.panel(sight) if sight.viewers is None else None
-    return [gate.panel(sight), vote_panel, goal_panel], gate.status(sight)
+    return [gate.gate_panel(sight), vote_panel, goal_panel], gate.status(sight)
 
 
 def decision_panels(sight: Visibility) -> ChoicePanels:
@@ -108,9 +114,9 @@ def decision_panels(sight: Visibility) -> ChoicePanels:
     misread = sight.model.faults.roads.mirrored
     suspicious = sight.model.machine.processes > 3 and sight.viewers is not None and not misread
     panels = [
-        inbox.panel(sight, "main", sent=True),
+        decision.inbox_panel(sight, "main", sent=True),
         own_votes(sight),
-        notes.panel(sight) if suspicious else None,
+        decision.notes_panel(sight) if suspicious else None,
         decision.panel(sight, status),
         as_tab(goal.panel(snapshot, sight)),
     ]

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Final, Literal
 
-from engine.model.ballot import Ballot
 from engine.model.journal import Entry
 from engine.model.machine import Timing
+from engine.model.orders import Ballot
 from engine.model.run import Run
 from engine.model.transitions import Model
 from levels.phrases import order_of

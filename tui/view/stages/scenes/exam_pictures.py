@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from levels.tasks.exam_paper.questions.path.cast import Cast
+from levels.tasks.exam_paper.question import Cast
 from levels.tasks.exam_paper.questions.the_account import Payment
 from levels.tasks.exam_paper.questions.the_address import Move
 from levels.tasks.exam_paper.questions.the_fall import CrashRun

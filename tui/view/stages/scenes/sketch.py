@@ -174,3 +174,12 @@ def paint_sky(sheet: Sketch, lines: int, day: bool) -> None:
         sheet.sprite_on(
             sheet.width * 2 // 3, max(1, lines // 4), _SUN if day else _MOON, "gold" if day else "plain"
         )
+
+
+# The colour of each process in a picture.
+
+TONES = ("network", "loyal", "gold", "retreat", "attack")
+
+
+def colour(process: int) -> str:
+    return TONES[process % len(TONES)]

@@ -14,12 +14,12 @@ from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels import goal, received_letters
+from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.letter_keys import choice_row
+from tui.view.stages.panels.moves import decision
 from tui.view.stages.panels.visibility import dealt_run_visibility
-from tui.view.stages.scenes.decide.camps import Animated, Camp, Label, Map, nameplate
-from tui.view.stages.scenes.decide.worlds import legend, testimony
+from tui.view.stages.scenes.decide.camps import Animated, Camp, Label, Map, legend, nameplate, testimony
 
 PAIRS_HELP = "Two letters that cannot both be true: one of the two writers is a traitor."
 MARKS_HELP = "What your letters prove about each general: that he is a traitor, that he is loyal, or neither."
@@ -33,7 +33,7 @@ def board(scene: Snapshot, task: Accuse) -> Board:
     viewers = frozenset((task.general,))
     sight = dealt_run_visibility(scene, task.dealt, task.general, viewers)
     panels = [
-        received_letters.panel(sight, task.general),
+        decision.letters_panel(sight, task.general),
         _pairs(task) if scene.forecast or now.right else None,
         _verdicts(scene, task),
         as_tab(goal.panel(scene, None)),

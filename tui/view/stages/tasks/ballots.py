@@ -17,11 +17,9 @@ from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP
-from tui.view.stages.panels.rows import choice_row
-from tui.view.stages.scenes.colours import colour
-from tui.view.stages.scenes.schedule.cast import Sheet, person
-from tui.view.stages.scenes.sketch import columns
+from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP, choice_row
+from tui.view.stages.scenes.schedule.rows import Sheet, person
+from tui.view.stages.scenes.sketch import colour, columns
 
 _HELP: Final = "The notes of this ballot. Each general counts their own, and the first to arrive."
 _LINES: Final = 12

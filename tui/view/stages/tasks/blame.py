@@ -21,12 +21,23 @@ from tui.view.draw.lines import Drawing, Line, Place, Tone
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.history import log, map, timeline
+from tui.view.stages.panels.history import log, timeline
 from tui.view.stages.panels.knowledge.side_by_side import messages_by_key
 from tui.view.stages.panels.moves import outbox
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
-from tui.view.stages.scenes.decide.camps import Animated, Camp, Label, Map, Road, nameplate
-from tui.view.stages.scenes.decide.worlds import TRAITOR, TwoWorlds, by_order, quote, view
+from tui.view.stages.scenes.decide.camps import (
+    TRAITOR,
+    Animated,
+    Camp,
+    Label,
+    Map,
+    Road,
+    TwoWorlds,
+    by_order,
+    nameplate,
+    quote,
+    view,
+)
 
 HELP = "What a loyal lieutenant will hear if you send these letters, and whom he will suspect."
 ALL_HELP = (
@@ -53,8 +64,8 @@ def board(scene: Snapshot, task: Blame) -> Board:
         outbox.panel(sight, votes=False),
         *(_lieutenants(task, ahead) if scene.forecast or scene.run.over else ()),
         as_tab(goal.panel(scene, None)),
-        map.panel(sight),
-        timeline.panel(sight),
+        timeline.map_panel(sight),
+        timeline.timeline_panel(sight),
         log.panel(sight),
     ]
     return assemble_board(

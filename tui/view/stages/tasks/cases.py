@@ -14,7 +14,7 @@ from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.rows import choice_row, option_row
+from tui.view.stages.panels.letter_keys import choice_row, option_row
 from tui.view.stages.tasks import views_of
 from tui.view.stages.tasks.arguments import CaseView
 

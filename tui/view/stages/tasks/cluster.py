@@ -24,7 +24,7 @@ from tui.view.draw.rows import Rows
 from tui.view.presenters.raft import RaftDetails, Says
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.rows import option_row
+from tui.view.stages.panels.letter_keys import option_row
 from tui.view.stages.scenes.sketch import Sketch
 
 _BAR, _LINES = 20, 12

@@ -15,10 +15,9 @@ from tui.view.draw.chronicle import Event
 from tui.view.draw.lines import Line
 from tui.view.draw.pair import Pair
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels import goal, received_letters
+from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.history import log, map, timeline
-from tui.view.stages.panels.knowledge import notes
+from tui.view.stages.panels.history import log, timeline
 from tui.view.stages.panels.knowledge.side_by_side import side_by_side
 from tui.view.stages.panels.moves import decision, votes
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
@@ -60,14 +59,14 @@ def board(scene: Snapshot, task: Dawn) -> Board:
         # Without votes there is no argument for either decision, and the worlds are too long to fit beside it.
         return assemble(_panels_without_votes(scene, task, sight), _status(task, now))
     panels = [
-        received_letters.panel(sight, task.general),
+        decision.letters_panel(sight, task.general),
         voted,
-        notes.panel(sight),
+        decision.notes_panel(sight),
         _decision(task, now, sight),
         as_tab(goal.panel(scene, sight, facts)),
         panel(task, now),
-        map.panel(sight),
-        timeline.panel(sight),
+        timeline.map_panel(sight),
+        timeline.timeline_panel(sight),
         log.panel(sight, _nights(task, now)),
     ]
     status = ANY_DECISION
@@ -88,12 +87,12 @@ def _panels_without_votes(scene: Snapshot, task: Dawn, sight: Visibility) -> lis
     lines = [Line(text) for text in _revealed_worlds(task, now)]
     dawn = Prose(tuple(lines) or (Line(ALONE, "muted"),))
     return [
-        received_letters.panel(sight, task.general),
+        decision.letters_panel(sight, task.general),
         _decision(task, now, sight),
         as_tab(goal.panel(scene, sight)),
         Panel("dawn", "Dawn", dawn, "low", HELP_ALONE),
         panel(task, now),
-        map.panel(sight),
+        timeline.map_panel(sight),
         log.panel(sight, _nights(task, now)),
     ]
 

@@ -16,7 +16,7 @@ from tui.view.draw.grid import Cell, Grid, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.presenters import presenter_of
-from tui.view.stages.panels import goal, letter_table, messages
+from tui.view.stages.panels import goal, messages
 from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.history import log, process_state, timeline
 from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP
@@ -62,7 +62,7 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
         letters,
         facts,
         as_tab(goal.panel(replace(scene, spent={}), None, spent.items())),
-        timeline.panel(sight),
+        timeline.timeline_panel(sight),
         log.panel(sight, again),
     ]
     told = join_names([f"{name} {count}" for name, count in spent.items()])
@@ -182,7 +182,7 @@ def _letters(seen: VisibleDay) -> Panel:
         rows[done.run.now.steps, 2, 0] = row((-1, -1), cells, AGAIN)
     listed = tuple(rows[at] for at in sorted(rows) if seen.shows(at[0]))
     if as_table:
-        body = letter_table.table(listed, [name(p) for p in range(task.protocol.machine.processes)])
+        body = messages.table(listed, [name(p) for p in range(task.protocol.machine.processes)])
         return Panel("day", "The day", body, "main", TABLE_HELP, first=True)
     return Panel("day", "The day", Rows(("no", "from", "to", "it says", ""), listed), "main", HELP, first=True)
 

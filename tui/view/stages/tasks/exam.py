@@ -22,8 +22,8 @@ from tui.view.draw.grid import Cell, Grid, GridRow
 from tui.view.draw.lines import Drawing, InkLine, Line, Place, fill, prose, restyle, stack
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels.assemble import assemble_board
+from tui.view.stages.panels.letter_keys import choice_row, option_row
 from tui.view.stages.panels.review import review_lines
-from tui.view.stages.panels.rows import choice_row, option_row
 from tui.view.stages.scenes import exam_pictures as pictures
 from tui.view.stages.scenes.sketch import Sketch
 

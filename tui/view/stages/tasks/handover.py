@@ -14,8 +14,8 @@ from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.rows import choice_row
-from tui.view.stages.scenes.schedule.cast import Sheet, person
+from tui.view.stages.panels.letter_keys import choice_row
+from tui.view.stages.scenes.schedule.rows import Sheet, person
 from tui.view.stages.scenes.sketch import columns
 
 _HELP = "The letters that you can delay, and what each clerk then knows."

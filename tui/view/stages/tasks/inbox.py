@@ -12,14 +12,13 @@ from tui.view.draw.body import Prose, RenderContext, Row
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels import received_letters
 from tui.view.stages.panels.assemble import assemble_board
+from tui.view.stages.panels.letter_keys import option_row
+from tui.view.stages.panels.moves import decision as received_letters
 from tui.view.stages.panels.review import review_lines
-from tui.view.stages.panels.rows import option_row
 from tui.view.stages.panels.visibility import dealt_run_visibility
 from tui.view.stages.scenes.art import Siege
-from tui.view.stages.scenes.decide.camps import Label, Map
-from tui.view.stages.scenes.decide.worlds import view
+from tui.view.stages.scenes.decide.camps import Label, Map, view
 from tui.view.stages.scenes.sketch import paste
 
 ANSWER_HELP = KeyText(
@@ -34,11 +33,11 @@ def board(scene: Snapshot, task: Inbox) -> Board:
     if not scene.batch:
         review = Prose(tuple(review_lines(task.answered(scene.run.now))))
         last = Panel("answers", "Your answers", review, "low", ANSWERS_HELP, first=True)
-        return assemble_board(scene, sight, [received_letters.panel(sight, task.general), last], "")
+        return assemble_board(scene, sight, [received_letters.letters_panel(sight, task.general), last], "")
     answer = Panel("answer", "Your answer", _answer(scene, task), "low", ANSWER_HELP, first=True)
     missing = len(scene.batch) - len(scene.drafts)
     status = "Decide, and name a liar." if missing else "Submit when you are sure: you get one try."
-    return assemble_board(scene, sight, [received_letters.panel(sight, task.general), answer], status)
+    return assemble_board(scene, sight, [received_letters.letters_panel(sight, task.general), answer], status)
 
 
 def _answer(scene: Snapshot, task: Inbox) -> Rows:

@@ -25,8 +25,8 @@ from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.history import log, map, timeline
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.history import log, timeline
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.panels.visibility import Visibility
 from tui.view.stages.scenes.decide.forge import Forge, cells_used, law_name
 
@@ -267,8 +267,8 @@ def board(scene: Snapshot, task: LawDesign) -> Board:
         world_panel(drawn),
         eliminated_panel(drawn),
         as_tab(goal.panel(scene, None, (left,))),
-        map.panel(sight, rounds=(1, 2)),
-        timeline.panel(sight),
+        timeline.map_panel(sight, rounds=(1, 2)),
+        timeline.timeline_panel(sight),
         log.of(_events(scene)),
     ]
     return assemble_board(scene, None, panels, status(drawn), told=f"worlds {len(drawn.now.struck)}")

@@ -11,9 +11,9 @@ from typing import Final
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import ANY, TIMER, Block, Enemy, Orders
 from engine.util.grammar import join_names, upper
-from levels.cards.drafts import starts_drafted
 from levels.cards.explain.victory import victory_runs
 from levels.cards.line_order import order_note
+from levels.cards.outcome_table import starts_drafted
 from levels.cards.tricks import Trick, enemy_texts, powers_used
 from levels.cards.worlds import fixed_run, sighting
 from levels.fates import Journey
@@ -33,10 +33,9 @@ from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
+from tui.view.stages.scenes.orders.listing import code_lines, task_lines
 from tui.view.stages.scenes.orders.picture import first_picture, picture_in
-from tui.view.stages.scenes.orders.run import NightRun
-from tui.view.stages.scenes.orders.table import table_of
-from tui.view.stages.scenes.orders.typed import code_lines, task_lines
+from tui.view.stages.scenes.orders.run import NightRun, table_of
 
 HELP: Final = KeyText(
     "When the event in a heading happens, its lines run from top to bottom, until one says stop. {Act} lets the"

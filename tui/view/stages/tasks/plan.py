@@ -22,9 +22,9 @@ from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal, growth
 from tui.view.stages.panels import messages as messages_panel
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.history import log, map, timeline
+from tui.view.stages.panels.history import log, timeline
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.panels.moves import votes
-from tui.view.stages.panels.rows import choice_row
 from tui.view.stages.panels.visibility import full_visibility
 from tui.view.stages.scenes.hills import roads as two_generals
 from tui.view.stages.scenes.knobs import Draft
@@ -224,7 +224,7 @@ def _sample_run_panels(scene: Snapshot, task: Plan, run: Run[Any] | None, blank:
 
 def _run_panels(scene: Snapshot, task: Plan, run: Run[Any]) -> list[Panel]:
     sight = replace(full_visibility(scene, run), wording=judge_view(task.judge_).wording(run))
-    panels = [votes.panel(sight), map.panel(sight), timeline.panel(sight), log.panel(sight)]
+    panels = [votes.panel(sight), timeline.map_panel(sight), timeline.timeline_panel(sight), log.panel(sight)]
     # Against random losses there is no attack to replay, while the picture may show a bad evening.
     which = "if none is caught" if "loss" in task.setting(task.start).enemy else "in a sample run"
     messages = replace(messages_panel.panel(sight), title=f"Messages, {which}")

@@ -17,7 +17,7 @@ from tui.view.draw.lines import Drawing, Line, Place, Spot, wrap
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.art import Siege
 from tui.view.stages.scenes.decide.camps import Animated, Label
 from tui.view.stages.scenes.sketch import LARGE_TENT

@@ -17,7 +17,7 @@ from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.rows import option_row
+from tui.view.stages.panels.letter_keys import option_row
 from tui.view.stages.scenes.plans.props import HOUSE
 from tui.view.stages.scenes.sketch import Sketch
 

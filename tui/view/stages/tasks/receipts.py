@@ -17,10 +17,9 @@ from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP
-from tui.view.stages.panels.rows import option_row
+from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP, option_row
 from tui.view.stages.scenes.hills import valley
-from tui.view.stages.scenes.schedule.cast import Sheet
+from tui.view.stages.scenes.schedule.rows import Sheet
 
 _TICKS: Final = 12
 _HELP: Final = "The letters of the plan. Each is sent only if the one before has arrived."

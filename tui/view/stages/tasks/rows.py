@@ -8,16 +8,15 @@ from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.rows import ROW, UNCOUNTED, Phase, RowExchange
 from tui.view.board.description import Cell, Columns, Message, OrderBlock, Table, TableRow
-from tui.view.board.generals import army, controls, letters, votes
+from tui.view.board.generals import army, letters, votes
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
-from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.header import header
-from tui.view.stages.panels.rows import choice_row, option_row
+from tui.view.stages.panels.assemble import as_tab, assemble_board, header
+from tui.view.stages.panels.letter_keys import choice_row, option_row
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility, full_visibility
 from tui.view.stages.tasks.row_tables import own_table, side_by_side
 
@@ -56,8 +55,8 @@ def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: P
     order = task.ballot(general, task.exposed[0]).result if phase == "column" else task.decision
     right = ROW, order, *map(task.label, task.exposed)
     default = snapshot.run.now.wrong or next((each for each in choice.labels if each not in right), "")
-    answer = controls.shown_answer(snapshot, choice, default)
-    rows, orders, own = {_ANSWER: controls.cycling("Your answer", answer)}, tuple[OrderBlock, ...](), {}
+    answer = army.shown_answer(snapshot, choice, default)
+    rows, orders, own = {_ANSWER: army.cycling("Your answer", answer)}, tuple[OrderBlock, ...](), {}
     received = [each for each in sight.messages_to[general] if each.round == 1]
     messages = [_EXCHANGED]
     lines = votes.report_rows(sight, general)
@@ -67,7 +66,7 @@ def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: P
             Message(None, "← each tells the others his order, in a note →", arrives=2),
         ]
         lines = [lines[general - 1]._replace(label="your row")]
-        orders = (OrderBlock("", (controls.dial_line("In round 3, everybody sends", answer.label, _ANSWER),)),)
+        orders = (OrderBlock("", (army.dial_line("In round 3, everybody sends", answer.label, _ANSWER),)),)
     elif phase == "column":
         liar = task.exposed[0]
         lines = [
@@ -77,7 +76,7 @@ def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: P
         ]
         lines.append(TableRow({liar: Cell(shown(answer.label), answer.label, _ANSWER)}, "count"))
     elif phase == "accuse":
-        rows = {(0, p): controls.switch(task.name(p), 0, task.label(p)) for p in task.others}
+        rows = {(0, p): army.switch(task.name(p), 0, task.label(p)) for p in task.others}
         marks = {
             p: Cell("liar", "gold bold", (0, p))
             if task.label(p) == answer.label
@@ -104,7 +103,7 @@ def _counting(snapshot: Snapshot, sight: Visibility, task: RowExchange) -> Scene
     for place, (about, choice) in enumerate(zip(task.others, snapshot.batch, strict=True)):
         label = snapshot.drafts[place]
         cells[about] = Cell(shown(label), "gold" if label == UNCOUNTED else label, (0, about))
-        rows[0, about] = controls.cycling(choice.subject.text, Answer(choice, label, 0, place))
+        rows[0, about] = army.cycling(choice.subject.text, Answer(choice, label, 0, place))
     table = Table(_TABLE, (*votes.report_rows(sight, general), TableRow(cells, "you count")), False)
     world = army.world_of(sight, [_EXCHANGED], (table, army.outcome(sight, False)), False)
     return Scene(Columns((world,)), rows)

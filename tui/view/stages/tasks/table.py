@@ -16,10 +16,10 @@ from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.glyphs import spell
 from tui.view.draw.grid import Cell, Grid
 from tui.view.draw.lines import Drawing, Line, Place, fit, wrap
-from tui.view.stages.panels import goal, vote_table, vote_tallies
+from tui.view.stages.panels import goal, vote_table
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.panels.history import log, map, timeline
-from tui.view.stages.panels.moves import inbox
+from tui.view.stages.panels.history import log, timeline
+from tui.view.stages.panels.moves import decision
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
 from tui.view.stages.scenes.sketch import Sketch
 
@@ -38,12 +38,12 @@ def board(scene: Snapshot, task: Table) -> Board:
     goals = goal.panel(scene, sight, (("filled", done),))
     work: list[Panel | None] = [vote_table.panel(sight, filled)]
     if task.fill == "votes":
-        work += [inbox.panel(sight, "side"), goals]
+        work += [decision.inbox_panel(sight, "side"), goals]
     else:
-        work += [vote_tallies.column(sight, filled), vote_tallies.crosses(sight, filled), as_tab(goals)]
+        work += [vote_table.column(sight, filled), vote_table.crosses(sight, filled), as_tab(goals)]
     views = [
-        map.panel(sight, rounds=(1,)),
-        timeline.panel(sight),
+        timeline.map_panel(sight, rounds=(1,)),
+        timeline.timeline_panel(sight),
         log.panel(sight, _checks(scene, task)),
     ]
     return assemble_board(scene, sight, [*work, *views], vote_table.status(sight, filled), told=f"cells {done}")
@@ -249,7 +249,7 @@ def build_scene(snapshot: Snapshot, task: Table) -> Scene | None:
     deciders, done = (task.of, *task.foretell), snapshot.run.now.right
     liar = None
     if task.fill == "majorities" and task.crosses in voters:
-        liar = voters.index(task.crosses), vote_tallies.crosses_row(sight, filled, task.crosses)
+        liar = voters.index(task.crosses), vote_table.crosses_row(sight, filled, task.crosses)
     deeds = [f"{name(p)} {machine.decision_text(task.dealt.now.decisions[p])}" for p in deciders]
     return scene_of(
         TableExhibit(

@@ -12,12 +12,12 @@ from levels.game.session import LevelSession
 from levels.store.progress import Progress
 from levels.tasks.arguments.idempotency import Idempotency
 from tests.tui.app.screens.player import player
-from tui.app.screens.campaign.chapter_end import ChapterEnd
+from tui.app.screens.campaign.after_win import ChapterEnd
 from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame, campaign
 from tui.view.pages.campaign.cards import numbered_cards
-from tui.view.pages.campaign.chapter_end import summary_rows
+from tui.view.pages.campaign.summaries import summary_rows
 
 PACK = Campaign(
     tuple(replace(each, curious=frozenset({"secure", "who-goes-there"})) for each in shipped().chapters)

@@ -9,8 +9,7 @@ from levels.format.campaign import FIRST_LESSON, shipped
 from levels.game import opening
 from levels.game.session import LevelSession
 from tests.soak import soak
-from tui.app.screens.campaign.chapter_end import ChapterEnd
-from tui.app.screens.campaign.lesson_end import LessonEnd
+from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
 from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame, campaign

@@ -9,8 +9,8 @@ from random import Random
 
 import pytest
 
+from levels.course.export import own_mark
 from levels.course.instructions import Access, course_instructions
-from levels.course.own_marks import own_mark
 from levels.course.pack import open_pack
 from levels.format.io.toml_text import toml_text
 from levels.game import moves

@@ -3,9 +3,9 @@
 import pytest
 
 from levels.format.campaign import shipped
-from tui.app.screens.campaign.path_end import PathEnd
+from tui.app.screens.campaign.after_win import PathEnd
 from tui.capture.screenshots import MemoryHome, studio
-from tui.view.pages.campaign import path_end
+from tui.view.pages.campaign import summaries
 from tui.view.pages.campaign.cards import complete, main_path
 
 PACK = shipped()
@@ -13,22 +13,22 @@ MAIN = main_path(PACK)
 
 
 def test_each_main_level_has_a_real_name_that_is_shown_only_once_it_is_won() -> None:
-    assert set(MAIN) <= set(path_end.REAL_NAMES)
+    assert set(MAIN) <= set(summaries.REAL_NAMES)
     progress = MemoryHome({"last-city": 1, "flight-computers": 2}).progress()
-    names = path_end.achievements(PACK, progress)
+    names = summaries.achievements(PACK, progress)
     assert (2, "Byzantine faults in hardware") in names
     assert (0, "The post office") in names
-    assert "still hold 13 levels" in path_end.farewell(PACK, progress)
+    assert "still hold 13 levels" in summaries.farewell(PACK, progress)
 
 
 def test_the_ending_follows_the_last_level_or_the_last_gap() -> None:
     gaps, whole = (MemoryHome(dict.fromkeys(ids, 1)) for ids in (MAIN[-4:], MAIN))
-    assert not path_end.is_ending_due(PACK, MemoryHome({"last-city": 1}), "last-city")
-    assert path_end.is_ending_due(PACK, gaps, "last-city")
-    assert not path_end.is_ending_due(PACK, gaps, "post-office")
-    assert path_end.is_ending_due(PACK, whole, "post-office")
-    path_end.mark_ending_shown(PACK, whole)
-    assert not path_end.is_ending_due(PACK, whole, "post-office")
+    assert not summaries.is_ending_due(PACK, MemoryHome({"last-city": 1}), "last-city")
+    assert summaries.is_ending_due(PACK, gaps, "last-city")
+    assert not summaries.is_ending_due(PACK, gaps, "post-office")
+    assert summaries.is_ending_due(PACK, whole, "post-office")
+    summaries.mark_ending_shown(PACK, whole)
+    assert not summaries.is_ending_due(PACK, whole, "post-office")
 
 
 def test_whoever_won_the_path_of_7be87469_keeps_the_summaries_and_the_victory() -> None:
@@ -39,8 +39,8 @@ def test_whoever_won_the_path_of_7be87469_keeps_the_summaries_and_the_victory() 
     )
     progress = MemoryHome(dict.fromkeys(released.split(), 3)).progress()
     assert all(complete(chapter, progress) for chapter in PACK.chapters)
-    assert "I resign" in path_end.farewell(PACK, progress)
-    assert path_end.unwon(PACK, progress) == [
+    assert "I resign" in summaries.farewell(PACK, progress)
+    assert summaries.unwon(PACK, progress) == [
         "third-round",
         "seventh-general",
         "vote-again",
@@ -59,7 +59,7 @@ def test_whoever_won_the_path_of_825033cb_keeps_the_summaries_and_the_victory() 
     )
     progress = MemoryHome(dict.fromkeys(released.split(), 3)).progress()
     assert all(complete(chapter, progress) for chapter in PACK.chapters[:8])
-    assert "I resign" in path_end.farewell(PACK, progress)
+    assert "I resign" in summaries.farewell(PACK, progress)
 
 
 @pytest.mark.soak

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from levels.format.campaign import shipped
-from levels.format.today_file import today_id
+from levels.format.exam_file import today_id
 from levels.game.today import today
 from tests.tui.app.screens.generals.test_exam import asks
 from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, PlayScreen, player

@@ -5,7 +5,7 @@ import pytest
 from levels.store.progress import Progress
 from tests.levels.game.test_short_orders import write_long_orders
 from tests.tui.app.screens.player import player
-from tui.view.pages.campaign import lesson_end
+from tui.view.pages.campaign import summaries
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
@@ -64,6 +64,6 @@ async def test_only_the_hint_that_gives_a_move_asks_first(tmp_path):
 
 @pytest.mark.soak
 def test_the_lessons_total_counts_the_stars_of_a_retired_level(monkeypatch):
-    monkeypatch.setattr(type(lesson_end.shipped()), "versions", lambda _, id: (id, f"old-{id}"))
+    monkeypatch.setattr(type(summaries.shipped()), "versions", lambda _, id: (id, f"old-{id}"))
     progress = Progress(_stars={"a": 1, "old-a": 3, "old-b": 2})
-    assert lesson_end.total_stars(("a", "b"), progress) == "You earned 5 of 6 stars."
+    assert summaries.total_stars(("a", "b"), progress) == "You earned 5 of 6 stars."

@@ -11,7 +11,7 @@ from levels.cards.verdicts import verdicts_of
 from levels.format.orders.night import Night
 from levels.game import moves
 from levels.game.opening import replay
-from levels.stage.advice.claim_texts import NOT_SHOWN, TOO_EARLY
+from levels.stage.advice.claims import NOT_SHOWN, TOO_EARLY
 from levels.store.transcript import read_transcript
 from tests.campaign.plain_player import opened
 from tests.tui.app.screens.hands import Mouse

@@ -8,7 +8,7 @@ import pytest
 from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.store.transcript import read_transcript
-from levels.war_room import Sandbox, cluster_moves, example, replay_war_room
+from levels.war_room import Sandbox, cluster, example, replay_war_room
 from levels.war_room.cluster import is_waiting, moment_of
 from levels.war_room.ready_made import situation
 from tests.levels.war_room.test_cluster import now, wait
@@ -199,7 +199,7 @@ def test_being_honest_is_the_same_as_sending_every_message_unchanged(id):
     assert all(now(at_once).now.decisions[1:])
     with pytest.raises(Refused, match="already honest"):
         at_once.play(moves.BeHonest())
-    at_once.play(cluster_moves.before_last_poke(at_once.step.position))
+    at_once.play(cluster.before_last_poke(at_once.step.position))
     assert is_waiting(at_once.step.position)
 
 

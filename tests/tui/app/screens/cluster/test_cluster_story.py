@@ -7,7 +7,7 @@ import pytest
 from engine.model.cluster.moment import RECENT_POKES
 from levels.game import moves
 from levels.game.play import play
-from levels.war_room import Sandbox, cluster_moves
+from levels.war_room import Sandbox, cluster
 from levels.war_room.cluster import is_waiting, moment_of, next_time
 from levels.war_room.ready_made import situation
 from tests.levels.war_room.test_cluster import now, wait
@@ -37,7 +37,7 @@ def story(session):
 
 def step_until(session, condition):
     while not condition(now(session)):
-        for move in cluster_moves.to_next_event(session.step.position):
+        for move in cluster.to_next_event(session.step.position):
             session.play(move)
 
 

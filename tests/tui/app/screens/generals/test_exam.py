@@ -33,7 +33,7 @@ async def answer(student: Player, rightly: bool = True) -> None:
 async def test_exam_is_answered_by_keyboard_and_cannot_be_undone(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("levels.game.exams.randbelow", lambda _: 352)
+    monkeypatch.setattr("levels.game.today.randbelow", lambda _: 352)
     async with player(tmp_path) as student:
         await student.press("end enter")
         assert isinstance(student.screen, BriefingScreen)

@@ -10,7 +10,7 @@ from tests.soak import soak_except
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.web.test_buttons import enabled
 from tui.app.input.keymap import LETTERS
-from tui.app.widgets.drawer import PINNED, name_of
+from tui.app.widgets.regions import PINNED, name_of
 from tui.app.widgets.status import StatusLine
 from tui.view.game_board import board_of
 from tui.web.page.buttons import buttons_of

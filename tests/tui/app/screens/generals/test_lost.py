@@ -7,7 +7,7 @@ import pytest
 from tests.earlier_levels import earlier_level
 from tests.tui.app.screens.player import PlayScreen, player
 from tui.app.screens.dialogs import Argue, Missed, Notice
-from tui.app.screens.generals.watch import WatchScreen
+from tui.app.screens.generals.replay import WatchScreen
 from tui.view.game_board import board_of
 
 

@@ -21,16 +21,15 @@ import levels.game.level_cache
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits
 from levels.format.campaign import shipped
-from levels.game.viewing import Viewing
-from levels.stage.advice.claim_texts import NOT_SHOWN
+from levels.game.game import Viewing
+from levels.stage.advice.claims import NOT_SHOWN
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.war_room import Sandbox, Setting
 from tests.tui.app.screens.player import CampaignScreen, Player, PlayScreen, keys, player
 from tui.app.screens import worker
-from tui.app.screens.confirm import Confirm
-from tui.app.screens.dialogs import Missed, Notice
+from tui.app.screens.dialogs import Confirm, Missed, Notice
 from tui.app.screens.generals.play import WatchScreen
 from tui.view.game_board import board_of
 

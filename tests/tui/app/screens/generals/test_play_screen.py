@@ -14,8 +14,7 @@ from levels.game.session import LevelSession
 from tests.earlier_levels import earlier_level
 from tests.tui.app.screens.player import PlayScreen, player
 from tui.app.screens.generals.keys.board_keys import tab_labels
-from tui.view.board.cursor import allowed, numbers
-from tui.view.board.scene import scene_of
+from tui.view.board.scene import allowed, numbers, scene_of
 from tui.view.draw.body import Prose, Row
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Spot

@@ -13,12 +13,10 @@ from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except, times_scale
 from tests.tui.app.screens.hands import ARROWS, routes
 from tests.tui.app.screens.player import Player, keys, player
-from tui.app.screens.cards.lie_dialog import LieDialog
-from tui.app.screens.confirm import Confirm
-from tui.app.screens.dialogs import Notice
+from tui.app.screens.cards.attack import LieDialog
+from tui.app.screens.dialogs import Confirm, Menu, Notice
 from tui.app.screens.generals.play import PlayScreen
-from tui.app.screens.menu import Menu
-from tui.app.widgets.drawer import name_of
+from tui.app.widgets.regions import name_of
 from tui.view.game_board import board_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted", "shared_answers", "no_campaign")]

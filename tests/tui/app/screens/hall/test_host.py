@@ -11,25 +11,21 @@ import pytest
 import segno
 
 from levels.lecture.room.army import Army
-from levels.lecture.room.lecture import GAMES, Lecture
-from levels.lecture.room.room import Result, Room
-from levels.lecture.room.saving import restore
-from levels.lecture.room.view import protocol_picks, rules
+from levels.lecture.room.lecture import GAMES, Lecture, restore
+from levels.lecture.room.room import Result, Room, protocol_picks, rules
 from levels.store.home import Home
 from tests.tui.app.screens.player import Player
 from tests.tui.small_pack import PACK
 from tui.app.input.guard import InputGuard
-from tui.app.modes.room import RoomApp
-from tui.app.modes.room_activities import Demo, Games
+from tui.app.modes.room import Demo, Games, RoomApp
 from tui.app.screens.hall.host import ArmyReplay
-from tui.app.widgets.camp import render_camp_slide
-from tui.app.widgets.join import join_page, qr_code
+from tui.app.widgets.join import join_page, qr_code, render_camp_slide
 from tui.cli.common import CommandError
 from tui.cli.entry import run
 from tui.cli.hosting import accepted_address
 from tui.view.pages.hall.projector import answered_fractions, page_of, replay_of, timer_of
 from tui.web.phones.address import Address
-from tui.web.phones.bots import Bot
+from tui.web.phones.demo import Bot
 
 URL = "http://198.51.100.200:8804/#TENT4CMP"
 """Only ever drawn, never opened."""
@@ -264,7 +260,7 @@ async def test_the_lecturer_leads_a_phone_through_a_game(tmp_path, unpainted):
             with pytest.MonkeyPatch.context() as patch:
                 patch.setattr("tui.app.input.guard.REACTION_SECONDS", 600)
                 patch.setattr("tui.app.input.guard.AUTO_REPEAT", 0)
-                patch.setattr("tui.app.keyboard.AUTO_REPEAT", 0)
+                patch.setattr("tui.app.preferences.AUTO_REPEAT", 0)
                 await lecturer.strike("pagedown", "pagedown")
             assert lecturer.sentence.endswith("a second pagedown. Press it again to confirm.")
             app.keyboard.guard = None
@@ -322,7 +318,7 @@ def test_the_demo_prints_every_game_and_leaves_the_saved_room_alone(tmp_path, mo
 async def test_the_demo_plays_itself_on_the_projector(tmp_path, monkeypatch, unpainted):
     monkeypatch.setattr("tui.web.phones.demo.PHONES", 12)
     monkeypatch.setattr("levels.lecture.room.lecture.SHORTEST_PHASE_SECONDS", 0)
-    monkeypatch.setattr("tui.app.modes.room_activities.DEMO_PAGE_SECONDS", 0.05)
+    monkeypatch.setattr("tui.app.modes.room.DEMO_PAGE_SECONDS", 0.05)
     async with hosting(Lecture(room := Room(1)), tmp_path, kind=Demo) as viewer, asyncio.timeout(120):
         while "is over" not in viewer.app.projector.notice:
             await asyncio.sleep(0)

@@ -10,8 +10,8 @@ from levels.format import campaign
 from levels.store.home import Home
 from tests.soak import soak
 from tests.tui.app.screens.player import CampaignScreen, Player, player
+from tui.app.screens.dialogs import Menu
 from tui.app.screens.hall.present import PresentScreen
-from tui.app.screens.menu import Menu
 from tui.cli.entry import run
 from tui.view.pages.hall.show import show_for
 

@@ -6,13 +6,13 @@ from random import Random
 
 import pytest
 
+from levels.lecture.room.lecture import restore, save
 from levels.lecture.room.room import Room
-from levels.lecture.room.saving import restore, save
 from tests.tui.app.screens.player import Player
 from tui.app.modes.room import RoomApp
 from tui.cli import hosting, launch
 from tui.cli.entry import run
-from tui.web.phones.bots import Bot
+from tui.web.phones.demo import Bot
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import pytest
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.state import Failure
 from engine.checker.world.transitions import World
-from levels.cards.later_tricks import sequel
+from levels.cards.attack_edits import sequel
 from levels.cards.lie_form import LieForm
 from levels.cards.tricks import kept_held, tricks
 from levels.format.campaign import shipped

@@ -3,9 +3,8 @@
 from engine.checker.by_hand.decisions import Decision
 from tests.tui.app.screens.attacker import make
 from tests.tui.app.screens.player import player
-from tui.view.debugger.board.frame import TIMERS
-from tui.view.debugger.board.targets import Cell
-from tui.view.debugger.changes import changes
+from tui.view.debugger.board.frame import TIMERS, Cell
+from tui.view.debugger.notes import changes
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.lines import plain
 

@@ -9,7 +9,7 @@ from tests.tui.app.screens.attacker import break_it, make
 from tests.tui.app.screens.hands import Mouse
 from tests.tui.app.screens.player import player
 from tui.view.debugger.board.attack import frame_of
-from tui.view.debugger.board.cast import figure_of
+from tui.view.debugger.board.board import figure_of
 
 pytestmark = pytest.mark.slow
 

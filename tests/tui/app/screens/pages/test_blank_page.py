@@ -172,7 +172,7 @@ ALWAYS_PROVED = ("first-page", "council", "treaty", "same-page", "road", "archiv
 @pytest.mark.usefixtures("first_failure")
 async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path, monkeypatch):
     if id not in ALWAYS_PROVED:
-        monkeypatch.setattr("tui.app.screens.pages.editor.proof.awaits_proof", lambda win: False)
+        monkeypatch.setattr("tui.app.screens.pages.editor.search.awaits_proof", lambda win: False)
     async with player(tmp_path, start=id) as you:
         await open_editor(you)
         await you.press("f2")

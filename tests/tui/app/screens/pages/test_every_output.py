@@ -7,7 +7,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from levels.course.grading.reports.lecture_data import read_mistakes
+from levels.course.grading.reports.mistake_report import read_mistakes
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.typed.attack.rematch import with_own_attack

@@ -5,7 +5,7 @@ from levels.typed.rulings import Ruling, read, tidied
 from tests.levels.typed import treaty
 from tests.levels.typed.samples import page_for, text_of
 from tests.tui.app.screens.player import player
-from tui.app.screens.pages.finale import FinaleScreen
+from tui.app.screens.pages.editor.previews import FinaleScreen
 
 
 async def open_finale(you, page, text):

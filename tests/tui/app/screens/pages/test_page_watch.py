@@ -11,21 +11,21 @@ from levels.store.home import Home
 from tests.levels.typed.treaty import LEVEL, NO_DISK, STARTER, TWO_PHASE
 from tests.tui.app.screens.pages.test_blank_page import screen_text
 from tests.tui.app.screens.player import Player
-from tui.app.modes import page_watch
+from tui.app.modes import challenge
 from tui.cli.entry import run
 
 
 @pytest.fixture
 def file(tmp_path, monkeypatch):
     """The tests poll when they choose to."""
-    monkeypatch.setattr(page_watch, "POLL_SECONDS", 3600)
+    monkeypatch.setattr(challenge, "POLL_SECONDS", 3600)
     (tmp_path / "work").mkdir()
     return tmp_path / "work/mine.txt"
 
 
 @asynccontextmanager
 async def watching(file):
-    app = page_watch.PageWatchApp(LEVEL, str(file), home=Home(file.parent.parent / "home"), pack=shipped())
+    app = challenge.PageWatchApp(LEVEL, str(file), home=Home(file.parent.parent / "home"), pack=shipped())
     async with app.run_test(size=(80, 24)) as pilot:
         you = Player(app, pilot)
         await you.settled()

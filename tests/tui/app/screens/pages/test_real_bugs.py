@@ -16,7 +16,7 @@ from tui.view.pages.campaign.navigation import track_ids
 @pytest.mark.soak
 async def test_next_level_leads_through_every_real_bug_and_back_to_the_list(tmp_path, monkeypatch):
     # The proof that follows a win would only take CPU time from the next page.
-    monkeypatch.setattr("tui.app.screens.pages.editor.proof.awaits_proof", lambda _: False)
+    monkeypatch.setattr("tui.app.screens.pages.editor.search.awaits_proof", lambda _: False)
     ids = track_ids(shipped(), Track.REAL_BUGS)
     async with player(tmp_path) as you:
         await you.press("tab tab enter")

@@ -11,7 +11,7 @@ from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
 from tests.tui.app.screens.pages.test_blank_page import screen_text
 from tests.tui.app.screens.player import player
 from tui.app.screens.pages.run import FailureScreen
-from tui.view.debugger.board.targets import Cell, ChartRow, CodeLine, Link, Promise
+from tui.view.debugger.board.frame import Cell, ChartRow, CodeLine, Link, Promise
 from tui.web.page.buttons import buttons_of, disabled_keys
 
 pytestmark = pytest.mark.slow

@@ -12,7 +12,7 @@ from levels.war_room.challenges import Army, Challenge, Constraint, armies, best
 from levels.war_room.free_play import CAESAR, LIEUTENANTS, Dials
 from tests.soak import soak
 from tests.tui.app.screens.player import player
-from tui.app.screens.war_room import challenge as _challenge
+from tui.app.screens.war_room import free_play as _challenge
 from tui.app.screens.war_room.free_play import FreePlayScreen
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from levels.stage.snapshot import PropertyStatus
 from levels.war_room import Sandbox, Setting, example
 from tests.soak import soak_except
 from tests.tui.app.screens.player import Player, PlayScreen, player
-from tui.app.screens.menu import Menu
+from tui.app.screens.dialogs import Menu
 from tui.app.screens.war_room.screen import WarRoomScreen, Write
 from tui.app.screens.war_room.situations import SituationsScreen
 from tui.view.draw.glyphs import ASCII, UNICODE

@@ -6,7 +6,7 @@ from threading import Event
 
 import pytest
 
-from engine.protocols.oral import relaying
+from engine.protocols.oral import eig_tree
 from levels.war_room import example
 from tests.tui.app.screens.player import Player, PlayScreen, player
 from tests.tui.app.screens.war_room.test_war_room import sandbox
@@ -56,7 +56,7 @@ async def test_a_large_army_is_set_up_without_its_tables(
     def built(*given: object) -> None:
         raise AssertionError("the tables of all values were built")
 
-    monkeypatch.setattr(relaying, "Tree", built)
+    monkeypatch.setattr(eig_tree, "Tree", built)
     values = {"generals": 14, "depth": 4, "order": "attack", "traitors": [0, 1]}
     desk = FormState.from_values("oral-messages", values, FormState.of("oral-messages").setting)
     generals = next(line for line in desk.lines if line.name == "generals")

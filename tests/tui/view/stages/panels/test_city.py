@@ -13,7 +13,7 @@ from tests.tui.view.stages.panels.reading import (
     rows,
 )
 from tui.view.draw.goal import Goal
-from tui.view.draw.ladder import Ladder
+from tui.view.draw.pair import Ladder
 from tui.view.draw.timeline import Timeline
 from tui.view.game_board import board_of
 from tui.view.stages.panels import board

@@ -17,7 +17,7 @@ from tests.tui.view.stages.scenes.card_boards import scene_for
 from tui.view.board.cards.attack import changes_at
 from tui.view.board.cards.entries import BLANKS, LETTERS
 from tui.view.draw.body import RenderContext
-from tui.view.orders_file.run_text import run_text
+from tui.view.orders_file import run_text
 from tui.view.stages.scenes.orders.picture import picture_in
 from tui.view.stages.scenes.orders.run import NightRun
 from tui.view.stages.tasks.orders import _spent

@@ -17,7 +17,7 @@ from tui.view.draw.glyphs import ASCII
 from tui.view.game_board import board_of
 from tui.view.presenters.ben_or import Notes
 from tui.view.stages.panels.letter_keys import letter_for
-from tui.view.stages.scenes.schedule.state import holdings
+from tui.view.stages.scenes.schedule.rows import holdings
 
 
 def scenes(level):

@@ -19,7 +19,7 @@ from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.after_win import ends_path, go_on, has_summary, show_summary
 from tui.app.screens.friend import ToFriend
 from tui.app.screens.generals.keys.board_keys import fitting_keys, tab_labels
-from tui.app.screens.generals.keys.pages import tab_label
+from tui.app.screens.generals.keys.controls import tab_label
 from tui.app.screens.worker import Wait
 from tui.view.draw.body import Prose
 from tui.view.draw.lines import Tone
@@ -64,7 +64,7 @@ class Result:
         self._has_summary = level is not None and self._status == "won" and has_summary(screen, level.id)
         self._encore = encore_nights(game.pack, level) if level and self._status == "won" else 0
         if screen.is_challenge:
-            from tui.app.screens.war_room.challenge import record_streak
+            from tui.app.screens.war_room.free_play import record_streak
 
             record_streak(game, self._session.step.position)
         if level is not None and self._session.over:
@@ -320,7 +320,7 @@ class Result:
         elif level and self.ending.won:
             go_on(self._screen, level.id)
         elif self._screen.is_challenge:
-            from tui.app.screens.war_room.challenge import open_next_challenge
+            from tui.app.screens.war_room.free_play import open_next_challenge
 
             open_next_challenge(self._game, self._session.step.position)
         else:

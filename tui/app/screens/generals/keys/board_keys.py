@@ -1,15 +1,23 @@
-"""Works out which commands are available on a board, and which ones the footer shows."""
+"""The keys of a board: which are available, which the footer shows, and how they move the cursor."""
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from levels.game import practice
 from tui.app.input.keymap import BY_ID, LETTERS, fit
+from tui.app.screens.dialogs import Find
+from tui.app.screens.generals.keys import controls
 from tui.app.widgets.board import BoardView
-from tui.app.widgets.drawer import PINNED, name_of
+from tui.app.widgets.regions import PINNED, name_of
+from tui.view.board.description import NEXT_PAGE
+from tui.view.board.scene import footer_for
+from tui.view.board_queries import adjacent_node
+from tui.view.draw.chronicle import Chronicle
+from tui.view.draw.timeline import Timeline
 
 if TYPE_CHECKING:
     from tui.app.screens.generals.board_screen import BoardScreen
+    from tui.app.screens.generals.play import PlayScreen
 
 _FOOTER_ORDER = {
     "act": -2,
@@ -87,3 +95,114 @@ def tab_labels(view: BoardView) -> tuple[str, str]:
     if stop in PINNED and not view.drawer.page:
         return "/".join(name_of(pages[id]) for id in pages if id in PINNED), name
     return name, brief
+
+
+# The footer of the play screen.
+
+
+def footer(screen: "PlayScreen") -> list[tuple[str, str]]:
+    """The keys that work now."""
+    view = screen.view
+    idle = screen.inactive_commands() | screen.unsupported_commands() | screen.unoffered_commands()
+    labels = {
+        "act": _enter_label(screen),
+        "cycle": _space_label(screen),
+        "up": "move" if view.focused_panel and len(view.focused_panel.choices) > 1 else "",
+        "story": "" if screen.story_line.is_telling else "story",
+        **{id: BY_ID[id].words for id in ("move-on", "finish")},
+        **(screen.keys.cards.footer_labels() if screen.keys.cards else {}),
+        "next-panel": _tab_label(screen),
+        "consult": "oracle" if screen.session.level is None else "",
+        "leave": "close" if view.in_drawer else "",
+    }
+    working = {"undo", "hint", "claim"} | {id for id, text in labels.items() if text}
+    undoes_loss = {"undo"} if screen.result and "back-to-fatal" not in idle else set()
+    if labels["next-panel"] and "claim" not in idle:
+        working.remove("undo")  # Or else the arrows would give way.
+    return footer_for(screen.game.keyring, (working - idle) | undoes_loss, labels)
+
+
+def _enter_label(screen: "PlayScreen") -> str:
+    level, scene = screen.session.level, screen.board.scene
+    if screen.covered:
+        return "back"
+    if level and level.once:
+        return "submit"
+    return "go on" if scene and not (scene.rows or scene.cards) else "run"
+
+
+def _space_label(screen: "PlayScreen") -> str:
+    """If space takes the first option in the tray, that option's verb; "" if it does the same as enter."""
+    stage, row = screen.view.stage, screen.keys.drafts.row
+    if row.sets:
+        return "" if row.at_once else "choose"
+    options = stage.scene.options_at(stage.cursor) if stage.scene and not row.options else {}
+    first = next(iter(options.values()), "")
+    return row.verb or (first[:1].lower() + first[1:] if first.count(" ") < 3 else "") or "change"
+
+
+def _tab_label(screen: "PlayScreen") -> str:
+    """Bands say on the board itself what tab adds, apart from Orders."""
+    stage = screen.view.stage
+    if not screen.is_on_scene:
+        return tab_labels(screen.view)[1]
+    if stage.scene and stage.scene.exhibit:
+        return controls.tab_label(screen)
+    return "Orders" if controls.hides_orders(screen) and not stage.offers(NEXT_PAGE) else ""
+
+
+# Moves the cursor and the focus around a board.
+
+
+class Navigation:
+    """Handles arrow keys, digits and search, and explains keys that have no effect."""
+
+    def __init__(self, screen: "BoardScreen") -> None:
+        self._screen = screen
+
+    def open(self, kind: type) -> bool:
+        """Open the first panel with this body type. Returns False if there is none."""
+        for number, panel in enumerate(self._screen.board.panels, 1):
+            if isinstance(panel.body, kind):
+                self._screen.do_panel(number)
+                return True
+        return False
+
+    def jump(self, digit: int) -> None:
+        """Go to the man or the thing with this number."""
+        screen, stage = self._screen, self._screen.view.stage
+        playing = screen.panel is stage and screen.session.status in ("playing", "lost")
+        if playing and stage.scene and (target := stage.scene.numbered(digit, stage.cursor)):
+            stage.select(target)
+            screen.cursor_moved()
+        else:
+            screen.say(f"{digit} does nothing here. Press {{help}} for a list of keys.", "gold")
+
+    def search(self) -> None:
+        screen = self._screen
+        if not self.open(Chronicle):
+            screen.say("This board has no log.", "gold")
+        elif (panel := screen.panel) is not None:
+            screen.app.push_screen(Find(panel.search), lambda text: panel.find(text or ""))
+
+    def move(self, dx: int, dy: int) -> None:
+        screen = self._screen
+        panel = screen.panel
+        if panel is None:
+            return
+        if dx and panel.panel is not None and isinstance(panel.panel.body, Timeline):
+            screen.history.step_to(adjacent_node(panel.panel.body.steps, dx), dx, stay=True)
+            return
+        if panel.move(dx, dy):
+            screen.cursor_moved()
+        elif panel.cursor is None:
+            screen.say("There is nothing more to see in that direction.", "gold")
+        elif panel is not screen.view.stage or not screen.board.scene:  # There, a reply would hide the verdict.
+            way = {(-1, 0): "to the left", (1, 0): "to the right", (0, -1): "above", (0, 1): "below"}[dx, dy]
+            screen.say(f"There is nothing to select {way}.", "gold")
+
+    def move_far(self, way: int) -> None:
+        screen = self._screen
+        if screen.panel is not None:
+            screen.panel.move_far(way)
+            screen.cursor_moved()

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 from levels.game import moves
 from levels.game.run_moves import displaced_draft
 from levels.key_text import template
-from levels.stage.entry import Entry
+from levels.stage.tree import Entry
 from tui.app.input.keymap import LETTERS
-from tui.view.board.cursor import allowed, append_digit, numbers
 from tui.view.board.key_action import KeyAction
+from tui.view.board.scene import allowed, append_digit, numbers
 from tui.view.board_queries import cycle_direction, next_blank, places_of
 from tui.view.draw.body import Row
 from tui.view.stages.panels.letter_keys import letter_for

@@ -11,12 +11,11 @@ from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import verbs
 from levels.game.session import Session
 from levels.typed.attack import words
-from levels.typed.attack.forging import Form, blank_forms
-from levels.typed.attack.options import Item, is_traitor, options, process_options
-from levels.typed.attack.slots import MAX_SLOTS, Slot, slots
+from levels.typed.attack.options import Form, Item, blank_forms, is_traitor, options, process_options
+from levels.typed.attack.words import MAX_SLOTS, Slot, slots
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.pages.attack.board import AttackBoard
-from tui.app.screens.pages.attack.lie_form import LieForm
+from tui.app.screens.pages.attack.dialogs import LieForm
 from tui.app.screens.pages.attack.play import AttackPlay, saved_attack
 from tui.view.board.description import Option, Tray, digit_for
 from tui.view.draw.lines import Span

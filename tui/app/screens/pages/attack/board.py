@@ -1,6 +1,6 @@
 """What the attack and its rematch share: the board, its cursor, and the ways to read it."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -8,9 +8,11 @@ from textual import events
 from textual.app import ComposeResult
 
 from engine.checker.by_hand.position import Position
-from engine.language.abbreviations import shortened
 from engine.language.program import Program
+from engine.language.readable import shortened
+from levels.explain.attack_story import AttackStory
 from levels.explain.highlights import highlights
+from levels.explain.narrator import Narrator
 from levels.format.page.page import Page
 from levels.typed.attack import words
 from levels.typed.attack.options import Item, first_item, is_idle, items
@@ -18,9 +20,8 @@ from levels.typed.rulings import Ruling
 from tui.app.input.keymap import bindings
 from tui.app.screens.base import END_DISTANCE, GameScreen
 from tui.app.screens.dialogs import Notice
+from tui.app.screens.pages.asking import Asking, choose_pins, pins_of
 from tui.app.screens.pages.attack.dialogs import code_notice, story_notice
-from tui.app.screens.pages.attack.inspection import Inspection
-from tui.app.screens.pages.pins import choose_pins, pins_of
 from tui.app.screens.pages.run import RunScreen
 from tui.app.screens.window import ClosesOnce
 from tui.app.stylesheets import STYLES
@@ -29,11 +30,27 @@ from tui.app.widgets.selectable import Drawn
 from tui.app.widgets.status import StatusLine
 from tui.view.board.description import NOWHERE, Tray
 from tui.view.board.forecast import ForecastView
-from tui.view.debugger.board.attack import AttackView, board_for, frame_of, handler_line, has_code
+from tui.view.debugger.board.attack import (
+    AttackView,
+    Queue,
+    board_for,
+    frame_of,
+    handler_line,
+    has_code,
+    is_stale,
+)
+from tui.view.debugger.board.code import CodePane
 from tui.view.debugger.board.columns import legend
 from tui.view.debugger.board.debugger import Debugger
-from tui.view.debugger.board.queue import Queue, is_stale
-from tui.view.debugger.board.targets import ChartRow, CodeWindow, Sentence, subjects, subjects_at
+from tui.view.debugger.board.frame import (
+    ChartRow,
+    CodeWindow,
+    Promise,
+    Sentence,
+    Subject,
+    subjects,
+    subjects_at,
+)
 from tui.view.draw.lines import Drawing, InkLine, Span, crop, fill
 
 _SCROLL: Final = 4
@@ -391,3 +408,60 @@ class _OwnRun(RunScreen):
     def inactive_commands(self) -> set[str]:
         idle = {*super().inactive_commands(), "page-hint"}
         return idle if self._asking.reading else {*idle, "edit-here"}
+
+
+# What the player is looking at in an attack's run so far. Each move starts a new inspection.
+
+
+class Inspection:
+    """The selected step, the code pane and the open answer, at one position of an attack.
+
+    Attributes:
+        step: the one that is selected in the chart.
+        line: the first line of the code listing; 0 while Code shows the lines that ran in `step`.
+    """
+
+    def __init__(
+        self, screen: GameScreen, page: Page, program: Program, now: Position, redraw: Callable[[], None]
+    ) -> None:
+        self.now, self._story, self._redraw = now, AttackStory(program, now), redraw
+        self.narrator = Narrator(page, self._story)
+        self.asking = Asking(screen, self.narrator, self.show_step)
+        self._present = self._story.latest(self.narrator.inquiry.overview.waiting)
+        self.step, self.code, self.line = self._present, CodePane(), 0
+
+    @property
+    def is_rewound(self) -> bool:
+        """Whether the board shows another step than it did after the move."""
+        return self.step is not self._present
+
+    def show_step(self, number: int, marked: int = 0) -> None:
+        """Select a step, and mark a line of its code unless that is 0."""
+        steps = self._story.steps
+        self.step, self.code, self.line = steps[max(1, min(number, len(steps))) - 1], CodePane(marked), 0
+        self._redraw()
+
+    def return_to_present(self) -> None:
+        self.step, self.code, self.asking.reading = self._present, CodePane(), None
+
+    def scroll(self, window: CodeWindow, by: int) -> None:
+        self.code = replace(self.code, top=window.scrolled(by))
+
+    def command(self, id: str) -> bool:
+        """Run a command that asks why, or ends a look at an earlier step. Returns False for any other."""
+        reading = self.asking.reading
+        if id == "ask-why" and self._story.trace.failure and not (reading or self.is_rewound):
+            self.click(Promise())
+        elif (id == "leave" and reading) or (id in ("leave", "attack-act") and self.is_rewound and not reading):
+            self.return_to_present()
+            self._redraw()
+        else:
+            return self.asking.command("edit-here" if id == "attack-act" else id, self.step)
+        return True
+
+    def click(self, subject: Subject) -> None:
+        """A click selects a step of the chart. On the selected step, or on anything else, it asks why."""
+        if isinstance(subject, ChartRow) and subject.step != self.step.number:
+            self.show_step(subject.step)
+        else:
+            self.asking.click(subject, self.step)

@@ -11,9 +11,9 @@ from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import readers
 from levels.format.page.attack import MAX_LIE
 from levels.game.session import Session
-from levels.stage.advice.claim_texts import NOT_SHOWN, TOO_EARLY
-from levels.typed.attack.forecast import lies_in, played_out, with_lies
+from levels.stage.advice.claims import NOT_SHOWN, TOO_EARLY
 from levels.typed.attack.options import Item
+from levels.typed.attack.progress import lies_in, played_out, with_lies
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.animator import Animator
 from tui.app.screens.pages.attack.board import AttackBoard
@@ -22,10 +22,10 @@ from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.footer import ANY_KEY
 from tui.app.widgets.header import draw as draw_header
 from tui.view.board.description import ALL_ORDERS, FIRST_PAGE, NEXT_PAGE, SELECT_ONLY
-from tui.view.board.footer import footer_for
 from tui.view.board.forecast import ForecastView
 from tui.view.board.layout import has_spare_room
 from tui.view.board.model import Header
+from tui.view.board.scene import footer_for
 from tui.view.draw.goal import Goal
 from tui.view.draw.lines import InkLine, Span
 from tui.view.ending import Ending

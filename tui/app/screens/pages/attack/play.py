@@ -28,16 +28,14 @@ from levels.game.position import Step
 from levels.game.session import Session
 from levels.game.stars import Star
 from levels.typed.attack import words
-from levels.typed.attack.dead_ends import DeadEnd, Lookout
-from levels.typed.attack.hints import Advice, Adviser, Attack
+from levels.typed.attack.dead_ends import Advice, Adviser, Attack, DeadEnd, Lookout
 from levels.typed.attack.progress import Progress, advanced, attack_text, position_after
 from levels.typed.attack.random_play import samples
 from levels.typed.certify import level_mistake
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.after_win import go_on
-from tui.app.screens.confirm import PaidHelp
-from tui.app.screens.dialogs import Hint, Notice
+from tui.app.screens.dialogs import Hint, Notice, PaidHelp
 from tui.app.screens.pages.attack.board import AttackBoard
 from tui.app.screens.pages.attack.dialogs import AdviceNotice, calm_notice
 from tui.app.screens.worker import QUICK, Wait, Worker

@@ -7,7 +7,7 @@ from textual.timer import Timer
 
 from engine.language.parse.syntax import CodeError, IndentError
 from levels.format.page.page import Page
-from levels.typed.notes.warnings import warnings_in
+from levels.typed.caveats import warnings_in
 from levels.typed.rulings import Ruling, mistake_in, tidied
 from tui.app.screens.worker import Worker
 from tui.app.widgets.code_editor import CodeEditor

@@ -9,6 +9,7 @@ from textual.widget import Widget
 from textual.widgets import Static
 
 from engine.oracle.question import SearchLimits
+from engine.simulator.host import EnemyUnavailableError
 from levels.explain.edits import Edit
 from levels.format.page.page import Page
 from levels.game import moves
@@ -16,24 +17,23 @@ from levels.game.play import play
 from levels.game.position import Position, Step
 from levels.stage.task import KnownResult
 from levels.tasks.page import BlankPage
-from levels.typed.notes.inputs import proved_label
-from levels.typed.reruns.last_edit import last_edit
+from levels.typed.caveats import proved_label
+from levels.typed.last_edit import last_edit
 from levels.typed.rulings import LONGER, Ruling, rule, tidied
+from levels.typed.wins import awaits_proof, with_proof
 from tui.app.look.rich_text import keys_line
 from tui.app.screens.animator import Animator
-from tui.app.screens.pages.dialogs import content_of
+from tui.app.screens.pages.dialogs import Victory, content_of
 from tui.app.screens.pages.editor.host import Host, report_error
-from tui.app.screens.pages.editor.proof import ProofSearch
-from tui.app.screens.pages.editor.results import Results
-from tui.app.screens.pages.editor.search_progress import SearchProgress
+from tui.app.screens.pages.editor.results import Results, SearchProgress
 from tui.app.screens.pages.storm import FRAME_ROWS, MAX_ROWS, MIN_ROWS, Show, Storm
 from tui.app.screens.window import Reading, titled_box
-from tui.app.screens.worker import Wait, Worker
+from tui.app.screens.worker import BACKGROUND, Wait, Worker
 from tui.app.widgets.selectable import Drawn
-from tui.view.debugger.progress import Progress
-from tui.view.debugger.results import mark
-from tui.view.debugger.win import contender_lines
-from tui.view.draw.lines import InkLine
+from tui.platform import IN_BROWSER
+from tui.view.debugger.notes import contender_lines, proof_note
+from tui.view.debugger.results import Progress, mark
+from tui.view.draw.lines import InkLine, Tone
 
 
 class EnemySearch:
@@ -199,3 +199,54 @@ class Contender(Reading[None]):
     def action_stop(self) -> None:
         self.dismiss(None)
         self._stop()
+
+
+# Tries to prove a protocol in the background, after it has won by testing alone.
+
+
+class ProofSearch:
+    """Runs one search for a proof at a time, on a `worker` of its own, and adds the outcome to `results`."""
+
+    def __init__(self, screen: Host, results: Results, worker: Worker) -> None:
+        self._screen, self._results, self._worker = screen, results, worker
+        self._proving: Ruling | None = None
+        """The tested win that the worker was last started for."""
+
+    def start(self, win: Ruling) -> bool:
+        """Search for the proof of a tested win in the background. Returns whether that search is running.
+
+        A browser runs only one job at a time, so there it is left to a longer attack.
+        """
+        if IN_BROWSER or not awaits_proof(win):
+            return False
+
+        def failed(error: Exception) -> None:
+            if not isinstance(error, EnemyUnavailableError):
+                raise error
+            self._report(win, f"The search for a proof has stopped. {error.in_one_line}", "gold")
+
+        if not (self._worker.busy and self._proving is win):
+            self._proving, search = win, partial(with_proof, win, store=self._screen.game.home.verdicts)
+            self._worker.start(search, self._ended, BACKGROUND, failed)
+        return True
+
+    def cancel(self) -> None:
+        if self._worker.busy:
+            self._worker.cancel()
+
+    def _ended(self, ruling: Ruling) -> None:
+        self._results.longer[ruling.text] = ruling
+        self._screen.redraw()
+        if ruling.verdict.holds:
+            self._report(ruling, proof_note(ruling), "gold" if ruling.tested else "loyal")
+        else:
+            key = self._screen.game.keyring.key("show-result")
+            self._report(ruling, f"{proof_note(ruling)} In the editor, {key} shows it.", "lie")
+
+    def _report(self, ruling: Ruling, note: str, tone: Tone) -> None:
+        """Show a note in the victory dialog if that is open, and otherwise in the editor."""
+        shown = [each for each in self._screen.game.screen_stack if isinstance(each, Victory)]
+        for each in shown:
+            each._show_proof(ruling, note, tone)
+        if not shown:
+            self._screen.announce(note, tone)

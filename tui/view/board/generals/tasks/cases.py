@@ -5,7 +5,7 @@ from levels.stage.snapshot import Snapshot
 from levels.tasks.arguments.chains import LongChain
 from levels.tasks.cases import Cases
 from tui.view.board.description import Columns, Fate
-from tui.view.board.generals import controls, gate
+from tui.view.board.generals import army, gate
 from tui.view.board.scene import Scene
 
 
@@ -22,7 +22,7 @@ def build(snapshot: Snapshot, task: Cases, has_overview: bool) -> Scene | None:
         rows.append(
             gate.letter_row(1 - number % 2, case.targets[at], fate, number, None if now.solved else (at, 0))
         )
-        switches[at, 0] = controls.switch(case.targets[at], 0, case.targets[at])
+        switches[at, 0] = army.switch(case.targets[at], 0, case.targets[at])
     needs = [f"marches if he gets {each}" for each in case.needs]
     return Scene(
         Columns((gate.world_of(case.names, needs, rows, case.marches(taken) if is_run else None, True),)),

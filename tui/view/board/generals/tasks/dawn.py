@@ -9,11 +9,10 @@ from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.dawn import Dawn, DawnState
 from levels.tasks.judges.lookalike import seen
-from tui.view.board.description import Cell, Columns, ShownRun, Table, TableRow
-from tui.view.board.generals import army, controls, decision
+from tui.view.board.description import Cell, Columns, ShownRun, Table, TableRow, compared
+from tui.view.board.generals import army, decision
 from tui.view.board.generals.worlds import small_world
 from tui.view.board.scene import Scene
-from tui.view.board.worlds import compared
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
 
 
@@ -25,8 +24,8 @@ def build(snapshot: Snapshot, task: Dawn, has_overview: bool) -> Scene:
 
 def _counting(snapshot: Snapshot, task: Dawn, sight: Visibility) -> Scene:
     """After the right decision, the player says how many votes it has."""
-    now, answer = snapshot.run.now, controls.shown_answer(snapshot, snapshot.batch[0])
-    row, order = controls.cycling("Your count", answer), now.decided[-1]
+    now, answer = snapshot.run.now, army.shown_answer(snapshot, snapshot.batch[0])
+    row, order = army.cycling("Your count", answer), now.decided[-1]
     count = Cell(answer.label if snapshot.drafts else "count", "gold", decision.DECISION)
     voters = ", ".join(sight.name(p) for p in sight.processes if p != task.general)
     rows = TableRow({}, f"{task.question(now)} One vote each: {voters}."), TableRow({task.general: count})

@@ -4,12 +4,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
-from engine.model.ballot import Ballot
-from engine.model.orders import ORDERS
+from engine.model.orders import ORDERS, Ballot
 from levels.phrases import shown
 from levels.tasks.support.stories import loyal_lieutenants, story_links
 from tui.view.board.description import UNKNOWN, Cell, Columns, Letter, Message, ShownRun, Table, TableRow
-from tui.view.board.generals import army, controls, letters, votes
+from tui.view.board.generals import army, letters, votes
 from tui.view.board.scene import Scene
 from tui.view.draft import Draft
 from tui.view.draw.body import Row
@@ -27,7 +26,7 @@ def build(draft: Draft) -> Scene | None:
     sight = replace(full_visibility(draft.snapshot, run), seats=tuple(run.now.traitors))
     scenario, (home, *stories), is_run = draft.task.stage.scenario, draft.dials, draft.submitted
     present, by_link = [p for p in sight.loyal if p], dict(zip(story_links(scenario), stories, strict=True))
-    orders, dials = controls.of_plan([home]) if home.options[1:] else ((), {})
+    orders, dials = army.of_plan([home]) if home.options[1:] else ((), {})
     rows, blocks, readers = dict(dials), dict[Place, tuple[int, ...]](), dict[Place, int]()
     # A traitorous commander's orders are among the player's own rows.
     given = (each for each in sight.visible_messages if each.round == 1 and 0 not in scenario.traitors)

@@ -7,9 +7,8 @@ from levels.phrases import join_names
 from levels.stage.solution import Solution
 from levels.tasks.cases import Cases
 from tui.view.draw.rows import Rows
-from tui.view.pages.hall.evidence import board_facts, evidence_pages
+from tui.view.pages.hall.evidence import board_facts, dispatched, evidence_pages
 from tui.view.pages.hall.pages import HallSlide, for_audience
-from tui.view.pages.hall.solution import dispatched
 
 
 def situation_facts(position: Position, task: Cases, voted: bool) -> list[str]:

@@ -6,9 +6,8 @@ from levels.game.position import Position
 from levels.stage.solution import Solution, batch_along
 from levels.tasks.day import FaultInjectionTask
 from tui.view.draw.rows import Rows
-from tui.view.pages.hall.evidence import board_facts, evidence_pages, playable
+from tui.view.pages.hall.evidence import board_facts, dispatched, evidence_pages, move_pages, playable
 from tui.view.pages.hall.pages import HallSlide
-from tui.view.pages.hall.solution import dispatched, move_pages
 
 
 def situation_facts(position: Position, task: FaultInjectionTask, voted: bool) -> list[str]:

@@ -3,8 +3,7 @@
 from engine.model.machine import Machine
 from levels.phrases import format_sentence, join_names, shown
 from tui.view.board.model import Panel
-from tui.view.draw.grid import Cell, GridRow
-from tui.view.draw.state_table import StateTable
+from tui.view.draw.grid import Cell, GridRow, StateTable
 from tui.view.presenters import presenter_of
 from tui.view.presenters.base import NOTHING, UNSAID
 from tui.view.stages.panels.visibility import Visibility

@@ -1,21 +1,23 @@
-"""Builds the Timeline panel: a lane for each process and a column for each round or step."""
+"""Builds the Timeline and the Map: who has sent what to whom, round by round."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Final
 
 from levels.key_text import KeyText
-from levels.phrases import message_label
-from levels.rounds import round_label
+from levels.phrases import SEVERAL, message_label, round_label, shown
 from tui.view.board.model import Panel
+from tui.view.draw.field import Camp, Field, Road
+from tui.view.draw.lines import Line
+from tui.view.draw.messages import OPEN
 from tui.view.draw.timeline import Arrow, Mark, Timeline
 from tui.view.lazy_panel import lazy_panel
-from tui.view.stages.panels.history.messengers import wires
-from tui.view.stages.panels.visibility import Visibility
+from tui.view.stages.panels.visibility import State, Visibility, VisibleMessage
 
 WINDOW: Final = 16
 """The number of most recent steps shown."""
 
-HELP = KeyText(
+TIMELINE_HELP = KeyText(
     "Time runs to the right, with a line for each general and a vertical stroke for each message, marked A or"
     " R where it arrives. Decisions are on the right; ? marks a forecast. {earlier} and {later} step through "
     "your moves, and {left-right} also visit moves that you undid."
@@ -27,9 +29,9 @@ STEPS_HELP = KeyText(
 )
 
 
-def panel(sight: Visibility) -> Panel:
+def timeline_panel(sight: Visibility) -> Panel:
     """Show all rounds, or the latest steps of an asynchronous run."""
-    text = STEPS_HELP if sight.stepwise else HELP
+    text = STEPS_HELP if sight.stepwise else TIMELINE_HELP
     return lazy_panel("timeline", "Timeline", lambda: _timeline(sight), "more", text)
 
 
@@ -118,3 +120,101 @@ def mark(sight: Visibility, process: int) -> str:
     if kind in ("traitor", "crashed"):
         return kind
     return "you" if process in sight.seats else ""
+
+
+# Merges each round's messages by sender and receiver, for drawing.
+
+
+@dataclass(frozen=True, slots=True)
+class Wire:
+    """One round's messages on a link. `order` is ATTACK, RETREAT, "notes" for several, or "" for none."""
+
+    round: int
+    sender: int
+    receiver: int
+    order: str
+    state: State
+    lie: bool
+
+
+def wires(sight: Visibility, rounds: Iterable[int] | None = None) -> tuple[Wire, ...]:
+    """The combined messages of `rounds` (by default, all rounds), in the order sent."""
+    if rounds is None:
+        return sight.cached("wires", lambda: _combined(sight, sight.visible_messages, by_round=True))
+    wanted = set(rounds)
+    return tuple(wire for wire in wires(sight) if wire.round in wanted)
+
+
+def on_the_road(sight: Visibility) -> tuple[Wire, ...]:
+    """The combined messages in transit in an asynchronous run."""
+    crashed = set(sight.run.now.crashed)
+    travelling = (
+        message
+        for message in sight.visible_messages
+        if message.arrived < 0 and message.state in ("sent", *OPEN)
+    )
+    return _combined(
+        sight, (message for message in travelling if message.receiver not in crashed), by_round=False
+    )
+
+
+def _combined(sight: Visibility, messages: Iterable[VisibleMessage], by_round: bool) -> tuple[Wire, ...]:
+    groups: dict[tuple[int, int, int], list[VisibleMessage]] = {}
+    for message in messages:
+        groups.setdefault((message.round if by_round else 0, message.sender, message.receiver), []).append(
+            message
+        )
+    return tuple(
+        Wire(*key, order=_order(sight, group), state=_state(group), lie=any(t.lie for t in group))
+        for key, group in groups.items()
+    )
+
+
+def _order(sight: Visibility, group: list[VisibleMessage]) -> str:
+    orders = {message_label(sight.model, message.payload) for message in group if message.payload is not None}
+    if len(orders) == 1:
+        return orders.pop()
+    return SEVERAL if orders else ""
+
+
+def _state(group: list[VisibleMessage]) -> State:
+    if all(message.payload is None for message in group):
+        return "silent"
+    states = [message.state for message in group]
+    order: tuple[State, ...] = ("draft", "gate", "sent", "captured")
+    return next((state for state in order if state in states), "silent")
+
+
+# Builds the Map panel: the city, the camps and the current messengers.
+
+MAP_HELP = (
+    "The city and the camps around it, with each general's decision. † is a traitor or a lie, and ? is a "
+    "general you know nothing about. Dotted roads carry this round's messages."
+)
+HILLS_HELP = "Two hills, the city in the valley between them, and the letters on the road."
+
+
+def map_panel(sight: Visibility, rounds: Iterable[int] | None = None, below: tuple[Line, ...] = ()) -> Panel:
+    """Build the map with the messengers of `rounds` (by default, the current round)."""
+    text = HILLS_HELP if sight.is_two_generals else MAP_HELP
+    return lazy_panel("field", "Map", lambda: _field(sight, rounds, below), "more", text)
+
+
+def _field(sight: Visibility, rounds: Iterable[int] | None, below: tuple[Line, ...]) -> Field:
+    camps = tuple(
+        Camp(
+            sight.name(p),
+            sight.kind(p),
+            mine=p in sight.seats,
+            order=shown(sight.decided[p] or sight.leaning[p]),
+            decided=bool(sight.decided[p]),
+        )
+        for p in sight.processes
+    )
+    roads = tuple(
+        Road(w.sender, w.receiver, w.order, w.state, w.lie)
+        for w in (
+            on_the_road(sight) if sight.stepwise else wires(sight, (sight.round,) if rounds is None else rounds)
+        )
+    )
+    return Field(camps, roads, below)

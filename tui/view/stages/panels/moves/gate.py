@@ -1,10 +1,12 @@
-"""The panel that lists the two generals' letters and their fates. Copies of a letter share a row."""
+"""The panels of the two generals: their letters and fates, the four outcomes, and the ladder of knowledge."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import product
 
 from engine.model.configuration import Choice
 from engine.model.orders import ATTACK
+from engine.oracle.epistemic.knowledge import ladder as rungs_reached
 from engine.util.grammar import upper
 from levels.key_text import KeyText
 from levels.option_text import option_text
@@ -12,9 +14,10 @@ from levels.phrases import join_names, number_word, plural, quoted
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Line
+from tui.view.draw.pair import Ladder, Rung
 from tui.view.draw.rows import Rows
 from tui.view.presenters import presenter_of
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.panels.visibility import Visibility
 
 HELP = KeyText(
@@ -68,7 +71,7 @@ def letter_bundles(sight: Visibility) -> tuple[LetterBundle, ...]:
     return tuple(found)
 
 
-def panel(sight: Visibility) -> Panel:
+def gate_panel(sight: Visibility) -> Panel:
     bundles = letter_bundles(sight)
     rows = tuple(_row(sight, bundle, bundles) for bundle in bundles)
     terms = presenter_of(sight.model.machine).terms(sight, bundles)
@@ -173,3 +176,86 @@ def marches(sight: Visibility, process: int) -> str:
     """A general's provisional decision: "marches", "stays", or "" if unknown."""
     order = sight.decided[process] or sight.leaning[process]
     return "" if not order else "marches" if order == ATTACK else "stays"
+
+
+# The panel with the four outcomes for two generals, marking the forecast and those already seen.
+
+OUTCOMES_HELP = (
+    "What the two armies can do at dawn, how each case ends, and which of them you have already seen."
+)
+ACTION_LABELS = ("stays", "marches")
+
+
+@dataclass(frozen=True, slots=True)
+class Results(Rows):
+    """The table of outcomes. Its plain text uses words instead of symbols."""
+
+    def text(self) -> Sequence[str]:
+        _, first, second, _ = self.columns
+        lines = []
+        for now, one, other, result, seen in (row.cells for row in self.rows):
+            marks = ", ".join(
+                (["the current forecast"] if now != " " else []) + (["seen"] if seen != " " else [])
+            )
+            lines.append(f"{first} {one}, {second} {other}: {result}{f' ({marks})' if marks else ''}")
+        return [*lines, *(line.text for line in self.below)]
+
+
+def outcomes_panel(sight: Visibility) -> Panel:
+    known = sight.run.over or sight.scene.forecast
+    now = tuple(marches(sight, p) for p in sight.processes) if known else ()
+    seen = {
+        tuple(ACTION_LABELS[decision == ATTACK] for decision in run.now.decisions)
+        for run in sight.scene.endings
+    }
+    rows = []
+    for actions in product(ACTION_LABELS, ACTION_LABELS):
+        here = now == actions
+        cells = ("→" if here else " ", *actions, _result(sight, *actions), "seen" if actions in seen else " ")
+        rows.append(Row(cells, state="settled" if here else "waiting"))
+    names = ("", *(sight.name(p) for p in sight.processes), "")
+    below = [Line(f"Your bet: “{sight.scene.bet}”", "muted")] if sight.scene.bet else []
+    title = "Dawn, if no more are taken" if known and not sight.run.over else "Dawn"
+    return Panel("dawn", title, Results(names, tuple(rows), below=tuple(below)), "low", OUTCOMES_HELP)
+
+
+def _result(sight: Visibility, one: str, other: str) -> str:
+    if one == other:
+        return "city falls" if one == "marches" else "no battle"
+    return "one is beaten"
+
+
+# Builds the two generals' knowledge ladder: a rung for each letter, with common knowledge on top.
+
+LADDER_HELP = (
+    "What each general knows about the other, from the bottom up. Each rung takes one more letter. At the top"
+    " is common knowledge: both know, both know that both know, and so on forever."
+)
+
+
+def ladder_panel(sight: Visibility) -> Panel | None:
+    """Return None unless each letter acknowledges the previous one."""
+    letters = letter_bundles(sight)
+    if not letters or not is_chain(letters):
+        return None
+    reached = rungs_reached(sight.model, sight.run, most=len(letters))
+    rungs = [_rung(sight, letters, place, place < reached) for place in range(len(letters))]
+    rungs.append(Rung("common knowledge", "never", None))
+    names = ", ".join(f"{_short(sight, p)} {sight.name(p)}" for p in sight.processes)
+    return Panel("knowledge", "Knowledge", Ladder(tuple(rungs), (Line(names, "muted"),)), "side", LADDER_HELP)
+
+
+def _short(sight: Visibility, process: int) -> str:
+    """A process's initial, or its full name if the initials are the same."""
+    name, other = sight.name(process), sight.name(1 - process)
+    return name if name[0] == other[0] else name[0]
+
+
+def _rung(sight: Visibility, letters: tuple[LetterBundle, ...], place: int, reached: bool) -> Rung:
+    bundle = letters[place]
+    number = bundle.name
+    what = "the plan" if place == 0 else f"{letters[place - 1].name} arrived"
+    note = f"by letter {number}"
+    if any(e.kind == "captured" and e.serial in bundle.serials for e in sight.run.journal):
+        note = f"letter {number} taken"
+    return Rung(f"{_short(sight, bundle.receiver)} knows {what}", note, reached)

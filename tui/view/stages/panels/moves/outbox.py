@@ -8,9 +8,19 @@ from engine.model.configuration import Choice, Slot
 from engine.model.machine import Machine
 from engine.util.cached import cache_by_identity
 from levels.key_text import KeyText
-from levels.phrases import BOTH, NOTHING, initial, join_names, plural, quote_chain, round_of_total, shown, upper
-from levels.rounds import round_label
-from levels.stage.letters import slots
+from levels.phrases import (
+    BOTH,
+    NOTHING,
+    initial,
+    join_names,
+    plural,
+    quote_chain,
+    round_label,
+    round_of_total,
+    shown,
+    upper,
+)
+from levels.stage.preview import slots
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Line

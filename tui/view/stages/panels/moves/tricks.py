@@ -5,11 +5,11 @@ from dataclasses import replace
 from engine.model.signatures.chain import TODAY
 from levels.key_text import KeyText
 from levels.phrases import NOTHING, format_sentence, shown
-from levels.stage.letters import possible_forgeries, slots
+from levels.stage.preview import possible_forgeries, slots
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels.rows import option_row
+from tui.view.stages.panels.letter_keys import option_row
 from tui.view.stages.panels.visibility import Visibility
 
 HELP = KeyText(

@@ -3,9 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from engine.model.ballot import Ballot
 from engine.model.machine import Machine
-from engine.model.orders import ATTACK, ORDERS
+from engine.model.orders import ATTACK, ORDERS, Ballot
 from levels.key_text import KeyText
 from levels.phrases import initial, join_names, plural, shown
 from tui.view.board.model import Panel

@@ -12,9 +12,9 @@ def panels(scene: Snapshot, sight: Visibility | None) -> list[Panel]:
     if scene.viewer is None or sight is None or scene.task:
         return []
     # Imported lazily, because the search for worlds only runs on request.
-    from tui.view.stages.panels.knowledge import possible_traitors, worlds
+    from tui.view.stages.panels.knowledge import worlds
 
     if scene.looking:
         return [worlds.worlds_panel(sight, scene.viewer)]
-    meter = possible_traitors.of_run(sight, scene.viewer)
+    meter = worlds.suspects_of_run(sight, scene.viewer)
     return [worlds.of_run(sight, scene.viewer), *([replace(meter, slot="more")] if meter is not None else [])]

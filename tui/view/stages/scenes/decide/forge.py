@@ -18,8 +18,7 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Place, Spot
 from tui.view.stages.scenes.art import Siege
-from tui.view.stages.scenes.decide.camps import Animated, Camp, Label, Map, Road, nameplate
-from tui.view.stages.scenes.decide.worlds import TRAITOR
+from tui.view.stages.scenes.decide.camps import TRAITOR, Animated, Camp, Label, Map, Road, nameplate
 from tui.view.stages.scenes.sketch import paste
 
 WHO, FIRST, SECOND = ((CELLS + part, 0) for part in range(3))

@@ -7,8 +7,7 @@ from engine.checker.world.state import Envelope, Failure, State
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Enemy, Orders
-from levels.cards.portraits import Portrait, portraits
-from levels.cards.sprites import sprites_of
+from levels.cards.portraits import Portrait, portraits, sprites_of
 from levels.format.art import PERSON
 from levels.format.orders.night import Night
 from tui.view.stages.scenes.orders.listing import Progress

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
 from engine.checker.world.state import Envelope, Reaction
@@ -14,6 +14,7 @@ from engine.language.run.interpreter import fill
 from engine.language.setup import DAWN, RESTART, START, TIMER, Block
 from engine.util.grammar import join_names, upper
 from levels.cards.explain.diagnosis import Explanation, explain
+from levels.cards.outcome_table import FilledTable, tally
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story, StoryStep
 from levels.fates import Journey, journeys_of, reactions_of
@@ -201,3 +202,17 @@ class NightRun:
         return (
             "lost" if receiver in self.trace.states[-1].down else "too late" if world.setup.rounds else "unread"
         )
+
+
+# The table that sums up a run.
+
+
+@lru_cache(maxsize=4)
+def table_of(run: NightRun) -> FilledTable | None:
+    """The night's table, filled in from a run; None if there is no table, or its code has a mistake.
+
+    `strategikon check` reports the mistake.
+    """
+    with suppress(CodeError):
+        return found.table if (found := tally(run.night, run.trace)) else None
+    return None

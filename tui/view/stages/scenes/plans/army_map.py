@@ -14,9 +14,8 @@ from tui.view.draw.body import Row
 from tui.view.draw.lines import Place, wrap
 from tui.view.stages.scenes.knobs import Dial, PlanView
 from tui.view.stages.scenes.plans import props, road_map
-from tui.view.stages.scenes.plans.column import MIN_MAP, Column, paint_evidence
 from tui.view.stages.scenes.plans.report import Block, Leg
-from tui.view.stages.scenes.plans.road_map import RoadMap
+from tui.view.stages.scenes.plans.road_map import MIN_MAP, Column, RoadMap, paint_evidence
 from tui.view.stages.scenes.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point, Sketch, between
 
 Pair = tuple[int, int]

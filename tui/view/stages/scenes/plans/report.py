@@ -10,7 +10,7 @@ from levels.phrases import amount, join_names, number_word, shown, upper
 from tui.view.accounts.base import Account
 from tui.view.presenters import presenter_of
 from tui.view.stages.panels.visibility import Visibility, VisibleMessage
-from tui.view.stages.scenes.ring import tents
+from tui.view.stages.scenes.ring import picture
 from tui.view.stages.scenes.ring.picture import wording_for
 
 Block = tuple[str, ...]
@@ -88,7 +88,7 @@ class Report:
         if self.marked is None:
             return ()
         sight, account = self.sight, self._account
-        tent = tents.tents(sight)[self.marked]
+        tent = picture.tents(sight)[self.marked]
         captions = (*(account.routes(self.marked) or account.evidence(self.marked)), *tent.captions)
         lines = (wording_for(each, WIDTH) for each in captions)
         misread = self._misread(self.marked)
@@ -105,7 +105,7 @@ class Report:
             return ()
         # The account prefers a note that its seats lied about. It would call a single seat "you".
         traitors = tuple(sorted(self.sight.run.now.traitors))
-        account = tents.account_of(replace(self.sight, seats=traitors if traitors[1:] else ()))
+        account = picture.account_of(replace(self.sight, seats=traitors if traitors[1:] else ()))
         return tuple(account.cross_check(self.marked).splitlines())
 
     @cached_property
@@ -114,7 +114,7 @@ class Report:
 
     @cached_property
     def _account(self) -> Account:
-        return tents.account_of(self.sight)
+        return picture.account_of(self.sight)
 
     @cached_property
     def _told(self) -> list[VisibleMessage]:

@@ -14,12 +14,10 @@ from tui.view.board.scene import Scene, scene_of
 from tui.view.presenters import presenter_of as presenter_of
 from tui.view.stages.panels.optional.purse import balance
 from tui.view.stages.panels.visibility import Visibility, run_visibility
-from tui.view.stages.scenes.ring import ending, tents
-from tui.view.stages.scenes.ring.ending import as_example, focused, with_lies
-from tui.view.stages.scenes.ring.hand import LIST_HEIGHT
-from tui.view.stages.scenes.ring.letters import letters
-from tui.view.stages.scenes.ring.picture import MAX_AT_TENT, MAX_IN_RING, Rider, vote_table
-from tui.view.stages.scenes.ring.scene import Ring
+from tui.view.stages.scenes.ring import picture
+from tui.view.stages.scenes.ring import scene as ending
+from tui.view.stages.scenes.ring.picture import LIST_HEIGHT, MAX_AT_TENT, MAX_IN_RING, Rider, vote_table
+from tui.view.stages.scenes.ring.scene import Ring, as_example, focused, letters, with_lies
 from tui.view.verdicts.headline import headline, outcome
 
 _MARKS = {BOTH: "A+R"} | {order: initial(order) for order in ORDERS}
@@ -31,7 +29,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         return None
     example = ending.shows_example(snapshot)
     sight = run_visibility(with_lies(snapshot) if example else snapshot, model)
-    account, camps, army = tents.account_of(sight), tents.tents(sight), tents.is_army(sight)
+    account, camps, army = picture.account_of(sight), picture.tents(sight), picture.is_army(sight)
     revealed = sight.run.over and sight.viewers is None and bool(account.followers)
     missed = sight.run.over and goal is not None and (example or not snapshot.holds)
     cause = account.cause() if revealed and missed else None
@@ -49,7 +47,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         votes=None if (sight.run.over and not cause) or example else vote_table(sight),
         mine=sight.seats,
         forecast=forecast and f"As it stands, {forecast}.",
-        after=None if sight.stepwise else partial(tents.tents, sight),
+        after=None if sight.stepwise else partial(picture.tents, sight),
     )
     ring, covers = _with_choices(ring, sight, board)
     scene = scene_of(

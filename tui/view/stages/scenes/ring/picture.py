@@ -1,27 +1,191 @@
 """Draws the tents around the city, or in columns if they do not fit."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
 
 from engine.model.orders import ATTACK, ORDERS
-from levels.phrases import initial
-from tui.view.draw.body import RenderContext
+from levels.key_text import KeyText
+from levels.phrases import initial, shown
+from tui.view.accounts.base import Account
+from tui.view.draw.body import RenderContext, Row
 from tui.view.draw.cells import cell_len
-from tui.view.draw.glyphs import spell
-from tui.view.draw.lines import Drawing, InkLine, Span, Spot, crop, fit, tint, tone_of, width_of, wrap
+from tui.view.draw.exhibit import Exhibit
+from tui.view.draw.glyphs import Glyphs, spell
+from tui.view.draw.lines import (
+    Drawing,
+    InkLine,
+    Line,
+    Place,
+    Span,
+    Spot,
+    all_prose,
+    crop,
+    fill,
+    fit,
+    tint,
+    tone_of,
+    width_of,
+    wrap,
+)
 from tui.view.stages.panels.moves import votes
 from tui.view.stages.panels.visibility import Visibility
 from tui.view.stages.scenes import art
-from tui.view.stages.scenes.ring.hand import EditableMessage
 from tui.view.stages.scenes.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point
+from tui.view.verdicts.headline import account_of as account_of
+from tui.view.verdicts.headline import is_army as is_army
 from tui.view.verdicts.toned import CAMP_WIDTH as CAMP_WIDTH
+from tui.view.verdicts.toned import YOU, in_tone, joined, lines_of, tones_of
 from tui.view.verdicts.toned import Caption as Caption
-from tui.view.verdicts.toned import lines_of, tones_of
 from tui.view.verdicts.toned import wording_for as wording_for
+
+# Describes each process as a `Tent`, from the account of its protocol.
+
+DecisionReason = tuple[Caption, ...]
+"""The lines below a tent that say why it decides as it does."""
+
+
+def tents(sight: Visibility, after: int | None = None) -> tuple[Tent, ...]:
+    """The tents now, or as they were after an earlier round."""
+    account = account_of(sight, after)
+    return tuple(_tent(account, process, verdict=after is None) for process in sight.processes)
+
+
+def _tent(account: Account, process: int, verdict: bool) -> Tent:
+    sight = account.sight
+    name, kind = sight.name(process), sight.kind(process)
+    rank = account.rank(process) or (
+        "commander" if process == 0 and sight.has_commander and is_army(sight) else ""
+    )
+    mine, given = process in sight.seats, sight.model.inputs[process]
+    if kind == "traitor":
+        faulty = "traitor" if is_army(sight) else "faulty"
+        # The player writes no orders to their own traitors.
+        told = () if sight.run.over or 0 in sight.seats else _told(account, process, 0, "was told")
+        captions = ((joined(YOU, f", {faulty}") if mine else faulty,), *told)
+        return Tent(name, "gold" if mine else "lie", rank, captions)
+    if kind == "unknown":
+        told = _told(account, sight.seats[0], process, joined("told ", YOU)) if sight.seats else ()
+        return Tent(name, "muted", rank, (), evidence=told)
+    if kind == "crashed":
+        return Tent(name, "muted", rank, (("crashed",),))
+    order = sight.decided[process] or sight.leaning[process]
+    if rank == "commander":
+        return Tent(name, "gold" if mine else given, rank, ((f"orders {shown(given)}", shown(given)),), order)
+    if any(choice.subject.kind == "seat" for choice in sight.scene.batch):
+        role = (f"plans to {shown(given)}", shown(given)) if given else ("lieutenant",)
+        return Tent(name, "loyal", rank, (role,))
+    if not verdict:
+        order = ""
+    return Tent(
+        name,
+        "gold" if mine else order if order in ORDERS else "loyal",
+        rank,
+        _verdict(account, process, order) if verdict else (),
+        order,
+        account.detail(process),
+        evidence=account.evidence(process),
+    )
+
+
+def _told(account: Account, receiver: int, sender: int, verb: str) -> DecisionReason:
+    """The order in the first letter from one general to another, once it has arrived."""
+    letters = account.sight.messages_to.get(receiver, ()) if not account.sight.stepwise else ()
+    last = min(account.rounds, account.sight.rounds_over) if account.sight.has_commander else 0
+    order = next((t.order for t in letters if t.sender == sender and t.round <= last), "")
+    return ((joined(verb, f" {shown(order)}"), shown(order)),) if order in ORDERS else ()
+
+
+def _verdict(account: Account, process: int, order: str) -> DecisionReason:
+    sight = account.sight
+    if not order and not (sight.run.over and is_army(sight)):
+        return ()
+    if order and order not in ORDERS:
+        return ((sight.model.machine.decision_text(sight.ahead.now.decisions[process]), order),)
+    if process in account.voted_out():
+        verb = "is voted out"
+    elif order and not sight.decided[process]:
+        verb = joined("will ", in_tone(order, order))
+    else:
+        verb = in_tone(f"{order}s", order) if order else "waits forever"
+    return ((*(joined(reason, " ", verb) for reason in account.reason(process)), verb),)
+
+
+# The player's letters, and the detail pane that lists those for which a tent has no room.
+
+_LIE = " (lie)"
+LIST_HEIGHT = 3
+"""The height of a `Hand` with four to six letters on the smallest screen."""
+
+
+class EditableMessage(NamedTuple):
+    """A message that the player can change. It reads `lead`, `value`; `mark` is a shorter `lead`.
+
+    `tail` is what else there is to know about it, such as its seals. If `explained`, it says why the
+    message counts as a lie, and there is no such label.
+    """
+
+    place: int
+    row: Row
+    sender: int
+    receiver: int
+    lead: str
+    value: str
+    tail: str
+    mark: str
+    explained: bool = False
+
+    def line(self, lead: str, selected: bool, glyphs: Glyphs, lie: str = _LIE) -> InkLine:
+        left, right, style = ("‹", "›", "gold bold") if selected else ("[", "]", "muted")
+        spans = (
+            *tint(f"{lead} ".lstrip(), "gold" if selected else "plain", letters=False),
+            (left, style),
+            (self.value, f"{tone_of(self.value, 'plain')} bold{' chosen' if selected else ''}"),
+            (right, style),
+            (lie if self.row.lie and not self.explained else "", "lie"),
+        )
+        return tuple((spell(text, glyphs), style) for text, style in spans)
+
+    def width(self, lead: str) -> int:
+        """The width of `line` with any order in it, so that a change does not move other letters."""
+        return len(lead) + 3 + max(len(self.value), len("RETREAT")) + len(_LIE) * (self.sender >= 0)
+
+
+@dataclass(frozen=True)
+class Hand(Exhibit):
+    """Without the focus, the first letter is selected, since that is the one that keys change."""
+
+    title: str
+    letters: tuple[EditableMessage, ...]
+    notes: tuple[Line, ...]
+
+    def choices(self) -> Mapping[Place, Row]:
+        return {(index, 0): letter.row for index, letter in enumerate(self.letters)}
+
+    def draw(self, room: RenderContext) -> Drawing:
+        selected = room.cursor[0] if room.cursor and room.lit else 0
+        keys = "the arrows reach" if room.lit else "{next-panel} reaches"
+        title, notes = Line(KeyText(f"{self.title} ({keys} the other letters):")), self.notes
+        for letter in self.letters[selected:][:1]:
+            if letter.explained:
+                # It appears with a change, when the pane has no line to spare.
+                title = Line(letter.tail)
+            elif letter.tail:
+                notes = (Line(letter.tail), *notes)
+        lines, spots = all_prose((title,), room.width, room.glyphs), []
+        width = 2 + max((letter.width(letter.mark) for letter in self.letters), default=0)
+        for index, letter in enumerate(self.letters):
+            x = index % max(1, room.width // width) * width
+            text = letter.line(letter.mark, index == selected, room.glyphs)
+            lines.append((*fill(lines.pop(), x), *text) if x else text)
+            spots.append(Spot((index, 0), len(lines) - 1, x, width_of(text)))
+        return Drawing(lines + all_prose(notes, room.width, room.glyphs), spots)
+
+
+# Draws the tents around the city, or in columns if they do not fit.
 
 MAX_IN_RING = 10
 MAX_AT_TENT = 2

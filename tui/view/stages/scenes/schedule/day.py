@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 
+from engine.model.configuration import SCHEDULER
 from engine.model.day import Fault, FaultSchedule, Line, run_prefix
-from engine.model.owner import SCHEDULER
 from levels.phrases import format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.tasks.day import END, DayState, FaultInjectionTask, Livelock, label
@@ -13,11 +13,19 @@ from tui.view.board.scene import Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.stages.panels.letter_keys import FAULT_KEYS
-from tui.view.stages.scenes.schedule.narrators import narrator
-from tui.view.stages.scenes.schedule.narrators.base import Cause, Evidence
-from tui.view.stages.scenes.schedule.rows import CRASHES, RESTARTS, event, marked, merged, state_table, world_of
-from tui.view.stages.scenes.schedule.state import figures, holdings
-from tui.view.stages.scenes.schedule.trace import Step
+from tui.view.stages.scenes.schedule.narrator import Cause, Evidence, narrator
+from tui.view.stages.scenes.schedule.rows import (
+    CRASHES,
+    RESTARTS,
+    Step,
+    event,
+    figures,
+    holdings,
+    marked,
+    merged,
+    state_table,
+    world_of,
+)
 
 _FATES: dict[str, Fate] = {"late": "held", "captured": "lost", "lost": "unread", "on its way": "pending"}
 TAKE_BACK = "undo"

@@ -1,9 +1,18 @@
-"""The rows and the world of a run in which the order of events matters."""
+"""What the boards of asynchronous runs share: the steps, the rows, and a column for each process."""
 
-from collections.abc import Iterable, Sequence
-from typing import Final
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any, Final
 
+from engine.model.configuration import Configuration
+from engine.model.day import FaultSchedule, Line
+from engine.model.orders import ORDERS
+from engine.model.transitions import Model
+from levels.phrases import shown
+from tui.view.board import pixels
+from tui.view.board.bands import HEADS
 from tui.view.board.description import (
+    LOYAL,
     UNKNOWN,
     Cell,
     Figure,
@@ -14,7 +23,16 @@ from tui.view.board.description import (
     TableRow,
     heaviest,
 )
-from tui.view.draw.lines import Place, tone_of
+from tui.view.board.pixels import sprite_named
+from tui.view.draw.body import RenderContext
+from tui.view.draw.cells import cell_len
+from tui.view.draw.glyphs import spell
+from tui.view.draw.lines import Drawing, Place, Spot, fit, tone_of
+from tui.view.presenters import presenter_of
+from tui.view.presenters.base import NOTHING
+from tui.view.stages.scenes.sketch import TONES as TONES
+from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.scenes.sketch import colour as colour
 
 CRASHES: Final = "crashes"
 RESTARTS: Final = "restarts"
@@ -89,3 +107,135 @@ def world_of(cast: Sequence[Figure], rows: Iterable[Message], outcome: Table, is
         has_long_labels=True,
         cast_before=lambda _: before,
     )
+
+
+# The processes of an asynchronous run: their figures, and what each of them holds.
+
+
+def figures(model: Model, now: Configuration, viewers: Collection[int] | None = None) -> list[Figure]:
+    """The processes as `viewers` know them."""
+    cast = []
+    for process in range(model.machine.processes):
+        name, is_known = model.name(process), viewers is None or process in viewers
+        is_traitor = is_known and process in now.traitors
+        figure = Figure(name, sprite_named(name), is_down=is_known and process in now.crashed)
+        cast.append(
+            figure._replace(tone="lie" if is_traitor else LOYAL, notes=("traitor",) if is_traitor else ())
+        )
+    return cast
+
+
+def holdings(
+    model: Model, now: Configuration, viewers: Collection[int] | None = None, usual: Configuration | None = None
+) -> list[tuple[str, ...]]:
+    """For each process, the protocol's summary, or else its facts. Those that differ from `usual` lead."""
+    presenter, found = presenter_of(model.machine), []
+    for process in range(model.machine.processes):
+        is_summed_up = viewers is None and process not in now.crashed
+        if is_summed_up and (summary := presenter.summary(process, now.states)) is not None:
+            found.append(summary)
+        else:
+            is_known = viewers is None or process in viewers
+            found.append(_notes(model, process, now, usual or now) if is_known else ("?",))
+    return found
+
+
+def _notes(model: Model, process: int, now: Configuration, usual: Configuration) -> tuple[str, ...]:
+    machine = model.machine
+    if process in now.crashed:
+        return ("crashed",)
+    if (read := machine.reads(process, now.states[process])) is not None:
+        return tuple(read) or ("has read nothing",)
+    state = now.states[process]
+    facts = machine.facts(process, state)
+    if (own := presenter_of(machine).notes(state)) is not None:
+        notes = own
+    elif machine.ordered_facts:
+        notes = tuple(f"{name}: {value}" for name, value in facts)
+    else:
+        expected = machine.facts(process, usual.states[process])
+        ranked = sorted(facts, key=lambda fact: fact in expected)
+        notes = tuple(f"{name}: {value}" for name, value in ranked if value not in NOTHING)
+    decision = now.decisions[process]
+    return (f"decides {shown(str(decision))}", *notes) if decision in ORDERS else notes
+
+
+# The steps of a day, each with the state of the process that acts. The journal has no states.
+
+
+@dataclass(frozen=True, eq=False)
+class Step:
+    """A process reads a message, or one of its timers fires.
+
+    Attributes:
+        before, after: its state.
+        line, payload: the message; None for a timer.
+    """
+
+    number: int
+    process: int
+    before: Any
+    after: Any
+    line: Line | None = None
+    payload: Any = None
+
+
+def trace(day: FaultSchedule) -> list[Step]:
+    states = {each.steps: each.states for each in day.run.configurations}
+    lines = {message.serial: line for line in day.lines for message in (line.message, *line.more)}
+    steps = []
+    for entry in day.run.journal:
+        if entry.kind in ("delivered", "timeout"):
+            line = lines[entry.serial] if entry.kind == "delivered" else None
+            process = entry.peer if line else entry.process
+            before, after = states[entry.round - 1][process], states[entry.round][process]
+            steps.append(Step(entry.round, process, before, after, line, entry.payload if line else None))
+    return steps
+
+
+# A canvas for exhibits that have a column for each process, with its figure at the top.
+
+
+class Sheet(Sketch):
+    """A canvas whose texts are cut to the width of their lanes."""
+
+    def __init__(self, room: RenderContext, least: int = 10) -> None:
+        super().__init__(room, max(room.height, least))
+
+    def clip(self, x: int, y: int, text: str, style: str, width: int) -> None:
+        """Write text cut to a width, with orders in their colours unless it is muted."""
+        text = fit(spell(text, self.glyphs), width, self.glyphs)
+        (self.put if style == "muted" else self.write)(x, y, text, style)
+
+    def in_lane(self, x: int, y: int, text: str, style: str, width: int) -> None:
+        self.clip(x - min(cell_len(text), width) // 2, y, text, style, width)
+
+    def heading(self, y: int, text: str, style: str) -> None:
+        self.put(0, y, self.glyphs.lane_ahead * self.width, "line")
+        self.clip(1, y, f" {text} ", style, self.width - 1)
+
+    def button(self, x: int, y: int, text: str, style: str, at: Place | None) -> None:
+        """Write selectable text starting at `x`. The cursor replaces its first and last characters."""
+        if at is not None:
+            self.spots.append(Spot(at, y, x, min(cell_len(text), self.width - x)))
+            if at == self.room.cursor:
+                text, style = f"‹{text[1:-1]}›", "gold bold chosen" if self.room.lit else "muted"
+        self.clip(x, y, text, style, self.width - x)
+
+    def people(self, cast: Sequence[Figure], lanes: Sequence[int], width: int, spare: int) -> int:
+        """Draw each figure above a lane, in at most `spare` lines. Returns the number of lines used."""
+        tall = next((each for each in (pixels.HEIGHT, HEADS) if each < spare), 0)
+        for figure, x in zip(cast, lanes, strict=True):
+            pixels.paint(self, x, tall, figure, 1, (width, tall))
+            name = ", ".join((figure.name, *figure.notes))
+            style = f"{'lie' if figure.tone == 'lie' else 'plain'} bold"
+            self.in_lane(x, tall, name if cell_len(name) < width else figure.name, style, max(3, width - 1))
+        return tall + 1
+
+    def drawing(self) -> Drawing:
+        return Drawing(self.lines(), self.spots, self.width)
+
+
+def person(name: str, tone: str = LOYAL, *, crashed: bool = False, traitor: bool = False) -> Figure:
+    notes = ("traitor",) if traitor else ()
+    return Figure(name, pixels.sprite_named(name), "lie" if traitor else tone, notes, crashed)

@@ -16,8 +16,17 @@ from tui.view.draw.rows import Rows
 from tui.view.presenters import presenter_of
 from tui.view.stages.panels.moves import pending
 from tui.view.stages.panels.visibility import Visibility, VisibleMessage
-from tui.view.stages.scenes.schedule.rows import CRASHES, RESTARTS, event, marked, merged, state_table, world_of
-from tui.view.stages.scenes.schedule.state import figures, holdings
+from tui.view.stages.scenes.schedule.rows import (
+    CRASHES,
+    RESTARTS,
+    event,
+    figures,
+    holdings,
+    marked,
+    merged,
+    state_table,
+    world_of,
+)
 from tui.view.verdicts.gate import outcome as outcome_of_siege
 
 _MOST_PEOPLE: Final = 16

@@ -9,7 +9,7 @@ from tui.view.stages.scenes.hills import valley
 from tui.view.stages.scenes.hills.valley import Camp
 from tui.view.stages.scenes.sketch import Sketch
 from tui.view.stages.tasks.arguments import CaseView, Sketched
-from tui.view.stages.tasks.arguments.night import axis, bar, column, hour_targets, moments, submitted
+from tui.view.stages.tasks.arguments.sketches import axis, bar, column, hour_targets, moments, submitted
 
 _NOTICE_WIDTH: Final = 39
 _TONES: Final = ("retreat", "plain", "retreat")

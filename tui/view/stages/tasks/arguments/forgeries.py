@@ -7,7 +7,7 @@ from levels.phrases import shown
 from levels.tasks.arguments.forgeries import Forgery
 from tui.view.stages.scenes.sketch import Sketch, columns
 from tui.view.stages.tasks.arguments import CaseView, Sketched
-from tui.view.stages.tasks.arguments.letter import HEIGHT, WIDTH, letter
+from tui.view.stages.tasks.arguments.sketches import HEIGHT, WIDTH, letter
 
 _HEIGHT, _WIDTH = HEIGHT + 6, 66
 

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from engine.model.ballot import Ballot
+from engine.model.orders import Ballot
 from levels.tasks.arguments.mixtures import FIXES, TIES, Armies, Army, splits
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import TENT, Sketch

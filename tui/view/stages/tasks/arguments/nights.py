@@ -6,8 +6,7 @@ from engine.util.grammar import upper
 from levels.phrases import shown
 from levels.tasks.arguments.nights import Night, Story
 from tui.view.draw.lines import wrap
-from tui.view.stages.scenes.decide.camps import Camp, Label, Map, Road, nameplate
-from tui.view.stages.scenes.decide.worlds import TRAITOR, own_note
+from tui.view.stages.scenes.decide.camps import TRAITOR, Camp, Label, Map, Road, nameplate, own_note
 from tui.view.stages.scenes.sketch import Sketch, paste
 from tui.view.stages.tasks.arguments import CaseView, Sketched
 

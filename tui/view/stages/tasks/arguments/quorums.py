@@ -7,7 +7,7 @@ from engine.util.grammar import join_names
 from levels.tasks.arguments.quorums import Inboxes
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing
-from tui.view.stages.scenes.schedule.cast import Sheet, person
+from tui.view.stages.scenes.schedule.rows import Sheet, person
 from tui.view.stages.scenes.sketch import columns
 from tui.view.stages.tasks.arguments import CaseView
 

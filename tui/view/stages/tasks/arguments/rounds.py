@@ -9,7 +9,7 @@ from levels.phrases import initial, shown
 from levels.tasks.arguments.rounds import Attack, Step
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing
-from tui.view.stages.scenes.schedule.cast import Sheet, person
+from tui.view.stages.scenes.schedule.rows import Sheet, person
 from tui.view.stages.scenes.sketch import columns
 from tui.view.stages.tasks.arguments import CaseView
 

@@ -6,7 +6,7 @@ from levels.phrases import shown
 from levels.tasks.arguments.stamps import Diary
 from tui.view.stages.scenes.sketch import Sketch
 from tui.view.stages.tasks.arguments import CaseView, Sketched
-from tui.view.stages.tasks.arguments.letter import HEIGHT, WIDTH, letter
+from tui.view.stages.tasks.arguments.sketches import HEIGHT, WIDTH, letter
 
 _DIARY = 32
 """The width of the diary."""

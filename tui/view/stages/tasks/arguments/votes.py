@@ -2,8 +2,7 @@
 
 from dataclasses import dataclass
 
-from engine.model.ballot import Ballot
-from engine.model.orders import ORDERS
+from engine.model.orders import ORDERS, Ballot
 from engine.util.grammar import join_names
 from levels.phrases import initial, shown
 from levels.tasks.arguments.votes import Plan

@@ -5,7 +5,7 @@ from levels.tasks.judges.changeover import EVENINGS, Changeover, Schedule
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft
-from tui.view.stages.scenes.plans.calendars import Calendar, Track
+from tui.view.stages.scenes.plans.props import Calendar, Track
 
 
 def space(judge: Changeover) -> tuple[int, int]:

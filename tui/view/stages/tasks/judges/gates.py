@@ -8,7 +8,7 @@ from levels.tasks.judges.gates import Blockade, Forecast, Gates, ResidualRisk
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line, fit
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import Sketch, columns

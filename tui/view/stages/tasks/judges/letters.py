@@ -10,7 +10,7 @@ from levels.tasks.judges import Outcome
 from levels.tasks.judges.letters import MARCH, STAY, Letters, Trial
 from tui.view.draw.body import Body, Row
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels.rows import choice_row
+from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.hills import valley
 from tui.view.stages.scenes.hills.valley import Camp
 from tui.view.stages.scenes.knobs import Dial, Draft, PlanView

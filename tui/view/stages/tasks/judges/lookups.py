@@ -10,7 +10,7 @@ from levels.tasks.judges.lookups import Activity, Lookups, Traffic
 from tui.view.draw.body import Body, Row
 from tui.view.draw.rows import Rows
 from tui.view.stages.scenes.knobs import Draft
-from tui.view.stages.scenes.plans.calendars import Calendar, Track
+from tui.view.stages.scenes.plans.props import Calendar, Track
 
 SYMBOLS: Final = {
     Activity.LOOKUP: "?",

@@ -5,8 +5,7 @@ from typing import Any, NamedTuple
 
 from engine.model.run import Run
 from engine.protocols.paxos.machine import Paxos
-from engine.protocols.paxos.messages import Accepted, Proposer
-from engine.protocols.paxos.properties import chosen, voters
+from engine.protocols.paxos.messages import Accepted, Proposer, chosen, voters
 from levels.phrases import join_names, shown, upper
 from levels.tasks.judges import Outcome, Setting
 from levels.tasks.judges.play import Acceptors, Play

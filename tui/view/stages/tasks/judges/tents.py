@@ -2,7 +2,7 @@
 
 from levels.phrases import join_names, shown
 from levels.tasks.judges.tents import TentJudge
-from levels.tasks.support.tent_world import TENTS
+from levels.tasks.support.three_worlds import TENTS
 
 
 def facts(judge: TentJudge) -> list[str]:

@@ -7,7 +7,7 @@ from levels.tasks.race import REWARD
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft
-from tui.view.stages.scenes.plans.street import Building, Street
+from tui.view.stages.scenes.plans.props import Building, Street
 
 
 def space(judge: Thefts) -> tuple[int, int]:

@@ -22,7 +22,7 @@ from tui.view.board.model import Panel
 from tui.view.draw.body import Prose
 from tui.view.draw.pair import Pair
 from tui.view.draw.rows import Rows
-from tui.view.stages.panels.knowledge import possible_traitors, worlds
+from tui.view.stages.panels.knowledge import worlds
 from tui.view.stages.panels.knowledge.worlds import MAX_LINES
 from tui.view.stages.panels.visibility import Visibility, run_visibility
 
@@ -103,7 +103,7 @@ def test_two_generals() -> None:
         "In the right world Belisarius ought to RETREAT: Narses stays.",
     ]
     assert prose(worlds.of_run(sight(run), 1)) == ["No other world looks like this to Narses."]
-    assert possible_traitors.of_run(sight(run), 0) is None
+    assert worlds.suspects_of_run(sight(run), 0) is None
 
 
 def test_the_rule_is_safe_within_the_bound() -> None:
@@ -171,7 +171,7 @@ def test_information_hidden_from_the_player_is_not_shown() -> None:
     for general in (0, 2):
         text = prose(worlds.of_run(hidden, general))
         assert text == [f"You cannot see what {hidden.name(general)} sees."]
-        told = possible_traitors.of_run(hidden, general)
+        told = worlds.suspects_of_run(hidden, general)
         assert told is not None
         assert prose(told) == text
 
@@ -198,7 +198,7 @@ def test_indistinguishable_runs_have_the_same_panels(name: str) -> None:
         assert isinstance(scene.model, Model)
         seen = replace(run_visibility(scene, scene.model), scene=scene)
         assert seen.viewers == frozenset({1})
-        panels.append((worlds.of_run(seen, 1), possible_traitors.of_run(seen, 1)))
+        panels.append((worlds.of_run(seen, 1), worlds.suspects_of_run(seen, 1)))
     assert panels[0] == panels[1]
 
 
@@ -206,7 +206,7 @@ class TestReckoning:
     """The facts of who lied."""
 
     def of(self, run: Run[Any], general: int) -> Panel:
-        panel = possible_traitors.of_run(sight(run), general)
+        panel = worlds.suspects_of_run(sight(run), general)
         assert panel is not None
         return panel
 
@@ -236,7 +236,7 @@ class TestReckoning:
 
     def test_search_limit_is_reached(self) -> None:
         run = play(army(7, 2, (6,)), {"traitor": Loyal()})
-        panel = possible_traitors.of_run(sight(run), 1, SearchLimits(states=2))
+        panel = worlds.suspects_of_run(sight(run), 1, SearchLimits(states=2))
         assert panel is not None
         assert prose(panel) == ["The search did not find the possible traitors in time."]
         assert prose(worlds.of_run(sight(run, viewers=(1,), seats=(1,)), 1, SearchLimits(states=2))) == [

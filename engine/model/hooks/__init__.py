@@ -1,1 +1,0 @@
-"""Default implementations of the optional `Machine` methods, by topic."""

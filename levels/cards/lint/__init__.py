@@ -1,1 +1,0 @@
-"""Static checks for mistakes that do not stop a level from loading."""

@@ -1,1 +1,0 @@
-"""What a page tells its player or author besides the verdict: warnings, caveats and the scope of a proof."""
