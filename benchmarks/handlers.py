@@ -68,10 +68,10 @@ def figures(protocol: Path = RAFT) -> Iterator[Figure]:
     program = program_of(protocol.read_text("utf-8"), page.scored, page.public)
     cached = program.within(page.scored)
     simulated = replace(cached, provable=False) if hasattr(cached, "provable") else cached
-    world = World(cached, program.orders)
+    world = World(cached, program.handlers)
     causes = list(dict.fromkeys(each for seed in range(RUNS) for each in _causes(world, Random(seed))))
     for title, setup in (("simulated", simulated), ("cached for a proof", cached)):
-        seconds = min(_seconds(World(setup, program.orders), causes) for _ in range(5))
+        seconds = min(_seconds(World(setup, program.handlers), causes) for _ in range(5))
         yield Figure(
             f"Raft, a new event, {title}", seconds / len(causes) * 1e6, 35, "µs", f"{len(causes):,} events"
         )

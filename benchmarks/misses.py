@@ -79,5 +79,5 @@ def _results(mutant: Mutant, effort: int = 1, weathers: int | None = None) -> Se
     program = read(mutant.page, tidied(mutant.text))
     setups = [situations(program, each.setups) for each in mutant.page.weathers[:weathers]]
     options = Options(effort=effort, shortens=False, full_proof=False)
-    verdict = check(setups, program.orders, DEFAULT_LIMITS, options)[1]
+    verdict = check(setups, program.handlers, DEFAULT_LIMITS, options)[1]
     return verdict.results if verdict.holds else ()

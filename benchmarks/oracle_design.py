@@ -7,11 +7,11 @@ from benchmarks.report import Figure, timed
 from engine.oracle.oral import knapsack
 from engine.oracle.plans import assessment
 from engine.oracle.plans import plan as plans
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import Assessment, assess, cheapest
 from engine.oracle.plans.plan import Plan, Price
 
-TWO = Enemy(traitors=2)
+TWO = Adversary(traitors=2)
 WORST = 45.0
 
 
@@ -30,12 +30,12 @@ def figures() -> Iterator[Figure]:
 
     def ledger() -> object:
         assessment._CACHE.clear()
-        return cheapest(three, Enemy(traitors=3), Price.of(values=1, keys=50))
+        return cheapest(three, Adversary(traitors=3), Price.of(values=1, keys=50))
 
     yield Figure("3 protocols, 10 generals, 3 traitors", timed(ledger, 5), 100, "ms")
 
 
-def _cold(plan: Plan, enemy: Enemy) -> Assessment:
+def _cold(plan: Plan, enemy: Adversary) -> Assessment:
     assessment._CACHE.clear()
     knapsack.costs.cache_clear()
     plans._build.cache_clear()

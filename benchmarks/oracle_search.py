@@ -65,4 +65,4 @@ def _play(n: int, m: int, traitors: tuple[int, ...], seed: int, aim: float) -> F
     taken = timed(lambda: shortest(run, broken, {"traitor"}, {}, limits), 3)
     what = f"OM({m}), {n} generals, minimizing a run"
     lies = run.spent().get("lies", 0)
-    return Figure(what, taken, aim, "ms", f"{lies} lies, {len(found.deeds)} of them matter")
+    return Figure(what, taken, aim, "ms", f"{lies} lies, {len(found.deviations)} of them matter")

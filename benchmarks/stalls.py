@@ -6,11 +6,11 @@ from time import process_time
 from typing import Final
 
 from benchmarks.report import Figure
-from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS
-from engine.checker.liveness.typed_runs import calm_run_from
+from engine.checker.liveness.fault_free import MAX_MESSAGES, MAX_TIMEOUTS
+from engine.checker.liveness.typed_runs import fault_free_run_from
 from engine.checker.replay.counterexample import simulated_world
 from engine.checker.search.verdicts import gc_paused
-from engine.language.setup import Orders, Setup
+from engine.language.setup import Handlers, Setup
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.typed.rulings import tidied
@@ -53,19 +53,19 @@ def figures() -> Iterator[Figure]:
 
 
 @gc_paused()
-def _follow(setup: Setup, orders: Orders, timeouts: int) -> float:
+def _follow(setup: Setup, orders: Handlers, timeouts: int) -> float:
     """Follow the stall as a verdict does, and return the CPU time."""
     world, began = simulated_world(setup, orders), process_time()
-    run = calm_run_from(world, world.initial(), timeouts, MAX_LETTERS)
+    run = fault_free_run_from(world, world.initial(), timeouts, MAX_MESSAGES)
     assert run.ending == "cut"
     return process_time() - began
 
 
-def _seconds(setup: Setup, orders: Orders, timeouts: int) -> float:
+def _seconds(setup: Setup, orders: Handlers, timeouts: int) -> float:
     return min(_follow(setup, orders, timeouts) for _ in range(3))
 
 
-def _megabytes(setup: Setup, orders: Orders, timeouts: int) -> float:
+def _megabytes(setup: Setup, orders: Handlers, timeouts: int) -> float:
     tracemalloc.start()
     try:
         _follow(setup, orders, timeouts)

@@ -11,7 +11,7 @@ from benchmarks.report import Figure
 from engine.checker.search.asynchronous.safety import Safety
 from engine.checker.search.asynchronous.steps import Steps
 from engine.checker.world.transitions import World
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards.edits import edits
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
@@ -34,7 +34,7 @@ def figures() -> Iterator[Figure]:
 def _paxos() -> Figure:
     """The search for a split alone, without crashes, and without the check of progress."""
     night = next(each for each in nights_of(shipped().level("three-scribes")) if each.setups[0].bounds)
-    setup = replace(night.setups[0], enemy=replace(night.setups[0].enemy, crashes=0))
+    setup = replace(night.setups[0], faults=replace(night.setups[0].faults, crashes=0))
     gc.disable()  # As in a verdict.
     began = perf_counter()
     safety = Safety(Steps(World(setup, night.solution), setup.bounds), lambda work: None)
@@ -44,21 +44,21 @@ def _paxos() -> Figure:
     return Figure("safety of Paxos with four ballots", taken, 2, "s", f"{safety.visited:,} states")
 
 
-def _sample(night: Night) -> list[Orders]:
+def _sample(night: Night) -> list[Handlers]:
     """In a night that the player's attack wins, the orders cannot be changed."""
     rng = Random(night.number)
     edited = (_edited(night, rng) for _ in range(0 if night.attack_wins else VARIATIONS))
     return list(dict.fromkeys((night.solution, *edited)))
 
 
-def _timed(night: Night, orders: Orders) -> tuple[float, bool | None]:
+def _timed(night: Night, orders: Handlers) -> tuple[float, bool | None]:
     """No verdict uses the caches of another, so there is nothing to warm up."""
     began = perf_counter()
     holds = night.verdict(orders).holds
     return perf_counter() - began, holds
 
 
-def _edited(night: Night, rng: Random) -> Orders:
+def _edited(night: Night, rng: Random) -> Handlers:
     orders = night.solution
     for _ in range(rng.randint(1, 4)):
         orders = rng.choice(list(edits(night, orders))).applied_to(orders)

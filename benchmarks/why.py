@@ -8,7 +8,7 @@ from time import process_time
 from typing import Final
 
 from benchmarks.report import Figure
-from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.fault_free import fault_free_move
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from levels.explain.narrator import Narrator
@@ -44,11 +44,11 @@ def figures() -> Iterator[Figure]:
 def _run(page: Page, events: int) -> Story:
     """Most moves are those of a calm network, and the others are the enemy's or a client's, at random."""
     program, random = read(page, tidied(page.solutions[0])), Random(0)
-    world = World(program.within(page.weathers[-1].setups[0]), program.orders)
+    world = World(program.within(page.weathers[-1].setups[0]), program.handlers)
     states, moves = [world.initial()], []
     while events:
         state = states[-1]
-        move = calm_move(world, state)
+        move = fault_free_move(world, state)
         if move is None or random.random() < 0.3:
             may_crash = random.random() < 0.1
             move = random.choice(

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from engine.checker.world.state import ON_ROAD, Envelope, Reaction, State
+from engine.checker.world.state import TAKES_MESSAGE, Envelope, Reaction, State
 from engine.checker.world.trace import Trace
 from engine.language.program import Program
 from engine.language.run.typed_machine import TypedMachine
@@ -57,7 +57,7 @@ def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
     assert isinstance(machine, TypedMachine)
     assert reaction is not None
     process, event, envelope, _ = reaction
-    given = machine.fields_of(envelope.sender, envelope.letter) if envelope else {}
+    given = machine.fields_of(envelope.sender, envelope.payload) if envelope else {}
     given["round"] = min(state.round, world.setup.rounds)
     lines = [each.line for each in machine.effects(process, world.variables(state)[process], event, given)[1]]
     return [
@@ -77,13 +77,13 @@ def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Jou
     journeys = list[Journey]()
     for step, (move, reaction) in enumerate(zip(trace.moves, reactions, strict=True)):
         state, pending = trace.states[step], [each for each in journeys if each.is_pending]
-        road = _among(trace, [each for each in pending if each.held is None], state.road)
+        road = _among(trace, [each for each in pending if each.held is None], state.in_flight)
         if move.kind == "hold":
             road[move.subject].held, road[move.subject].late = step, True
         elif move.kind == "copy":
             envelope = road[move.subject].envelope
             journeys.append(Journey(len(journeys) + 1, envelope, step, held=step, late=True, is_copy=True))
-        elif move.kind in ON_ROAD:
+        elif move.kind in TAKES_MESSAGE:
             road[move.subject].ended, road[move.subject].captured = step, move.kind == "capture"
         elif move.kind == "release":
             held = _among(trace, [each for each in pending if each.held is not None], state.held)
@@ -100,7 +100,7 @@ def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Jou
                 envelope = Envelope(reaction.process, command.receiver, command.payload)
                 journeys.append(Journey(len(journeys) + 1, envelope, step))
         after = trace.states[step + 1]
-        left = set(map(trace.world.envelope, (*after.road, *after.later, *after.held)))
+        left = set(map(trace.world.envelope, (*after.in_flight, *after.later, *after.held)))
         for each in journeys:
             each.dropped |= each.is_pending and each.envelope not in left
     return tuple(journeys)
@@ -155,7 +155,7 @@ class Mail[S: _Step]:
     def partition(self, at: int) -> None:
         """Block the letters in flight that cross the partition after this move."""
         before, after = self._trace.states[at : at + 2]
-        on_road = set(map(self._world.envelope, (*before.road, *before.held)))
+        on_road = set(map(self._world.envelope, (*before.in_flight, *before.held)))
         _block([each for each in self.letters if not each.arrivals and each.envelope in on_road], after, at)
 
     def source(self, envelope: Envelope, round_: int) -> SentLetter[S]:
@@ -165,7 +165,7 @@ class Mail[S: _Step]:
         rounds, and otherwise the oldest.
         """
         world = self._world
-        is_calm = not (world.enemy.asynchronous or world.setup.rounds)
+        is_calm = not (world.faults.asynchronous or world.setup.rounds)
         equal = [each for each in self.letters[:: 1 if is_calm else -1] if each.envelope == envelope]
         if world.setup.rounds:  # What a handler sends in this round arrives in the next.
             equal = [e for e in equal if e.scene and (e.scene.event == START or e.scene.round < round_)]

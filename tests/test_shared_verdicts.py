@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from engine.language.setup import Enemy
+from engine.language.setup import FaultModel
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
@@ -18,6 +18,6 @@ def test_only_equal_setups_and_protocols_share_a_file(tmp_path):
     wrong = night.wrong["three copies, no receipt"]
     assert judged(night.setups, wrong) == judged(copy.setups, wrong) == (False, 1)
     assert judged(night.setups, night.solution) == (True, 2)
-    assert judged([replace(night.setups[0], enemy=Enemy())], night.solution) == (True, 3)
+    assert judged([replace(night.setups[0], faults=FaultModel())], night.solution) == (True, 3)
     edited = nights_of(loads(TEXTS["paymaster"].replace("start_timer()", "cancel_timer()")))[0]
     assert judged(edited.setups, night.solution) == (False, 4)

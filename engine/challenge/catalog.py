@@ -10,9 +10,9 @@ from engine.model.orders import ORDERS, Order
 
 Chain = tuple[Any, ...]
 """An order followed by its signers, such as ("attack", 0, 2)."""
-Letter = str | tuple[Chain, ...] | None
+Payload = str | tuple[Chain, ...] | None
 """A word, a sorted set of signature chains, or silence."""
-Heard = tuple[tuple[Letter, ...], ...]
+Heard = tuple[tuple[Payload, ...], ...]
 """`heard[r][p]` came from general p in round r + 1."""
 
 
@@ -55,14 +55,16 @@ class Challenge:
             return []
         return [to for to in self.deciders if to != me]
 
-    def letters(self, me: int, to: int, round_: int, keys: Collection[int], heard: Heard) -> tuple[Letter, ...]:
+    def letters(
+        self, me: int, to: int, round_: int, keys: Collection[int], heard: Heard
+    ) -> tuple[Payload, ...]:
         """Everything that `me` can send, given the signing keys it holds and the messages it has seen.
 
         The rule is the same for traitors: a word that only loyal generals could use would act as a signature.
         """
         if self.kind != "signed":
             return (*self.words, None)
-        seen = [chain for row in heard for letter in row if isinstance(letter, tuple) for chain in letter]
+        seen = [chain for row in heard for message in row if isinstance(message, tuple) for chain in message]
 
         def can_sign(chain: Chain) -> bool:
             while chain[-1] in keys:
@@ -117,12 +119,12 @@ class Question(NamedTuple):
 class IllegalAnswerError(Exception):
     """A general gave an answer that the challenge does not allow."""
 
-    def __init__(self, question: Question, answer: object, allowed: tuple[Letter, ...]) -> None:
+    def __init__(self, question: Question, answer: object, allowed: tuple[Payload, ...]) -> None:
         super().__init__(question, answer, allowed)
         self.question, self.answer, self.allowed = question, answer, allowed
 
 
-def validate_answer(challenge: Challenge, question: Question, answer: Any) -> Letter:
+def validate_answer(challenge: Challenge, question: Question, answer: Any) -> Payload:
     """The canonical form of an answer, which may be any JSON value. Chains may repeat and come in any order.
 
     A valid chain that the receiver has already signed is dropped, so a general may relay to everyone. An answer
@@ -130,24 +132,24 @@ def validate_answer(challenge: Challenge, question: Question, answer: Any) -> Le
     """
     me, to, _, heard = question
     allowed = ORDERS if to is None else challenge.letters(me, to, len(heard) + 1, (me,), heard)
-    letter = answer
+    message = answer
     if challenge.kind == "signed" and to is not None and isinstance(answer, list | tuple):
         with suppress(TypeError):  # Malformed chains are rejected below.
-            letter = tuple(sorted(set(map(tuple, answer)))) or None
+            message = tuple(sorted(set(map(tuple, answer)))) or None
             # With `me` as the receiver, `letters` excludes no other signer.
-            if letter not in allowed and letter in challenge.letters(me, me, len(heard) + 1, (me,), heard):
-                letter = tuple(chain for chain in letter or () if to not in chain) or None
-    if letter not in allowed:
+            if message not in allowed and message in challenge.letters(me, me, len(heard) + 1, (me,), heard):
+                message = tuple(chain for chain in message or () if to not in chain) or None
+    if message not in allowed:
         raise IllegalAnswerError(question, answer, allowed)
-    return allowed[allowed.index(letter)]
+    return allowed[allowed.index(message)]
 
 
-class Answers(dict[Question, Letter]):
+class Answers(dict[Question, Payload]):
     """Memoizes answers, so that a stateful program cannot leak information between generals."""
 
     def __init__(self, challenge: Challenge, ask: Callable[[Question], object]) -> None:
         self.challenge, self._ask = challenge, ask
 
-    def __missing__(self, question: Question) -> Letter:
+    def __missing__(self, question: Question) -> Payload:
         answer = self[question] = validate_answer(self.challenge, question, self._ask(question))
         return answer

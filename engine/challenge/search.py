@@ -6,7 +6,7 @@ from itertools import combinations, count, product
 from math import inf
 from typing import Any, NamedTuple
 
-from engine.challenge.catalog import Answers, Challenge, Heard, Letter, Question
+from engine.challenge.catalog import Answers, Challenge, Heard, Payload, Question
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, State, Timing
@@ -43,7 +43,7 @@ class ChallengeVerdict:
 
     runs: int
     failures: int
-    answers: dict[Question, Letter]
+    answers: dict[Question, Payload]
     simplest: Run[Configuration] | None = None
     why: str = ""
 

@@ -18,13 +18,7 @@ Counterexamples are explained in `levels.explain` and `levels.cards.explain`.
 
 Start reading at `world.transitions.World`.
 
-Many identifiers use the game's words:
-
-    orders, block        protocol, handler
-    letter, road         message, network
-    deed                 output
-    enemy, trick         adversary, fault
-    weather, calm        fault model, fault-free
-    capture, hold, copy  drop, delay, duplicate
-    traitor, lie, seal   Byzantine process, its message, signature
+Level files and saved games call a dropped, delayed and duplicated message a "capture", a "hold" and a "copy",
+so the moves and the fields of a `FaultModel` do too. A "lie" is a message from a Byzantine process (a traitor).
+A "seal" is a signature, as in the language's own function `seal`.
 """

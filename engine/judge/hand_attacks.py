@@ -22,7 +22,7 @@ _HEAL: Final = Decision("heal")
 
 
 def searched_wins(now: Position, is_cancelled: Callable[[], bool] = bool) -> list[Position]:
-    """The winning positions that the simulator reaches from this one. Raises `EnemyUnavailableError`."""
+    """The winning positions that the simulator reaches from this one. Raises `SimulatorUnavailableError`."""
     return list(simulated_wins(now, is_cancelled))
 
 
@@ -36,16 +36,16 @@ def simulated_wins(
     def should_stop() -> bool:
         return is_cancelled() or attacker.steps >= max_steps
 
-    with compiled_attacker(now.setup, world.orders, should_stop, size=workers) as attacker:
-        for plan in islice(attacker.continuations(now.setup, opening, in_flight), _FAILURES):
-            if len(plan) <= _MAX_STEPS and (line := tuple(_acts(now, plan))) not in seen:
+    with compiled_attacker(now.setup, world.handlers, should_stop, size=workers) as attacker:
+        for path in islice(attacker.continuations(now.setup, opening, in_flight), _FAILURES):
+            if len(path) <= _MAX_STEPS and (line := tuple(_acts(now, path))) not in seen:
                 seen.add(line)
                 if not is_cancelled() and (win := shortest_win(now, [*heal, *line])):
                     yield win
 
 
-def _acts(now: Position, plan: RunPath) -> Iterator[Act]:
-    for process, event, crash, *_ in plan:
+def _acts(now: Position, path: RunPath) -> Iterator[Act]:
+    for process, event, crash, *_ in path:
         yield Act(process, event if isinstance(event, str) else now.world.envelope_number(event), crash)
 
 

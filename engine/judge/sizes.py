@@ -8,14 +8,14 @@ from copy import copy
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from engine.checker.liveness.typed_runs import calm_run
+from engine.checker.liveness.typed_runs import fault_free_run
 from engine.checker.replay.counterexample import Counterexample
-from engine.checker.search.fault_models import edge_weather
+from engine.checker.search.fault_models import edge_group
 from engine.checker.world.transitions import World
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let
 from engine.language.parse.syntax import MAX_NUMBER, Action, Code, CodeError, Invoke
-from engine.language.setup import Enemy, Orders, Setup, level_variables
-from engine.simulator.attacker import Weather
+from engine.language.setup import FaultModel, Handlers, Setup, level_variables
+from engine.simulator.attacker import SetupGroup
 from engine.simulator.compiled import CompiledAttacker
 
 # Looks for a bug that hides behind a size, which short runs never reach.
@@ -43,16 +43,16 @@ class SizeAttack:
     """Attacks the sizes of a protocol that has survived all other attacks in this fault model."""
 
     def __init__(
-        self, attacker: CompiledAttacker, weather: Weather, orders: Orders, new_attacker: NewAttacker
+        self, attacker: CompiledAttacker, group: SetupGroup, handlers: Handlers, new_attacker: NewAttacker
     ) -> None:
-        self._attacker, self._weather, self._orders = attacker, weather, orders
+        self._attacker, self._group, self._handlers = attacker, group, handlers
         self._new_attacker = new_attacker
         self.needed: list[int] = []
         """The sizes with which no failure was found, although the protocol fails with `SMALL` instead."""
 
     def failure(self) -> Counterexample | None:
         """A failing run of the real protocol, if one is found."""
-        first = self._weather[0]
+        first = self._group[0]
         sizes = [size for size, _ in sizes_in(first)[-MAX_SIZES:] if not self._is_exact(size)]
         steps = int(SHARE * self._attacker.steps) // max(1, len(sizes))
         for size in sizes:
@@ -60,42 +60,42 @@ class SizeAttack:
             if not small:
                 continue
             left = max(steps - used, steps // 3)
-            if found := self._attacker.stretched(self._roomiest(small.setup), small.plan, size, SMALL, left):
+            if found := self._attacker.stretched(self._roomiest(small.setup), small.path, size, SMALL, left):
                 return found
             if size > len(first.cast):  # Otherwise it may be a quorum that only a fault brings into play.
                 self.needed.append(size)
         return None
 
     def _is_exact(self, size: int) -> bool:
-        [larger] = resized([replace(self._weather[0], enemy=Enemy())], size, 2 * size)
+        [larger] = resized([replace(self._group[0], faults=FaultModel())], size, 2 * size)
         try:
-            return calm_run(World(larger, self._orders)).failure is not None
+            return fault_free_run(World(larger, self._handlers)).failure is not None
         except CodeError:
             return True
 
     def _attack_small_copy(self, size: int, steps: int) -> tuple[Counterexample | None, int]:
         """The copy's confirmed failure, with the real protocol's setup, and the steps that were taken."""
-        copies = resized(self._weather, size, SMALL)
+        copies = resized(self._group, size, SMALL)
         try:
             with self._new_attacker(copies[0]) as attacker:
                 found = attacker.glance(copies) or attacker.test_briefly(copies, steps)
                 found = found and attacker.in_setup(found, found.setup)
         except CodeError:  # A variable's first value cannot be computed with the small number.
             return None, 0
-        return found and found._replace(setup=self._weather[copies.index(found.setup)]), attacker.steps
+        return found and found._replace(setup=self._group[copies.index(found.setup)]), attacker.steps
 
     def _roomiest(self, setup: Setup) -> Setup:
         """This setup, or an edge case with more clients."""
         if not setup.service:
             return setup
-        setups = setup, *edge_weather(self._weather, self._orders)
+        setups = setup, *edge_group(self._group, self._handlers)
         return max(setups, key=lambda each: len(each.service.requests) if each.service else 0)
 
 
 # Finds the sizes in a protocol's code, and makes copies of the protocol with other numbers in their place.
 #
 # A size is a number that the code compares with a length or a counter, or uses as a modulus or in a slice. The
-# analysis ignores control flow, so it may list too much. That costs the enemy steps, and never causes a
+# analysis ignores control flow, so it may list too much. That costs the adversary steps, and never causes a
 # failure.
 
 MIN_SIZE: Final = 5
@@ -243,7 +243,7 @@ def _sources(setup: Setup) -> list[tuple[str, ast.expr]]:
             case Let():
                 found += zip(node.keys, node.values, strict=True)
             case Action(name="send", arguments=[_, ast.Constant(str(kind)), *values]):
-                found += zip(setup.letters.get(kind, ()), values, strict=False)
+                found += zip(setup.messages.get(kind, ()), values, strict=False)
     return [(_plain(name), value) for name, value in found]
 
 

@@ -24,10 +24,10 @@ from engine.language.setup import (
     RESTART,
     START,
     TIMER,
-    Block,
-    Deed,
+    HandlerId,
+    Handlers,
     Line,
-    Orders,
+    Output,
     Role,
     Service,
     Setup,
@@ -51,31 +51,31 @@ class Program:
         roles: the level's, with the player's variables after their own.
         variables: role -> the names of the player's variables.
         headings: the line of each handler's heading. A missing `restart` has that of `start`, which it runs.
-        cards, letters: as in `Setup`.
+        cards, messages: as in `Setup`.
     """
 
     text: str
     roles: Mapping[str, Role]
     variables: Mapping[str, tuple[str, ...]]
-    headings: Mapping[Block, int]
+    headings: Mapping[HandlerId, int]
     cards: Mapping[str, tuple[Code, ...]]
-    letters: Mapping[str, tuple[str, ...]]
+    messages: Mapping[str, tuple[str, ...]]
     _warnings: frozenset[tuple[int, str]] = frozenset()
 
     @property
-    def orders(self) -> Orders:
-        return Orders() | {block: (Line(str(block)),) for block in self.headings}
+    def handlers(self) -> Handlers:
+        return Handlers() | {block: (Line(str(block)),) for block in self.headings}
 
     def within(self, setup: Setup) -> Setup:
-        return replace(setup, roles=self.roles, cards=self.cards, letters=self.letters)
+        return replace(setup, roles=self.roles, cards=self.cards, messages=self.messages)
 
 
 def calls_in(role: Role, values: Mapping[str, Any], only_last: bool = False) -> list[str]:
     """The outputs that a process's variables record, as texts such as "decide(attack)"."""
-    deeds = role.deeds
-    calls = ((name, each) for name in deeds for each in values.get(name, ())[-1 if only_last else 0 :])
+    outputs = role.outputs
+    calls = ((name, each) for name in outputs for each in values.get(name, ())[-1 if only_last else 0 :])
     return [
-        f"{name}({readable(each)})" if len(deeds[name].fields) == 1 else name + readable(each, is_key=True)
+        f"{name}({readable(each)})" if len(outputs[name].fields) == 1 else name + readable(each, is_key=True)
         for name, each in calls
     ]
 
@@ -96,7 +96,7 @@ def given_names(setup: Setup, public: Collection[str]) -> set[str]:
     names = {*public, *events_of(setup), *_commands(setup), *filter(str.isidentifier, FUNCTIONS), *_KEYWORDS}
     names |= {"send", "print", "isinstance", "me", "sender", "memory"}
     for id_, role in setup.roles.items():
-        names |= {id_, *role.knows, *role.deeds}
+        names |= {id_, *role.knows, *role.outputs}
         if role.has_disk:
             names.add("disk")
         if role.has_seal:
@@ -115,11 +115,11 @@ def program_of(text: str, setup: Setup, public: Collection[str], *, old_syntax: 
     language of 0.5.0 accepts. Raises `CodeError`.
     """
     outline = outline_of(text, setup.roles, events_of(setup), any_letters=old_syntax)
-    letters = _letters(outline, setup, public)
+    messages = _messages(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
     warnings = set[tuple[int, str]]()
     for id_, role in setup.roles.items():
-        words = Words(id_, {*public, *role.knows, "me"}, (), letters, role.deeds, _commands(setup))
+        words = Words(id_, {*public, *role.knows, "me"}, (), messages, role.outputs, _commands(setup))
         words = replace(words, has_seal=role.has_seal, old_syntax=old_syntax)
         if setup.service:
             words = _for_service(words, setup.service, outline)
@@ -131,10 +131,10 @@ def program_of(text: str, setup: Setup, public: Collection[str], *, old_syntax: 
         cards, warnings = cards | own, warnings | checker._warnings
     headings = {block: handler.line for block, handler in outline.handlers.items()}
     for block in [each for each in headings if each.event == START]:
-        if (restart := Block(block.role, RESTART)) not in headings:
+        if (restart := HandlerId(block.role, RESTART)) not in headings:
             headings[restart], cards[str(restart)] = headings[block], cards[str(block)]
-    program = Program(text, roles, variables, headings, cards, letters, _warnings=frozenset(warnings))
-    machine = TypedMachine(program.within(setup), program.orders)
+    program = Program(text, roles, variables, headings, cards, messages, _warnings=frozenset(warnings))
+    machine = TypedMachine(program.within(setup), program.handlers)
     for process in range(machine.processes):
         machine.begin(process)
     return program
@@ -150,21 +150,21 @@ def _for_service(words: Words, service: Service, outline: Outline) -> Words:
     Raises `CodeError` if the heading of a `request`, `done` or `timer` handler does not fit the service.
     """
     role, is_server = words.role, words.role == service.role
-    request, timer = (outline.handlers.get(Block(role, each)) for each in (REQUEST, TIMER))
+    request, timer = (outline.handlers.get(HandlerId(role, each)) for each in (REQUEST, TIMER))
     if request and not (is_server and len(request.fields) == len(service.request)):
         raise CodeError(f"write “{service.role}, on request({', '.join(service.request)}):”", request.line)
-    if (done := outline.handlers.get(Block(role, DONE))) and not (is_server and len(done.fields) <= 1):
+    if (done := outline.handlers.get(HandlerId(role, DONE))) and not (is_server and len(done.fields) <= 1):
         raise CodeError(f"write “{service.role}, on {DONE}(ticket):”", done.line)
     if timer and len(timer.fields) > 1:
         raise CodeError(f"a timer has only a name: write “{role}, on timer(name):”", timer.line)
     return replace(
         words,
-        deeds={**words.deeds, REPLY: Deed(service.reply)} if is_server else words.deeds,
+        outputs={**words.outputs, REPLY: Output(service.reply)} if is_server else words.outputs,
         timer_values=("name", "length") if timer and timer.fields else ("length",),
     )
 
 
-def _letters(outline: Outline, setup: Setup, public: Collection[str]) -> dict[str, tuple[str, ...]]:
+def _messages(outline: Outline, setup: Setup, public: Collection[str]) -> dict[str, tuple[str, ...]]:
     first: dict[str, Handler] = {}
     for (_, kind), handler in outline.handlers.items():
         if kind in events_of(setup):
@@ -184,7 +184,7 @@ def _letters(outline: Outline, setup: Setup, public: Collection[str]) -> dict[st
 
 
 def _check_definitions(outline: Outline, words: Words) -> None:
-    taken = {*words.names, *words.deeds, *words.commands, *words.letters, "send", "print"}
+    taken = {*words.names, *words.outputs, *words.commands, *words.messages, "send", "print"}
     for name, node in (*outline.constants.items(), *outline.helpers.items()):
         if name in taken:
             refuse(node, f"“{name}” already exists: delete this definition, or rename it")
@@ -197,7 +197,7 @@ def _with_variables(role: Role, outline: Outline, words: Words) -> Role:
     """
     own = (each for store in STORES for each in outline.variables if each[:2] == (words.role, store))
     variables, kept = dict[str, Code](), set[str]()
-    reserved = {*role.variables, *words.names, *words.letters, *words.commands, "send", "sender", "round"}
+    reserved = {*role.variables, *words.names, *words.messages, *words.commands, "send", "sender", "round"}
     for _, store, name, value in own:
         if name in (*reserved, *outline.constants, *outline.helpers) or name in FUNCTIONS.keys() - {"count"}:
             refuse(value, f"“{name}” already means something else: rename this variable")
@@ -217,7 +217,9 @@ def _with_variables(role: Role, outline: Outline, words: Words) -> Role:
     return replace(role, variables={**role.variables, **variables}, kept=role.kept | kept)
 
 
-def _checked(checker: Checker, outline: Outline, words: Words, setup: Setup) -> Iterator[tuple[Block, Handler]]:
+def _checked(
+    checker: Checker, outline: Outline, words: Words, setup: Setup
+) -> Iterator[tuple[HandlerId, Handler]]:
     """A role's handlers, with checked bodies."""
     for block, handler in outline.handlers.items():
         if block.role != words.role:
@@ -225,12 +227,12 @@ def _checked(checker: Checker, outline: Outline, words: Words, setup: Setup) -> 
         for name in sorted(set(handler.fields).intersection(words.variables)):
             message = f"“{name}” is both a variable and a value of the letter: rename one of them"
             raise CodeError(message, handler.line)
-        given = (["sender"] if block.event in words.letters else []) + (["round"] if setup.rounds else [])
+        given = (["sender"] if block.event in words.messages else []) + (["round"] if setup.rounds else [])
         yield block, handler._replace(body=checker.handler(handler, given))
 
 
 def _with_handlers(
-    role: Role, words: Words, handlers: Mapping[Block, Handler]
+    role: Role, words: Words, handlers: Mapping[HandlerId, Handler]
 ) -> tuple[Role, dict[str, tuple[Code, ...]]]:
     """Applies the alias analysis to a role's handlers, and returns the role and the `Code` of each handler.
 

@@ -1,4 +1,4 @@
-"""The checker's input: a protocol (`Orders`), and its processes, goals and fault model (`Setup`)."""
+"""The checker's input: a protocol (`Handlers`), and its processes, goals and fault model (`Setup`)."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
@@ -42,7 +42,7 @@ ERROR: Final = "mistake_at"
 CRASHES: Final = "crashes"
 """Variables that the game adds to the roles of a typed protocol: the line and message of a mistake in its code,
 which is also the goal that then fails, and the number of the process's crashes, if the level reads that."""
-DEED_LOG: Final = "deed log"
+OUTPUT_LOG: Final = "deed log"
 """The variable that logs a process's outputs in a protocol with rounds, as (stage, name) pairs in order.
 
 The stage is the round, or 0 at the start, or one more than the last round at dawn.
@@ -56,7 +56,7 @@ class Line(NamedTuple):
     setting: int = 0
 
 
-class Block(NamedTuple):
+class HandlerId(NamedTuple):
     """Identifies a handler by its role and its event, which may be a kind of message."""
 
     role: str
@@ -67,33 +67,33 @@ class Block(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Orders:
+class Handlers:
     """A protocol: the lines of each handler that has any.
 
     A machine of cards calls the `observer` with its setup and the arguments of each `run_block`.
     """
 
-    blocks: frozenset[tuple[Block, tuple[Line, ...]]] = frozenset()
+    bodies: frozenset[tuple[HandlerId, tuple[Line, ...]]] = frozenset()
     observer: Callable[..., None] | None = field(default=None, compare=False, repr=False)
 
-    def __getitem__(self, block: Block) -> tuple[Line, ...]:
-        return next((lines for each, lines in self.blocks if each == block), ())
+    def __getitem__(self, block: HandlerId) -> tuple[Line, ...]:
+        return next((lines for each, lines in self.bodies if each == block), ())
 
-    def __or__(self, changes: Mapping[Block, tuple[Line, ...]]) -> Orders:
-        return Orders(frozenset(each for each in {**dict(self.blocks), **changes}.items() if each[1]))
+    def __or__(self, changes: Mapping[HandlerId, tuple[Line, ...]]) -> Handlers:
+        return Handlers(frozenset(each for each in {**dict(self.bodies), **changes}.items() if each[1]))
 
     def __len__(self) -> int:
-        return sum(len(lines) for _, lines in self.blocks)
+        return sum(len(lines) for _, lines in self.bodies)
 
 
-class Letter(NamedTuple):
+class Payload(NamedTuple):
     """A message's payload. `values` are in the order of its kind's fields."""
 
     kind: str
     values: tuple[Any, ...]
 
 
-class Deed(NamedTuple):
+class Output(NamedTuple):
     """Declares an output of a protocol, such as `march(road)`. Unless it is `counted`, a repeat is harmless."""
 
     fields: tuple[str, ...] = ()
@@ -109,7 +109,7 @@ class Role:
         kept: the variables that survive a crash.
         ignores: kind of message -> when the process does not read it. Such messages leave the network at once.
         lies: kind of message -> field -> the values that a traitor in this role can give it.
-        deeds: the outputs of a typed protocol. Each is recorded in the variable of its name, which only goals
+        outputs: the outputs of a typed protocol. Each is recorded in the variable of its name, which only goals
             read.
         knows: the variables that a typed protocol may read but not change. Its `inputs` are those that vary.
         unrecorded: the variables that keep their first values in a search, because they affect nothing.
@@ -120,7 +120,7 @@ class Role:
     kept: frozenset[str]
     lies: Mapping[str, Mapping[str, Code]] = field(default_factory=dict)
     ignores: Mapping[str, Code] = field(default_factory=dict)
-    deeds: Mapping[str, Deed] = field(default_factory=dict)
+    outputs: Mapping[str, Output] = field(default_factory=dict)
     knows: tuple[str, ...] = ()
     inputs: frozenset[str] = frozenset()
     has_disk: bool = True
@@ -142,7 +142,7 @@ class Goal:
 
 
 @dataclass(frozen=True)
-class Enemy:
+class FaultModel:
     """A fault model: what the adversary may do in one run.
 
     Attributes:
@@ -151,9 +151,9 @@ class Enemy:
         holds: how many messages it may take out of the network, to deliver each at some time when the network
             is empty.
         reorders: whether messages may overtake each other.
-        crashes: how often one of the `victims` may crash, before or after any line of their orders.
+        crashes: how often one of the `victims` may crash, before or after any line of their code.
         restarts: whether a process wakes up after a crash.
-        lies: how many messages the `traitors` may send. They follow no orders, and their messages arrive at
+        lies: how many messages the `traitors` may send. They run no handlers, and their messages arrive at
             once.
         repeats: whether they may send more than one of them to the same process.
         asynchronous: whether it may hold back and copy any number of messages, and let timers run out at any
@@ -204,8 +204,8 @@ class Narrow:
     `targets` replaces that of the `Setup`, and `constants` overrides some of its constants.
     """
 
-    whole: Enemy
-    enemy: Enemy
+    whole: FaultModel
+    faults: FaultModel
     targets: Mapping[str, Code]
     constants: Mapping[str, Any] = field(default_factory=dict)
 
@@ -228,7 +228,7 @@ class Model(NamedTuple):
     """
 
     initial: Any
-    apply: Callable[[Any, Letter], tuple[Any, Any]]
+    apply: Callable[[Any, Payload], tuple[Any, Any]]
 
 
 @dataclass(frozen=True, eq=False)
@@ -251,15 +251,15 @@ class Service:
     request: tuple[str, ...]
     reply: tuple[str, ...]
     operations: tuple[str, ...]
-    requests: tuple[tuple[Letter, ...], ...]
-    script: tuple[Letter, ...]
+    requests: tuple[tuple[Payload, ...], ...]
+    script: tuple[Payload, ...]
     model: Model | None = None
     asks: Literal["anywhere", "one server", "once"] = "anywhere"
     holds: bool = False
     script_at: tuple[int, ...] = ()
     counted: frozenset[str] = frozenset()
 
-    def is_read(self, request: Letter) -> bool:
+    def is_read(self, request: Payload) -> bool:
         return self.operations[-1] == READ and any(
             request.values[1:] == row[-1].values[1:] for row in self.requests
         )
@@ -288,25 +288,26 @@ class Setup:
 
     Attributes:
         cast: process name -> role.
-        letters: kind -> its fields.
+        messages: kind -> its fields.
         cards: id -> the code for each setting.
         rounds: the number of rounds, in which a message arrives one round after it is sent; 0 for none.
-        road: how many messages fit in the network. More is a failure.
-        prompt: whether it is a failure to wait for a timer although the enemy has done nothing.
+        capacity: how many messages fit in the network. More is a failure.
+        prompt: whether it is a failure to wait for a timer although the adversary has done nothing.
         sealed: whether messages carry seals. If not, their `SEALS` field is always empty.
         latecomers: the processes that start one after the other, each at some time when the network is empty.
         targets: "capture", "hold" or "lie" -> the condition on a message's `sender`, `receiver` and `kind`, if
             any. That for a lie can also read the `round` and the `seals`.
         loopback: whether a message to oneself travels like any other. If not, it is dropped.
-        whole: whether the enemy is a whole fault model.
+        whole: whether the adversary is a whole fault model.
         bounds: role -> how many different messages of one kind each of its processes may send, in the runs
-            that are all tried against an asynchronous enemy.
-        alone: the latecomers who wait until no message is in flight or held, whatever the enemy can do.
+            that are all tried against an asynchronous adversary.
+        alone: the latecomers who wait until no message is in flight or held, whatever the adversary can do.
         anonymous: whether nothing shows who brought a message, so that a traitor need not seal it.
         keeps_ignored: whether a message stays in flight while its receiver ignores it, as that may change.
-        narrow: the parts of the enemy that are tried first. They choose the run to show, and never grant a win.
-        searched: the part of the enemy whose runs are all tried, if it has `ANY` lies or delays.
-        typed: whether the orders are a typed protocol.
+        narrow: the parts of the adversary that are tried first. They choose the run to show, and never grant a
+            win.
+        searched: the part of the adversary whose runs are all tried, if it has `ANY` lies or delays.
+        typed: whether the protocol is typed, and not made of cards.
         away: the processes that are down from the start.
         forged: the messages that a traitor can send against a typed protocol.
         unsealed: whether a traitor need not seal a message, although its receiver knows who sent it.
@@ -318,13 +319,13 @@ class Setup:
 
     cast: Mapping[str, str]
     roles: Mapping[str, Role]
-    letters: Mapping[str, tuple[str, ...]]
+    messages: Mapping[str, tuple[str, ...]]
     cards: Mapping[str, tuple[Code, ...]]
     constants: Mapping[str, Any]
     goals: tuple[Goal, ...]
-    enemy: Enemy
+    faults: FaultModel
     rounds: int = 0
-    road: int = 8
+    capacity: int = 8
     prompt: bool = True
     sealed: bool = True
     latecomers: tuple[str, ...] = ()
@@ -340,7 +341,7 @@ class Setup:
     clock: Clock | None = None
     typed: bool = False
     away: tuple[str, ...] = ()
-    forged: tuple[Letter, ...] = ()
+    forged: tuple[Payload, ...] = ()
     unsealed: bool = False
     simulation: Simulation = Simulation()  # It is immutable.
     service: Service | None = None
@@ -354,8 +355,8 @@ class Setup:
 
         After `replace(setup, enemy=...)`, they must not decide the verdict.
         """
-        object.__setattr__(self, "narrow", tuple(each for each in self.narrow if each.whole == self.enemy))
-        if self.searched and self.searched.whole != self.enemy:
+        object.__setattr__(self, "narrow", tuple(each for each in self.narrow if each.whole == self.faults))
+        if self.searched and self.searched.whole != self.faults:
             object.__setattr__(self, "searched", None)
 
     @cached_property
@@ -369,7 +370,7 @@ class Setup:
     @property
     def has_open_lies(self) -> bool:
         """Whether a typed protocol has traitors that no exact search covers: with seals, or without rounds."""
-        return bool(self.enemy.traitors) and (self.has_seals or not self.rounds)
+        return bool(self.faults.traitors) and (self.has_seals or not self.rounds)
 
     @cached_property
     def keeping_ignored(self) -> Setup:
@@ -381,7 +382,9 @@ class Setup:
 
     def narrowed(self, to: Narrow) -> Setup:
         constants = {**self.constants, **to.constants}
-        return replace(self, enemy=to.enemy, targets=to.targets, constants=constants, narrow=(), searched=None)
+        return replace(
+            self, faults=to.faults, targets=to.targets, constants=constants, narrow=(), searched=None
+        )
 
 
 # Tells the player's code and variables from the level's, which their names alone cannot.

@@ -11,7 +11,7 @@ from engine.model.transitions import Model
 from engine.oracle.ask import ask
 from engine.oracle.question import DEFAULT_LIMITS, Question, SearchLimits
 
-ENEMIES: Final = frozenset(("traitor", "network", "scheduler"))
+ADVERSARIES: Final = frozenset(("traitor", "network", "scheduler"))
 """The owners that make up the adversary."""
 
 MAX_PICKS: Final = 20_000
@@ -41,7 +41,7 @@ class Oracle(Agent):
     def __init__(
         self,
         about: Sequence[str] | None = None,
-        owners: Collection[str] = ENEMIES,
+        owners: Collection[str] = ADVERSARIES,
         cast: Cast | None = None,
         limits: SearchLimits = DEFAULT_LIMITS,
         wanted: bool = False,
@@ -160,7 +160,7 @@ class Oracle(Agent):
         for option in range(len(choice.options)):
             after = run.then(option)
             questions = (
-                Question(after, name, False, ENEMIES, self.cast, attack_measure(model))
+                Question(after, name, False, ADVERSARIES, self.cast, attack_measure(model))
                 for name in self._names(model)
             )
             answers = [ask(question, self.limits) for question in questions]

@@ -54,7 +54,7 @@ class ScriptedRun:
         self,
         fits: Callable[[Message], bool],
         most: int = MAX_PICKS,
-        first: Callable[[Message], Any] = lambda letter: 0,
+        first: Callable[[Message], Any] = lambda message: 0,
     ) -> None:
         """Deliver up to `most` matching messages, including new ones, ordered by `first` and then by age."""
         for _ in range(most):

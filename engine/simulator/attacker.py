@@ -6,7 +6,7 @@ from engine.checker.replay.counterexample import Counterexample
 from engine.checker.search.verdicts import Reach
 from engine.language.setup import Setup
 
-Weather = Sequence[Setup]
+SetupGroup = Sequence[Setup]
 """One fault model: a setup for each input."""
 
 
@@ -29,19 +29,19 @@ class Attacker:
         """The lines of the protocol that no run has reached, if that is known."""
         return ()
 
-    def glance(self, weather: Weather) -> Counterexample | None:
+    def glance(self, group: SetupGroup) -> Counterexample | None:
         """Try a few runs, which find most mistakes."""
         return None
 
-    def test(self, weather: Weather) -> Counterexample | None:
+    def test(self, group: SetupGroup) -> Counterexample | None:
         """Run the standard attack, which each fault model gets unless a small exact search has proved it."""
         return None
 
-    def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
+    def test_inputs(self, generated: SetupGroup, effort: int) -> Counterexample | None:
         """Attack with the inputs that a level generates."""
         return None
 
-    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
+    def test_longer(self, group: SetupGroup, effort: int, has_failed: bool) -> Counterexample | None:
         """Simulate more runs under one fault model, and return a failing one, or None.
 
         It is for the hardest models that have passed so far without a proof. It takes fewer steps with

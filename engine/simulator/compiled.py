@@ -6,7 +6,13 @@ from functools import cache
 from itertools import count
 from typing import Any, Final
 
-from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE, PATIENT_STEPS, WATCHED_STEPS
+from engine.checker.liveness.fault_free import (
+    EXTENSION,
+    MAX_EXTENDED_STEPS,
+    MAX_MESSAGES,
+    MAX_TIMEOUTS,
+    WATCHED_STEPS,
+)
 from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY, TIMEOUTS_PER_STEP
 from engine.checker.replay.counterexample import ConfirmedPath, Counterexample, replayed, simulated_world
 from engine.checker.replay.run import LONG_RUN
@@ -15,17 +21,17 @@ from engine.checker.world.goals import MAX_MOMENTS, MAX_TIMERS
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import Orders, Setup
+from engine.language.setup import Handlers, Setup
 from engine.simulator import schedule
-from engine.simulator.attacker import Attacker, Weather
+from engine.simulator.attacker import Attacker, SetupGroup
 from engine.simulator.schedule import Job
 from engine.simulator.translation.program import Translation, translated
 from engine.simulator.wire import path_data, path_from, setup_data
-from engine.simulator.workers import EnemyUnavailableError, Workers
+from engine.simulator.workers import SimulatorUnavailableError, Workers
 
 RULES: Final = {
-    "maxTimeouts": MAX_TIMEOUTS, "maxMessages": MAX_LETTERS,
-    "patience": PATIENCE, "patientSteps": PATIENT_STEPS,
+    "maxTimeouts": MAX_TIMEOUTS, "maxMessages": MAX_MESSAGES,
+    "patience": EXTENSION, "patientSteps": MAX_EXTENDED_STEPS,
     "timeoutsPerStep": TIMEOUTS_PER_STEP, "serviceHurry": SERVICE_HURRY, "watchedSteps": WATCHED_STEPS,
     "longRun": LONG_RUN, "maxTimers": MAX_TIMERS, "maxMoments": MAX_MOMENTS, "maxWaits": MAX_WAITS,
 }  # fmt: skip
@@ -45,7 +51,7 @@ def greeting_for(translation: Translation) -> dict[str, Any]:
 @contextmanager
 def compiled_attacker(
     setup: Setup,
-    orders: Orders,
+    handlers: Handlers,
     is_cancelled: Callable[[], bool],
     on_steps: Callable[[int], None] = lambda _: None,
     *,
@@ -56,18 +62,18 @@ def compiled_attacker(
 
     `on_steps` gets the total number of steps after each job. See `Workers` for `size` and `reuses_replies`.
     """
-    machine = TypedMachine(setup, orders)
+    machine = TypedMachine(setup, handlers)
     translation = translated(machine)
     with Workers(greeting_for(translation), is_cancelled, size, reuses_replies) as workers:
         yield CompiledAttacker(machine, translation, workers, on_steps)
 
 
 def _length(found: Counterexample) -> int:
-    return len(found.plan)
+    return len(found.path)
 
 
 class CompiledAttacker(Attacker):
-    """The `Attacker` that runs the simulator in JavaScript. Its methods raise `EnemyUnavailableError`.
+    """The `Attacker` that runs the simulator in JavaScript. Its methods raise `SimulatorUnavailableError`.
 
     Each job has a seed of its own, and the first failure by number counts, however the jobs share the cores.
     """
@@ -91,47 +97,45 @@ class CompiledAttacker(Attacker):
     def never_ran(self) -> tuple[int, ...]:
         return tuple(sorted(set[int]().union(*self._unreached.values())))
 
-    def glance(self, weather: Weather) -> Counterexample | None:
-        return self._first_failure(schedule.glance(weather))
+    def glance(self, group: SetupGroup) -> Counterexample | None:
+        return self._first_failure(schedule.glance(group))
 
-    def test(self, weather: Weather) -> Counterexample | None:
-        jobs = schedule.usual(weather, self._has_tried_outages)
-        self._has_tried_outages |= weather[0].enemy.asynchronous
+    def test(self, group: SetupGroup) -> Counterexample | None:
+        jobs = schedule.usual(group, self._has_tried_outages)
+        self._has_tried_outages |= group[0].faults.asynchronous
         return self._first_failure(jobs)
 
-    def test_inputs(self, generated: Weather, effort: int) -> Counterexample | None:
+    def test_inputs(self, generated: SetupGroup, effort: int) -> Counterexample | None:
         return self._first_failure(schedule.for_inputs(generated, effort))
 
-    def test_longer(self, weather: Weather, effort: int, has_failed: bool) -> Counterexample | None:
-        found = self._first_failure(schedule.longer(weather, effort, has_failed), is_longer=True)
-        return found or self._first_failure(schedule.targeted(weather, effort, has_failed), is_longer=True)
+    def test_longer(self, group: SetupGroup, effort: int, has_failed: bool) -> Counterexample | None:
+        found = self._first_failure(schedule.longer(group, effort, has_failed), is_longer=True)
+        return found or self._first_failure(schedule.targeted(group, effort, has_failed), is_longer=True)
 
-    def test_briefly(self, weather: Weather, steps: int) -> Counterexample | None:
+    def test_briefly(self, group: SetupGroup, steps: int) -> Counterexample | None:
         """Run the strategies of the longer attack for only so many steps in all."""
-        return next(
-            (found for _, found in self._failures(schedule.brief(weather, steps), is_longer=True)), None
-        )
+        return next((found for _, found in self._failures(schedule.brief(group, steps), is_longer=True)), None)
 
     def stretched(
-        self, setup: Setup, plan: RunPath, size: int, small: int, steps: int
+        self, setup: Setup, path: RunPath, size: int, small: int, steps: int
     ) -> Counterexample | None:
-        """A failing run, made from a plan that breaks a copy of the protocol with `small` for `size`."""
-        stretches = {"plan": path_data(plan), "size": size, "small": small}
+        """A failing run, made from a path that breaks a copy of the protocol with `small` for `size`."""
+        stretches = {"plan": path_data(path), "size": size, "small": small}
         failures = self._failures(schedule.stretching(setup, steps), stretches=stretches)
         return next((found for _, found in failures), None)
 
     def continuations(self, setup: Setup, steps: RunPath, in_flight: Sequence[Envelope]) -> Iterator[RunPath]:
-        """Short plans that fail if they follow these steps. The caller must let the `World` confirm them."""
+        """Short paths that fail if they follow these steps. The caller must let the `World` confirm them."""
         messages = [PathStep(each.receiver, each) for each in in_flight]
         opening = {"steps": path_data(steps), "inFlight": path_data(messages)}
         for _, found in self._failures(schedule.continuations(setup), opening=opening):
-            yield (self._shrunk(found, setup, opening=opening) or found).plan
+            yield (self._shrunk(found, setup, opening=opening) or found).path
 
     def _first_failure(self, jobs: Sequence[Job], is_longer: bool = False) -> Counterexample | None:
         job, found = next(self._failures(jobs, is_longer), (None, None))
         if job is None or found is None:
             return None
-        others = [each for _, each in self._failures(schedule.retries(jobs, job, len(found.plan)))]
+        others = [each for _, each in self._failures(schedule.retries(jobs, job, len(found.path)))]
         if not others:
             return found
         best = sorted(others, key=_length)[: schedule.RETRIES_SHORTENED]
@@ -165,17 +169,17 @@ class CompiledAttacker(Attacker):
     def shortened(self, found: Counterexample) -> Counterexample:
         if confirmed := self.in_setup(found, found.setup) or self._confirmed(found):
             return confirmed
-        raise EnemyUnavailableError(_DISAGREEMENT)
+        raise SimulatorUnavailableError(_DISAGREEMENT)
 
     def in_setup(self, found: Counterexample, setup: Setup) -> Counterexample | None:
         shorter = self._shrunk(found, setup)
         return self._confirmed(shorter) if shorter else None
 
     def _shrunk(self, found: Counterexample, setup: Setup, **more: object) -> Counterexample | None:
-        job = {"task": "shorten", "setup": self._setup_data(setup), "plan": path_data(found.plan), **more}
-        plan = next((reply["plan"] for reply in self._workers.results([job])), None)
-        return None if plan is None else Counterexample(setup, path_from(plan, self._machine))
+        job = {"task": "shorten", "setup": self._setup_data(setup), "plan": path_data(found.path), **more}
+        path = next((reply["plan"] for reply in self._workers.results([job])), None)
+        return None if path is None else Counterexample(setup, path_from(path, self._machine))
 
     def _confirmed(self, found: Counterexample) -> Counterexample | None:
-        run, outcome = replayed(simulated_world(found.setup, self._machine.orders), found.plan)
-        return Counterexample(found.setup, ConfirmedPath(found.plan, run, outcome)) if outcome else None
+        run, outcome = replayed(simulated_world(found.setup, self._machine.handlers), found.path)
+        return Counterexample(found.setup, ConfirmedPath(found.path, run, outcome)) if outcome else None

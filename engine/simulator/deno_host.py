@@ -12,7 +12,7 @@ from threading import Lock, Thread
 from time import process_time
 from typing import Final
 
-from engine.simulator.host import SCRIPTS, EnemyUnavailableError, Reply, simulator_bug, workers_for
+from engine.simulator.host import SCRIPTS, Reply, SimulatorUnavailableError, simulator_bug, workers_for
 from engine.util.resources import address_space_limit, usable_cores, usable_memory
 
 FLAGS: Final = (
@@ -143,16 +143,16 @@ def _start_deno() -> subprocess.Popen[str]:
             creationflags=no_console,
         )
     except OSError as error:
-        raise EnemyUnavailableError(
+        raise SimulatorUnavailableError(
             f"The enemy runs in Deno, but {program} cannot start ({error.strerror}). To fix it, {REINSTALL}"
         ) from error
 
 
-def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
+def _why_it_ended(exit_code: int, printed: list[str]) -> SimulatorUnavailableError:
     if exit_code == EXIT_CODE_OF_EXCEPTION:
         return simulator_bug("\n".join(printed[-12:]))
     if (limit := address_space_limit()) and limit < ADDRESS_SPACE:
-        return EnemyUnavailableError(
+        return SimulatorUnavailableError(
             f"The enemy runs in Deno, which stopped: `ulimit -v` limits its address space to "
             f"{limit / 2**30:.3g} GiB. Deno uses little memory, but reserves far more. "
             f"Ask for a limit of {ADDRESS_SPACE // 2**30} GiB, or none."
@@ -163,7 +163,7 @@ def _why_it_ended(exit_code: int, printed: list[str]) -> EnemyUnavailableError:
         f"If it keeps stopping, {REINSTALL}"
     )
     v8_errors = [line[2:] for line in printed if line.startswith("# ")]
-    return EnemyUnavailableError("\n".join([text, *(v8_errors or printed)[:4]]))
+    return SimulatorUnavailableError("\n".join([text, *(v8_errors or printed)[:4]]))
 
 
 # Finds the program `deno`: in the PyPI package, or else on the PATH.
@@ -176,7 +176,7 @@ Any later Deno 2 will do.
 
 
 def find_deno() -> str:
-    """The program's path. Raises `EnemyUnavailableError` if there is no suitable one."""
+    """The program's path. Raises `SimulatorUnavailableError` if there is no suitable one."""
     with suppress(ImportError, FileNotFoundError):
         from deno import find_deno_bin
 
@@ -188,7 +188,7 @@ def find_deno() -> str:
         if OLDEST <= version < (3,):
             return program
         problem = f"but {program} " + (f"is version {_dotted(version)}" if version else "does not start")
-    raise EnemyUnavailableError(
+    raise SimulatorUnavailableError(
         f"The enemy runs in Deno, {problem}. To fix it, run `pip install deno` in the game's environment.\n"
         f"If pip has no Deno for this system, put Deno 2 ({_dotted(OLDEST)} or later) on the PATH."
     )

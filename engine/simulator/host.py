@@ -11,7 +11,7 @@ JUDGE_BYTES: Final = WORKER_BYTES + 300 * 2**20
 MAX_WORKERS: Final = 16
 
 
-class EnemyUnavailableError(Exception):
+class SimulatorUnavailableError(Exception):
     """The simulator cannot start, or has stopped. The message gives the cause and the fix.
 
     It says nothing about the player's protocol.
@@ -22,7 +22,7 @@ class EnemyUnavailableError(Exception):
         return " ".join(str(self).split())
 
 
-Reply = tuple[int, str | EnemyUnavailableError]
+Reply = tuple[int, str | SimulatorUnavailableError]
 """A worker's number, with its reply as JSON or the reason why it has ended."""
 
 
@@ -33,7 +33,7 @@ class Host(Protocol):
         """How many workers this machine can run at once."""
 
     def start(self) -> int:
-        """Start a worker and return its number, or raise `EnemyUnavailableError`."""
+        """Start a worker and return its number, or raise `SimulatorUnavailableError`."""
 
     def send(self, worker: int, message: str) -> None:
         """Queue one line of JSON for a worker, without waiting."""
@@ -50,9 +50,9 @@ def workers_for(cores: int, memory: int) -> int:
     return max(1, min(cores, memory // 2 // WORKER_BYTES, MAX_WORKERS))
 
 
-def simulator_bug(details: str) -> EnemyUnavailableError:
+def simulator_bug(details: str) -> SimulatorUnavailableError:
     """The error for an exception in the JavaScript."""
-    return EnemyUnavailableError(
+    return SimulatorUnavailableError(
         "The enemy's simulator failed. This is a bug in Strategikon, not in the protocol: "
         f"please report it, with the protocol and this text.\n{details}"
     )

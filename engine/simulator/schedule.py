@@ -5,10 +5,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
 from typing import Any, Final, NamedTuple
 
-from engine.checker.search.fault_models import includes, is_calm, is_timely
+from engine.checker.search.fault_models import includes, is_fault_free, is_timely
 from engine.language.seals import substituted, words_in
 from engine.language.setup import Setup
-from engine.simulator.attacker import Weather
+from engine.simulator.attacker import SetupGroup
 
 GLANCE_STEPS: Final = 12_000
 TEST_STEPS: Final = 60_000
@@ -95,71 +95,71 @@ class Job(NamedTuple):
     shorter_than: int = 0
 
 
-def glance(weather: Weather) -> list[Job]:
+def glance(group: SetupGroup) -> list[Job]:
     """The jobs of the first, brief attack on a fault model."""
-    return _ballots(weather, GLANCE_STEPS) + _short_runs(weather, GLANCE_STEPS)
+    return _ballots(group, GLANCE_STEPS) + _short_runs(group, GLANCE_STEPS)
 
 
-def usual(weather: Weather, has_tried_outages: bool) -> list[Job]:
+def usual(group: SetupGroup, has_tried_outages: bool) -> list[Job]:
     """The jobs of the standard attack on a fault model.
 
     The outages are the same in each asynchronous fault model, so only the first gets them.
     """
-    first = weather[0]
-    jobs = _in_turn([_ballots(weather, BALLOT_STEPS), _harassment(weather, HARASSMENT_STEPS)])
-    jobs += _short_runs(weather, TEST_STEPS)
-    if first.links and first.enemy.asynchronous and first.enemy.deaths:
+    first = group[0]
+    jobs = _in_turn([_ballots(group, BALLOT_STEPS), _harassment(group, HARASSMENT_STEPS)])
+    jobs += _short_runs(group, TEST_STEPS)
+    if first.links and first.faults.asynchronous and first.faults.deaths:
         jobs.insert(0, Job(first, "earlyDeaths", FIXED_JOB_STEPS))
-    if first.enemy.asynchronous and not has_tried_outages:
+    if first.faults.asynchronous and not has_tried_outages:
         jobs.append(Job(first, "outages", JOB_STEPS))
     return jobs
 
 
-def for_inputs(generated: Weather, effort: int) -> list[Job]:
-    mapped = (each for each in generated if each.links and each.enemy.asynchronous and not each.service)
+def for_inputs(generated: SetupGroup, effort: int) -> list[Job]:
+    mapped = (each for each in generated if each.links and each.faults.asynchronous and not each.service)
     silences = [Job(each, "silences", FIXED_JOB_STEPS) for each in mapped]
     return _short_runs(generated, effort * INPUT_STEPS * len(generated)) + silences
 
 
-def longer(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
+def longer(group: SetupGroup, effort: int, has_failed: bool = False) -> list[Job]:
     """The jobs of the long attack on a fault model. `has_failed` cuts its steps to `AFTER_FAILURE_SHARE`."""
-    first, enemy = weather[0], weather[0].enemy
+    first, faults = group[0], group[0].faults
     steps = _longer_steps(effort, has_failed)
-    if enemy.asynchronous:
+    if faults.asynchronous:
         late, parts = int(steps * AFTER_OUTAGES_SHARE), range(0 if has_failed else OUTAGE_JOBS)
         outages = [Job(first, "outages", JOB_STEPS, part, OUTAGE_JOBS) for part in parts]
-        return _in_turn([_short_runs(weather, steps - late), _jobs(first, "afterOutages", late), outages])
-    if any(map(is_divided, weather)):
-        is_mild = enemy.twins or not enemy.traitors
-        return _in_shares(weather, steps, MILD_CONSENSUS_SHARES if is_mild else CONSENSUS_SHARES)
-    has_stragglers = enemy.reliable and not (first.service or enemy.traitors)
-    stragglers = [Job(each, "stragglers", FIXED_JOB_STEPS) for each in weather if has_stragglers]
-    return stragglers + _in_shares(weather, steps, BROADCAST_SHARES)
+        return _in_turn([_short_runs(group, steps - late), _jobs(first, "afterOutages", late), outages])
+    if any(map(is_divided, group)):
+        is_mild = faults.twins or not faults.traitors
+        return _in_shares(group, steps, MILD_CONSENSUS_SHARES if is_mild else CONSENSUS_SHARES)
+    has_stragglers = faults.reliable and not (first.service or faults.traitors)
+    stragglers = [Job(each, "stragglers", FIXED_JOB_STEPS) for each in group if has_stragglers]
+    return stragglers + _in_shares(group, steps, BROADCAST_SHARES)
 
 
-def targeted(weather: Weather, effort: int, has_failed: bool = False) -> list[Job]:
+def targeted(group: SetupGroup, effort: int, has_failed: bool = False) -> list[Job]:
     """The jobs that follow the longer attack. They aim at situations that its runs rarely reach."""
-    steps, strategies = _longer_steps(effort, has_failed), _targeted_strategies(weather)
+    steps, strategies = _longer_steps(effort, has_failed), _targeted_strategies(group)
     jobs = _in_turn(
-        _jobs(setup, strategy, _share(setup, weather, int(steps * TARGETED_SHARES[strategy])))
-        for setup in weather
+        _jobs(setup, strategy, _share(setup, group, int(steps * TARGETED_SHARES[strategy])))
+        for setup in group
         for strategy in strategies
     )
-    if weather[0].enemy.asynchronous:
-        each = int(steps * STALE_REPLIES_SHARE) // len(weather)
-        jobs += _in_turn(_jobs(setup, "staleReplies", each) for setup in weather)
-    if weather[0].enemy.asynchronous and weather[0].service:
-        each = int(steps * DEPOSITIONS_SHARE) // len(weather)
-        jobs += _in_turn(_jobs(setup, "depositions", each) for setup in weather)
-    return jobs + _in_turn(map(_marathons, weather))
+    if group[0].faults.asynchronous:
+        each = int(steps * STALE_REPLIES_SHARE) // len(group)
+        jobs += _in_turn(_jobs(setup, "staleReplies", each) for setup in group)
+    if group[0].faults.asynchronous and group[0].service:
+        each = int(steps * DEPOSITIONS_SHARE) // len(group)
+        jobs += _in_turn(_jobs(setup, "depositions", each) for setup in group)
+    return jobs + _in_turn(map(_marathons, group))
 
 
-def brief(weather: Weather, steps: int) -> list[Job]:
+def brief(group: SetupGroup, steps: int) -> list[Job]:
     """The jobs of the longer and the targeted attack, with only so many steps in all."""
-    jobs = _in_turn([longer(weather, 1, has_failed=True), targeted(weather, 1, has_failed=True)])
+    jobs = _in_turn([longer(group, 1, has_failed=True), targeted(group, 1, has_failed=True)])
     jobs = [job for job in jobs if job.steps != FIXED_JOB_STEPS and job.strategy != "marathons"]
-    if weather[0].service and weather[0].enemy.asynchronous:
-        pipelines = _jobs(weather[0], "pipelines", int(PIPELINE_SHARE * sum(job.steps for job in jobs)))
+    if group[0].service and group[0].faults.asynchronous:
+        pipelines = _jobs(group[0], "pipelines", int(PIPELINE_SHARE * sum(job.steps for job in jobs)))
         jobs = _in_turn([pipelines, jobs])
     total = max(1, sum(job.steps for job in jobs))
     repeats = -(-steps // total)
@@ -172,23 +172,23 @@ def stretching(setup: Setup, steps: int) -> list[Job]:
 
 def _marathons(setup: Setup) -> list[Job]:
     """The jobs that use every client and crash. Edge cases get them in full, since they set the bounds."""
-    enemy, clients = setup.enemy, len(setup.service.requests) if setup.service else 0
-    if not (clients or (enemy.asynchronous and enemy.crashes)):
+    faults, clients = setup.faults, len(setup.service.requests) if setup.service else 0
+    if not (clients or (faults.asynchronous and faults.crashes)):
         return []
-    stages = max(clients, enemy.crashes)
+    stages = max(clients, faults.crashes)
     parts = -(-stages // MARATHON_STAGES)
     return [Job(setup, "marathons", MARATHON_STEPS * stages // parts, part, parts) for part in range(parts)]
 
 
-def _targeted_strategies(weather: Weather) -> tuple[str, ...]:
-    first, enemy = weather[0], weather[0].enemy
+def _targeted_strategies(group: SetupGroup) -> tuple[str, ...]:
+    first, faults = group[0], group[0].faults
     if first.service:
-        return ("underLoad",) if enemy.asynchronous else ()
-    if any(map(is_divided, weather)):
+        return ("underLoad",) if faults.asynchronous else ()
+    if any(map(is_divided, group)):
         return ()  # Ballots already set rivals against each other.
-    if enemy.traitors:
-        return ("lookalikes",) if first.has_open_lies and first.forged and not enemy.twins else ()
-    return ("races", "stalling") if enemy.reliable else ()
+    if faults.traitors:
+        return ("lookalikes",) if first.has_open_lies and first.forged and not faults.twins else ()
+    return ("races", "stalling") if faults.reliable else ()
 
 
 def _longer_steps(effort: int, has_failed: bool) -> int:
@@ -213,63 +213,61 @@ def retries(jobs: Sequence[Job], failed: Job, length: int) -> list[Job]:
     return [Job(each, "ballots", RETRY_STEPS // len(setups), shorter_than=length) for each in setups]
 
 
-def steps_of_a_tested_win(weathers: Sequence[Weather], effort: int) -> int:
+def steps_of_a_tested_win(groups: Sequence[SetupGroup], effort: int) -> int:
     """Estimate the steps that the driver asks for if it finds neither a failure nor a proof. At least 1."""
-    jobs, attacked = list[Job](), [each for each in weathers if not is_calm(each[0])]
-    for at, weather in enumerate(attacked):
-        jobs += glance(weather) + usual(weather, has_tried_outages=True)
-        if not any(includes(harder[0], weather[0]) for harder in attacked[at + 1 :]):
-            generated = weather[0].with_generated_inputs
-            jobs += longer(weather, 2 * effort) + (for_inputs(generated, effort) if generated else [])
-            jobs += targeted(weather, 2 * effort)
+    jobs, attacked = list[Job](), [each for each in groups if not is_fault_free(each[0])]
+    for at, group in enumerate(attacked):
+        jobs += glance(group) + usual(group, has_tried_outages=True)
+        if not any(includes(harder[0], group[0]) for harder in attacked[at + 1 :]):
+            generated = group[0].with_generated_inputs
+            jobs += longer(group, 2 * effort) + (for_inputs(generated, effort) if generated else [])
+            jobs += targeted(group, 2 * effort)
     return max(1, sum(job.steps for job in jobs if job.steps != FIXED_JOB_STEPS))
 
 
-def _in_shares(weather: Weather, steps: int, shares: Mapping[str, float]) -> list[Job]:
-    ballots = _ballots(weather, int(steps * shares["ballots"]))
-    harassment = _harassment(weather, int(steps * HARASSMENT_SHARE))
-    return _in_turn([ballots, harassment, _short_runs(weather, int(steps * shares["schedules"]))])
+def _in_shares(group: SetupGroup, steps: int, shares: Mapping[str, float]) -> list[Job]:
+    ballots = _ballots(group, int(steps * shares["ballots"]))
+    harassment = _harassment(group, int(steps * HARASSMENT_SHARE))
+    return _in_turn([ballots, harassment, _short_runs(group, int(steps * shares["schedules"]))])
 
 
-def _harassment(weather: Weather, steps: int) -> list[Job]:
-    return _in_turn(
-        _jobs(each, "harassment", steps // len(weather)) for each in weather if each.enemy.keeps_lying
-    )
+def _harassment(group: SetupGroup, steps: int) -> list[Job]:
+    return _in_turn(_jobs(each, "harassment", steps // len(group)) for each in group if each.faults.keeps_lying)
 
 
-def _ballots(weather: Weather, steps: int) -> list[Job]:
+def _ballots(group: SetupGroup, steps: int) -> list[Job]:
     """The jobs of the strategy "ballots". There are none unless the level has traitors on `links`."""
-    if weather[0].simulation.choices is None or not weather[0].enemy.reliable:
+    if group[0].simulation.choices is None or not group[0].faults.reliable:
         return []
-    weights = [DIVIDED_WEIGHT if is_divided(each) else 1 for each in weather]
-    pairs = sorted(zip(weather, weights, strict=True), key=lambda pair: -pair[1])
+    weights = [DIVIDED_WEIGHT if is_divided(each) else 1 for each in group]
+    pairs = sorted(zip(group, weights, strict=True), key=lambda pair: -pair[1])
     return _in_turn(_jobs(setup, "ballots", steps * weight // sum(weights)) for setup, weight in pairs)
 
 
-def _short_runs(weather: Weather, steps: int) -> list[Job]:
-    first = weather[0]
-    if first.enemy.twins:
+def _short_runs(group: SetupGroup, steps: int) -> list[Job]:
+    first = group[0]
+    if first.faults.twins:
         return []
-    if first.enemy.asynchronous:
-        each = steps // len(weather)
+    if first.faults.asynchronous:
+        each = steps // len(group)
         plays = int(each * PLAYBOOK_SHARE) if first.simulation.playbook else 0
         shares = (("playbook", plays), ("episodes", each - plays))
-        return _in_turn(_jobs(setup, *share) for share in shares for setup in weather)
-    strategy = "rounds" if first.rounds else "schedules" if first.enemy.reliable else "timely"
+        return _in_turn(_jobs(setup, *share) for share in shares for setup in group)
+    strategy = "rounds" if first.rounds else "schedules" if first.faults.reliable else "timely"
     steps = int(steps * TIMELY_SHARE) if is_timely(first) else steps
-    return _in_turn(_jobs(setup, strategy, _share(setup, weather, steps)) for setup in weather)
+    return _in_turn(_jobs(setup, strategy, _share(setup, group, steps)) for setup in group)
 
 
-def _share(setup: Setup, weather: Weather, steps: int) -> int:
+def _share(setup: Setup, group: SetupGroup, steps: int) -> int:
     """One setup's share of a fault model's steps.
 
     With open lies, each choice of traitors gets the same total. A traitor's own inputs are not varied, so equal
     shares for all setups would neglect the traitor who can do most harm.
     """
     if not setup.has_open_lies:
-        return steps // len(weather)
-    inputs = Counter(each.enemy.traitors for each in weather)
-    return steps // (len(inputs) * inputs[setup.enemy.traitors])
+        return steps // len(group)
+    inputs = Counter(each.faults.traitors for each in group)
+    return steps // (len(inputs) * inputs[setup.faults.traitors])
 
 
 def _jobs(setup: Setup, strategy: str, steps: int) -> Iterator[Job]:
@@ -288,7 +286,7 @@ _NONSENSE: Final = ("banana", "turnip", "walrus")
 
 
 class Candidate(NamedTuple):
-    """A value (`word`) that the enemy can promote, and the `inputs` of a traitor's twin that knows no other."""
+    """A value (`word`) that an attack can promote, and the `inputs` of a traitor's twin that knows no other."""
 
     word: Any
     inputs: Mapping[str, Any]

@@ -1,4 +1,4 @@
-"""Converts values, setups and plans to the JSON that `js/model/wire.js` reads, and plans back."""
+"""Converts values, setups and paths to the JSON that `js/model/wire.js` reads, and paths back."""
 
 from collections.abc import Iterable
 from typing import Any, Final
@@ -10,7 +10,7 @@ from engine.checker.world.state import Envelope
 from engine.language.run.counters import crash_limit, repeat_limit
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import Seal
-from engine.language.setup import TIMER, Letter, Service, Setup
+from engine.language.setup import TIMER, Payload, Service, Setup
 from engine.language.values import FrozenDict, items_of, unboxed
 from engine.simulator.schedule import candidates
 
@@ -38,14 +38,14 @@ def decoded(data: Any) -> Any:
     return _MAKERS[data[0]](map(decoded, data[1:])) if isinstance(data, list) else data
 
 
-def _letters(letters: Iterable[Letter]) -> list[Any]:
+def _messages(messages: Iterable[Payload]) -> list[Any]:
     """Encode each message as a list of its kind and its values."""
-    return [encoded((kind, *values)) for kind, values in letters]
+    return [encoded((kind, *values)) for kind, values in messages]
 
 
 def setup_data(setup: Setup) -> dict[str, Any]:
     """All that a `World` in JavaScript needs besides the program."""
-    enemy, names = setup.enemy, list(setup.cast)
+    faults, names = setup.faults, list(setup.cast)
     flags = [
         "asynchronous",
         "reliable",
@@ -60,13 +60,13 @@ def setup_data(setup: Setup) -> dict[str, Any]:
     return {
         "constants": [(name, encoded(value)) for name, value in setup.constants.items()],
         "faults": {
-            **{name: getattr(enemy, name) for name in flags},
-            "victims": list(map(names.index, enemy.victims)),
-            "traitors": list(map(names.index, enemy.traitors)),
-            "deaths": enemy.deaths,
+            **{name: getattr(faults, name) for name in flags},
+            "victims": list(map(names.index, faults.victims)),
+            "traitors": list(map(names.index, faults.traitors)),
+            "deaths": faults.deaths,
         },
         "rounds": setup.rounds,
-        "capacity": setup.road,
+        "capacity": setup.capacity,
         "away": list(map(names.index, setup.away)),
         "links": [list(map(names.index, setup.links.get(each, names))) for each in names]
         if setup.links
@@ -78,7 +78,7 @@ def setup_data(setup: Setup) -> dict[str, Any]:
             {"word": encoded(word), "inputs": [(name, encoded(value)) for name, value in inputs.items()]}
             for word, inputs in candidates(setup)
         ],
-        "forged": _letters(setup.forged),
+        "forged": _messages(setup.forged),
         "repeatLimit": repeat_limit(setup),
         "crashLimit": crash_limit(setup).limit,
         "plays": [
@@ -94,29 +94,29 @@ def _service_data(service: Service) -> dict[str, Any]:
         **{
             name: getattr(service, name) for name in ("role", "request", "reply", "operations", "asks", "holds")
         },
-        "requests": list(map(_letters, service.requests)),
+        "requests": list(map(_messages, service.requests)),
     }
 
 
-def path_data(plan: RunPath) -> list[Any]:
-    """Encode a plan as JSON data.
+def path_data(path: RunPath) -> list[Any]:
+    """Encode a path as JSON data.
 
     In JavaScript every event has a sender and a message, so an event that has only a name is encoded as a
     message from its process to itself.
     """
     steps = []
-    for process, event, crash, id_, origin, *_ in plan:
-        own = Letter(event, (None,) if event == TIMER else ()) if isinstance(event, str) else event.letter
+    for process, event, crash, id_, origin, *_ in path:
+        own = Payload(event, (None,) if event == TIMER else ()) if isinstance(event, str) else event.payload
         sender = process if isinstance(event, str) else event.sender
-        steps.append([id_, sender, process, *_letters([own]), crash, origin])
+        steps.append([id_, sender, process, *_messages([own]), crash, origin])
     return steps
 
 
 def path_from(data: Iterable[Any], machine: TypedMachine) -> RunPath:
-    plan, setup = RunPath(), machine.setup
-    for id_, sender, process, letter, crash, origin in data:
-        kind, *values = decoded(letter)
-        is_envelope = kind in setup.letters or sender != process or (kind == TIMER and setup.service)
-        event = Envelope(sender, process, Letter(kind, machine.stored(tuple(values)))) if is_envelope else kind
-        plan.append(PathStep(process, event, crash, id_, origin and tuple(origin)))
-    return plan
+    path, setup = RunPath(), machine.setup
+    for id_, sender, process, message, crash, origin in data:
+        kind, *values = decoded(message)
+        is_envelope = kind in setup.messages or sender != process or (kind == TIMER and setup.service)
+        event = Envelope(sender, process, Payload(kind, machine.stored(tuple(values)))) if is_envelope else kind
+        path.append(PathStep(process, event, crash, id_, origin and tuple(origin)))
+    return path

@@ -12,8 +12,8 @@ from hashlib import sha256
 from typing import Any, Final, Self
 
 from engine.simulator.deno_host import DenoHost
-from engine.simulator.host import EnemyUnavailableError as EnemyUnavailableError
 from engine.simulator.host import Host
+from engine.simulator.host import SimulatorUnavailableError as SimulatorUnavailableError
 
 POLL_SECONDS: Final = 0.025
 MAX_JOBS_AHEAD: Final = 1_000
@@ -41,7 +41,7 @@ def use_one_worker() -> None:
 class _Request:
     """A message to a worker. Its `reply` is JSON, or the reason why the worker has ended."""
 
-    reply: str | EnemyUnavailableError | None = None
+    reply: str | SimulatorUnavailableError | None = None
 
 
 class Workers:
@@ -78,7 +78,7 @@ class Workers:
         """Yield the reply to each job in order, until the jobs run out or the search is cancelled.
 
         `jobs` is read lazily, and the caller may stop reading at any time. If a job ends its worker,
-        `EnemyUnavailableError` is raised in place of its reply, so an abandoned job never raises.
+        `SimulatorUnavailableError` is raised in place of its reply, so an abandoned job never raises.
         """
         unsent, sent, has_more = iter(jobs), deque[tuple[bytes, _Request]](), True
         while (has_more or sent) and not self._is_cancelled():
@@ -89,7 +89,7 @@ class Workers:
                 else:
                     sent.append(self._request(_encode(job)))
             if sent and (reply := sent[0][1].reply) is not None:
-                if isinstance(reply, EnemyUnavailableError):
+                if isinstance(reply, SimulatorUnavailableError):
                     raise reply
                 digest, _ = sent.popleft()
                 _recent.append((digest, reply))
@@ -126,7 +126,7 @@ class Workers:
 
     def _receive(self, seconds: float) -> None:
         for worker, reply in self._host.receive(seconds):
-            if isinstance(reply, EnemyUnavailableError):
+            if isinstance(reply, SimulatorUnavailableError):
                 for request in self._unanswered.pop(worker, ()):
                     request.reply = reply
             else:

@@ -7,7 +7,7 @@ it wants, and `route` finds tricks that make it, from the present run or from an
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from engine.checker.liveness.fault_free import MAX_STEPS, calm_move
+from engine.checker.liveness.fault_free import MAX_STEPS, fault_free_move
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.path import PathStep, move_of, path_of, step_of
 from engine.checker.world.state import Move, State
@@ -94,8 +94,8 @@ def overtaker(trace: Trace, at: int, journeys: Sequence[Journey], same_reader: b
             break  # These wait for the road to be empty.
         if letter is None:
             continue
-        is_other_road = world.enemy.channels and letter.envelope[:2] != own.envelope[:2]
-        can_pass = "lie" in (kind, trace.moves[at].kind) or world.enemy.reorders or is_other_road
+        is_other_road = world.faults.channels and letter.envelope[:2] != own.envelope[:2]
+        can_pass = "lie" in (kind, trace.moves[at].kind) or world.faults.reorders or is_other_road
         readers = {letter.envelope.receiver, own.envelope.receiver}
         is_noticed = len(readers) == 1 or (is_watched and all(map(world.visible_places, readers)))
         is_noticed &= letter.envelope != own.envelope and not letter.captured
@@ -112,9 +112,9 @@ def _commute(world: World, state: State, *letters: Journey) -> bool:
     for order in (letters, letters[::-1]):
         end = state
         for letter in order:
-            if (number := world.envelope_number(letter.envelope)) not in end.road:
+            if (number := world.envelope_number(letter.envelope)) not in end.in_flight:
                 return False
-            end = world.after(end, Move("deliver", end.road.index(number)))
+            end = world.after(end, Move("deliver", end.in_flight.index(number)))
         ends.add(end._replace(later=tuple(sorted(end.later))))
     return len(ends) == 1
 
@@ -122,7 +122,7 @@ def _commute(world: World, state: State, *letters: Journey) -> bool:
 def _identity(trace: Trace, at: int, move: Move) -> tuple[object, ...]:
     """What a move does to which letter or process, whatever its step."""
     world, state = trace.world, trace.states[at]
-    letters = world.letters_for(state, move)
+    letters = world.messages_for(state, move)
     return move.kind, letters[move.subject] if letters else move.subject, world.actor(state, move), move.crash
 
 
@@ -137,10 +137,10 @@ def _continued(trace: Trace, start: int, old: Trace, old_start: int) -> Trace:
     """Repeat the enemy's moves of an old run, each where the same letter or none is next, if it still can."""
     for at in range(old_start, len(old.moves)):
         state, move = old.states[at], old.moves[at]
-        if not (old.world.tricks(state, move) or (move.kind == "deliver" and move.subject)):
+        if not (old.world.fault_count(state, move) or (move.kind == "deliver" and move.subject)):
             continue
         places = list(_places(trace, start, _identity(old, at, move)))
-        alike = (each for each in places if trace.states[each.at].road[:1] == state.road[:1])
+        alike = (each for each in places if trace.states[each.at].in_flight[:1] == state.in_flight[:1])
         if place := next(alike, places[0] if places else None):
             trace, start = board_run(old.world, [*trace.moves[: place.at], place.move]), place.at + 1
     return trace
@@ -173,8 +173,8 @@ def replayed(world: World, path: Iterable[PathStep]) -> tuple[Trace, dict[int, i
     state, moves, planned = world.initial(), list[Move](), 0
     most = len(left) + MAX_STEPS
     while left and len(moves) < most and not world.violation(state):
-        calm = move = calm_move(world, state)
-        oldest = world.envelope(state.road[0]) if state.road and not state.agenda else None
+        calm = move = fault_free_move(world, state)
+        oldest = world.envelope(state.in_flight[0]) if state.in_flight and not state.agenda else None
         if oldest is None or any(each.event == oldest for each in left.values()):
             possible = world.moves(state)
             for number, wanted in left.items():
@@ -225,7 +225,9 @@ def sequel(old: Trace, trick: Trick) -> Sequel:
             (e for e in tricks(trace) if e.at >= start and _move_identity(trace, e) == wanted), None
         ):
             trace, start = make(again), again.at + 1
-        elif old.world.tricks(old.states[later.at], later.move):  # A mere reordering is not worth a notice.
+        elif old.world.fault_count(
+            old.states[later.at], later.move
+        ):  # A mere reordering is not worth a notice.
             found.lost.append(later)
     return Sequel(found.moves, []) if trace.failure else found
 
@@ -236,13 +238,13 @@ def _made(trace: Trace, start: int) -> list[Trick]:
     return [
         Trick(at, move)
         for at, (state, move) in steps
-        if trace.world.tricks(state, move) or (move.kind == "deliver" and move.subject)
+        if trace.world.fault_count(state, move) or (move.kind == "deliver" and move.subject)
     ]
 
 
 def _move_identity(trace: Trace, trick: Trick) -> Hashable:
     """What a trick does to which letter or process, whatever its step."""
     world, state, move = trace.world, trace.states[trick.at], trick.move
-    letters = world.letters_for(state, move)
+    letters = world.messages_for(state, move)
     subject = world.envelope(letters[move.subject]) if letters else move.subject
     return move.kind, subject, world.actor(state, move), move.crash, state.round * bool(world.setup.rounds)

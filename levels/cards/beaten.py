@@ -13,7 +13,7 @@ from engine.checker.world.path import moves_along, path_of
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from engine.oracle.question import SearchLimits
 from levels.format.orders.night import Night
 
@@ -25,17 +25,17 @@ class Beaten(NamedTuple):
     """A run that the orders survive, thanks to the line at `place` in a `block`."""
 
     trace: Trace
-    block: Block
+    block: HandlerId
     place: int
 
 
-def beaten_attacks(night: Night, orders: Orders, limits: SearchLimits) -> Iterator[Beaten | None]:
+def beaten_attacks(night: Night, orders: Handlers, limits: SearchLimits) -> Iterator[Beaten | None]:
     """An item for each way to weaken a line; None if that opens no short attack, or no new one."""
     quick, shown = replace(limits, states=_STATES, on_progress=None, helpers=0), set[Line]()
     for block, place, weaker in _weakenings(night, orders):
         lines = *orders[block][:place], *filter(None, [weaker]), *orders[block][place + 1 :]
         attack = verdict(night.setups, orders | {block: lines}, quick).attack
-        trace = _repeated(attack, orders) if attack and attack.tricks else None
+        trace = _repeated(attack, orders) if attack and attack.fault_count else None
         if trace is None or trace.failure or orders[block][place] in shown:
             yield None
         else:
@@ -43,18 +43,18 @@ def beaten_attacks(night: Night, orders: Orders, limits: SearchLimits) -> Iterat
             yield Beaten(trace, block, place)
 
 
-def _weakenings(night: Night, orders: Orders) -> Iterator[tuple[Block, int, Line | None]]:
+def _weakenings(night: Night, orders: Handlers) -> Iterator[tuple[HandlerId, int, Line | None]]:
     """A line with settings gets the one before its own, and any other is left out."""
     for block in night.open:
         for place, line in enumerate(orders[block]):
             yield block, place, line._replace(setting=line.setting - 1) if line.setting else None
 
 
-def _repeated(attack: Trace, orders: Orders) -> Trace | None:
+def _repeated(attack: Trace, orders: Handlers) -> Trace | None:
     """None unless all of the attack's tricks can be made against these orders too."""
     world = World(attack.world.setup, orders)
     try:
         trace = play(world, moves_along(world, path_of(attack)))
     except CodeError:
         return None
-    return trace if trace.tricks >= attack.tricks else None
+    return trace if trace.fault_count >= attack.fault_count else None

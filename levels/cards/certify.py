@@ -9,7 +9,7 @@ from engine.checker.search.verdicts import STATE_FACTOR, Verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.edits import Edit, edits
 from levels.cards.explain.diagnosis import diagnose, explain
@@ -48,7 +48,7 @@ def lint(nights: Sequence[Night]) -> tuple[list[Problem], list[Problem]]:
     return sure, [each for each in first.values() if each not in sure]
 
 
-def problems_of(night: Night, last_night: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
+def problems_of(night: Night, last_night: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> Iterator[Problem]:
     """Check a night's claims, and yield each problem with the path of the key to change.
 
     Raises `Stopped` if the limits cancel the search.
@@ -59,10 +59,10 @@ def problems_of(night: Night, last_night: Orders, limits: SearchLimits = DEFAULT
         yield problem_of(error)
 
 
-def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterator[Problem]:
+def _problems(night: Night, last_night: Handlers, limits: SearchLimits) -> Iterator[Problem]:
     attacks: list[Trace] = []
 
-    def judged(orders: Orders) -> Verdict:
+    def judged(orders: Handlers) -> Verdict:
         """Judge orders, and run the diagnoses, table and figures on any attack, to find their mistakes."""
         verdict = verdicts_of(night)(orders, limits)
         if limits.stopped:
@@ -117,12 +117,12 @@ def _problems(night: Night, last_night: Orders, limits: SearchLimits) -> Iterato
             break
 
 
-def fails_again(orders: Orders, attacks: list[Trace]) -> bool:
+def fails_again(orders: Handlers, attacks: list[Trace]) -> bool:
     """Whether an earlier attack also works on these orders. Trying that is far quicker than a search.
 
     The attack that works moves to the front, since the next orders tend to be similar.
     """
-    world_of, tried = cache(partial(World, orders=orders)), set()
+    world_of, tried = cache(partial(World, handlers=orders)), set()
     for at, attack in enumerate(attacks):
         if (key := (attack.world.setup, attack.moves)) not in tried:
             tried.add(key)
@@ -134,7 +134,7 @@ def fails_again(orders: Orders, attacks: list[Trace]) -> bool:
 
 
 def _impossibility_problems(
-    night: Night, judged: Callable[[Orders], Verdict], known: list[Trace]
+    night: Night, judged: Callable[[Handlers], Verdict], known: list[Trace]
 ) -> Iterator[Problem]:
     """Check a night that claims to be impossible.
 
@@ -152,7 +152,7 @@ def _impossibility_problems(
         )
 
 
-def _shorter(night: Night) -> Iterator[tuple[tuple[Edit, ...], Orders]]:
+def _shorter(night: Night) -> Iterator[tuple[tuple[Edit, ...], Handlers]]:
     """Yield shorter variants of the solution, each with its edits.
 
     The first lack one line. The rest also have another line changed, moved, deleted or replaced.

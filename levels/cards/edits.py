@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from itertools import combinations
 from typing import Literal, NamedTuple
 
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.format.orders.night import MAX_LINES, Night
 
 
@@ -15,11 +15,11 @@ class Edit(NamedTuple):
     """
 
     kind: Literal["add", "delete", "change", "up", "down"]
-    block: Block
+    block: HandlerId
     at: int
     line: Line
 
-    def applied_to(self, orders: Orders) -> Orders:
+    def applied_to(self, orders: Handlers) -> Handlers:
         lines = list(orders[self.block])
         if self.kind != "add":
             del lines[self.at]
@@ -48,7 +48,7 @@ class Edit(NamedTuple):
         return f"Under “{night.headings[self.block]}”, {action}."
 
 
-def edits(night: Night, orders: Orders) -> Iterator[Edit]:
+def edits(night: Night, orders: Handlers) -> Iterator[Edit]:
     """Every edit that the player may make."""
     for block in night.open:
         lines, offered = orders[block], night.offered(block)
@@ -62,7 +62,7 @@ def edits(night: Night, orders: Orders) -> Iterator[Edit]:
             yield from (Edit("add", block, at, each) for at in range(len(lines) + 1) for each in offered)
 
 
-def move_out(night: Night, orders: Orders, block: Block, at: int, upwards: bool) -> list[Edit]:
+def move_out(night: Night, orders: Handlers, block: HandlerId, at: int, upwards: bool) -> list[Edit]:
     """The edits, if any, that take a block's first or last line to the nearest block that it fits."""
     blocks = [each for each in night.headings if each in night.open][:: -1 if upwards else 1]
     if not orders[block] or at != (0 if upwards else len(orders[block]) - 1):
@@ -77,7 +77,7 @@ def move_out(night: Night, orders: Orders, block: Block, at: int, upwards: bool)
     return []
 
 
-def next_edit(night: Night, orders: Orders, holds: Callable[[Orders], bool | None]) -> Edit | None:
+def next_edit(night: Night, orders: Handlers, holds: Callable[[Handlers], bool | None]) -> Edit | None:
     """A step towards a win that changes as few of the player's blocks as it can. None if the orders hold."""
     different = [block for block in night.open if orders[block] != night.solution[block]]
     for count in range(len(different)):
@@ -87,13 +87,13 @@ def next_edit(night: Night, orders: Orders, holds: Callable[[Orders], bool | Non
     return edit_towards(night, orders, night.solution)
 
 
-def edit_towards(night: Night, orders: Orders, wanted: Orders) -> Edit | None:
+def edit_towards(night: Night, orders: Handlers, wanted: Handlers) -> Edit | None:
     """A step towards some orders of the author's; None if there is no difference."""
     different = (block for block in night.open if orders[block] != wanted[block])
     return next((_towards(wanted, orders, block) for block in different), None)
 
 
-def _towards(wanted: Orders, orders: Orders, block: Block) -> Edit:
+def _towards(wanted: Handlers, orders: Handlers, block: HandlerId) -> Edit:
     """The next edit that brings a block closer to the `wanted` orders.
 
     Extra lines are deleted first, then the others are sorted, missing ones are added, and settings are

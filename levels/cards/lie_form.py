@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from engine.language.setup import SEALS, Letter
+from engine.language.setup import SEALS, Payload
 from engine.language.values import brief, text_of
 from engine.util.grammar import upper
 from levels.cards.tricks import Trick
@@ -43,8 +43,8 @@ class Part(NamedTuple):
 
 def _loyal_words(world: World) -> set[tuple[str, str]]:
     """Each field and word that the loyal send while the traitors are silent. To repeat one is no lie."""
-    letters = (world.envelope(each).letter for state in play(world).states for each in state.road)
-    fields = (zip(world.setup.letters[each.kind], each.values, strict=True) for each in letters)
+    letters = (world.envelope(each).payload for state in play(world).states for each in state.in_flight)
+    fields = (zip(world.setup.messages[each.kind], each.values, strict=True) for each in letters)
     return {(name, value) for own in fields for name, value in own if isinstance(value, str)}
 
 
@@ -64,7 +64,7 @@ class LieForm:
         self._copies = {lie: letter for lie in lies if resend and (letter := self._original(lie))}
         setup = trace.world.setup
         # The row is there before the first letter is seen, so that the form looks the same in every step.
-        can_copy = resend and not setup.rounds and any(SEALS in each for each in setup.letters.values())
+        can_copy = resend and not setup.rounds and any(SEALS in each for each in setup.messages.values())
         can_copy = can_copy and (night.faults is None or night.faults.copies)
         self._has_copy_row = can_copy or bool(self._copies)
         self.lies = {lie: self._values_of(lie) for lie in lies}
@@ -75,7 +75,7 @@ class LieForm:
                 seen.setdefault((tuple(values.values())[:at], key), set()).add(value)
         choices = [(above, key) for (above, key), values in seen.items() if len(values) > 1]
         self._open = {key for _, key in choices if key in (_FROM, _TO)} | {_COPY}
-        self._open |= {key for above, key in choices if not any(isinstance(each, Letter) for each in above)}
+        self._open |= {key for above, key in choices if not any(isinstance(each, Payload) for each in above)}
         """The parts that are not always decided by those above."""
         self._kinds = Counter(to for to, _ in {(each[_TO], each[_LETTER]) for each in self.lies.values()})
         """How many kinds of letter each receiver takes."""
@@ -83,20 +83,20 @@ class LieForm:
         """The most rows that any lie has."""
         self._truths = _loyal_words(trace.world) if setup.rounds and not night.typed else set()
 
-    def _letter(self, lie: Trick) -> Letter:
+    def _letter(self, lie: Trick) -> Payload:
         world = self._trace.world
-        return world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject]).letter
+        return world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject]).payload
 
-    def _original(self, lie: Trick) -> Letter | None:
+    def _original(self, lie: Trick) -> Payload | None:
         """The letter that a lie repeats. The traitor adds his seal, as he does in the enemy's runs.
 
         With rounds, that is no repeat, since the number of seals matters there.
         """
         setup, letter = self._trace.world.setup, self._letter(lie)
         if not setup.rounds:
-            values = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
-            if isinstance(chain := values.get(SEALS), tuple) and chain and chain[-1] in setup.enemy.traitors:
-                letter = Letter(letter.kind, tuple((values | {SEALS: chain[:-1]}).values()))
+            values = dict(zip(setup.messages[letter.kind], letter.values, strict=True))
+            if isinstance(chain := values.get(SEALS), tuple) and chain and chain[-1] in setup.faults.traitors:
+                letter = Payload(letter.kind, tuple((values | {SEALS: chain[:-1]}).values()))
         return letter if letter in self._seen else None
 
     def _is_spent(self, lie: Trick) -> bool:
@@ -107,7 +107,7 @@ class LieForm:
     def _values_of(self, lie: Trick) -> dict[str, Any]:
         world = self._trace.world
         sender, receiver, letter = world.envelope(world.lies(self._trace.states[lie.at])[lie.move.subject])
-        fields, names = zip(world.setup.letters[letter.kind], letter.values, strict=True), world.machine.names
+        fields, names = zip(world.setup.messages[letter.kind], letter.values, strict=True), world.machine.names
         copy = {_COPY: self._copies.get(lie)} if self._has_copy_row else {}
         return {**copy, _FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
 
@@ -141,17 +141,17 @@ class LieForm:
     def missing_seals(self, lie: Trick) -> str:
         """Why seals that the traitors have seen on other letters cannot go on this one, if any."""
         setup, anywhere, here = self._trace.world.setup, set[str](), set[str]()
-        own = dict(zip(setup.letters[self._letter(lie).kind], self._letter(lie).values, strict=True))
+        own = dict(zip(setup.messages[self._letter(lie).kind], self._letter(lie).values, strict=True))
         if own.pop(SEALS, None) is None or self._original(lie):
             return ""
         if self._has_copy_row and not self._seen:
             return "There is nothing to copy yet: you have seen no sealed letter."
         for letter in self._seen:
-            fields = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
+            fields = dict(zip(setup.messages[letter.kind], letter.values, strict=True))
             if isinstance(chain := fields.pop(SEALS), tuple):
                 anywhere.update(map(text_of, chain))
                 here.update(map(text_of, chain if fields == own else ()))
-        missing = sorted(anywhere - here - set(setup.enemy.traitors))
+        missing = sorted(anywhere - here - set(setup.faults.traitors))
         if len(missing) == 1:
             name = upper(self._night.name(missing[0]))
             return f"{name}'s seal is unavailable: you have not seen it on these contents."
@@ -169,7 +169,7 @@ class LieForm:
         names = self._trace.world.machine.names
         if value is None:
             return False, -1
-        if isinstance(value, Letter):
+        if isinstance(value, Payload):
             since = next(at for at, state in enumerate(self._trace.states) if value in state.seen)
             return False, 4, since, value.kind, text_of(value.values)
         if isinstance(value, tuple):

@@ -12,7 +12,7 @@ from engine.checker.world.path import PathStep, path_of
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.attack_edits import replayed
 from levels.fates import reactions_of
@@ -26,7 +26,7 @@ _BRIEFLY: Final = SearchLimits(states=300)
 class _Swap(NamedTuple):
     """A block's `lines` in another order, in which `first` no longer comes before `second`."""
 
-    block: Block
+    block: HandlerId
     lines: tuple[Line, ...]
     first: Line
     second: Line
@@ -45,7 +45,7 @@ def order_note(night: Night, trace: Trace) -> str:
     swaps = () if night.typed or night.attack_wins else _swaps(night, trace)
     for block, lines, first, second, is_closer in sorted(swaps, key=lambda each: not each.is_closer):
         with suppress(CodeError):
-            orders = world.orders | {block: lines}
+            orders = world.handlers | {block: lines}
             if _survives(World(world.setup, orders), trace, len(lines)) and _works(night, orders):
                 if _survives(world, trace, len(lines)):
                     break  # The replay has lost the attack, so it proves nothing.
@@ -56,11 +56,11 @@ def order_note(night: Night, trace: Trace) -> str:
 
 
 def _swaps(night: Night, trace: Trace) -> Iterator[_Swap]:
-    world, ran = trace.world, Counter[Block]()
+    world, ran = trace.world, Counter[HandlerId]()
     for each in filter(None, reactions_of(trace)):
-        ran |= Counter({Block(world.machine.role_ids[each.process], each.event): len(each.lines)})
+        ran |= Counter({HandlerId(world.machine.role_ids[each.process], each.event): len(each.lines)})
     for block in (each for each in night.open if each in ran):
-        lines, solved = world.orders[block], {*combinations((e.card for e in night.solution[block]), 2)}
+        lines, solved = world.handlers[block], {*combinations((e.card for e in night.solution[block]), 2)}
         for order in _other_orders(len(lines)):
             swapped = sorted((b, a) for a, b in combinations(order, 2) if b < a and lines[a] != lines[b])
             pairs = [(lines[a].card, lines[b].card) for a, b in swapped]
@@ -82,7 +82,7 @@ def _other_orders(size: int) -> list[tuple[int, ...]]:
     return sorted(orders, key=lambda order: (sum(b < a for a, b in combinations(order, 2)), order))
 
 
-def _works(night: Night, orders: Orders) -> bool:
+def _works(night: Night, orders: Handlers) -> bool:
     """Whether orders succeed when no fault happens. Some stop an attack only because nobody acts any more."""
     narrow = (setup.narrowed(each) for setup in night.setups for each in setup.narrow if each.constants)
     return not any(board_run(World(each, orders)).failure for each in (*night.setups, *narrow))
@@ -91,7 +91,7 @@ def _works(night: Night, orders: Orders) -> bool:
 def _survives(world: World, attack: Trace, lines: int) -> bool:
     """A crash does not keep its line, since the lines have moved. It is tried after each of them."""
     # The letters that the attack leaves on the road must wait until it is over.
-    waiting = map(attack.world.envelope, attack.states[-1].road)
+    waiting = map(attack.world.envelope, attack.states[-1].in_flight)
     path = [*path_of(attack), *(PathStep(e.receiver, e, move="deliver", is_fault=False) for e in waiting)]
 
     def crashing(step: PathStep, after: int) -> PathStep:

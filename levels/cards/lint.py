@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
 from engine.language.parse.syntax import Code, Template
-from engine.language.setup import DAWN, EVENTS, RESTART, SEALS, START, TIMER, Block, Setup
+from engine.language.setup import DAWN, EVENTS, RESTART, SEALS, START, TIMER, HandlerId, Setup
 from levels.format.io.problems import Problem
 from levels.format.orders.night import NEAR_MISS, STEP_ATTRIBUTES, Diagnosis, Night
 
@@ -89,7 +89,7 @@ def _compared(node: ast.AST) -> Iterable[tuple[ast.expr, ast.expr]]:
 class _Reader:
     def __init__(self, nights: Sequence[Night]) -> None:
         self._nights, setups = nights, [setup for night in nights for setup in night.setups]
-        self._roles, letters = setups[0].roles, setups[0].letters
+        self._roles, letters = setups[0].roles, setups[0].messages
         self._cast: dict[str, frozenset[str]] = {}
         for name, role in (each for setup in setups for each in setup.cast.items()):
             self._cast[name] = self._cast.get(name, frozenset()) | {role}
@@ -221,7 +221,7 @@ def _missing_tonight(nights: Sequence[Night]) -> Iterator[Problem]:
     """Report each constant that a night reads but only other nights or enemies define. It would be None."""
     constants = {name for night in nights for setup in night.setups for name in setup.constants}
     for night in nights:
-        used = {*night.hand, *(line.card for _, lines in night.solution.blocks for line in lines)}
+        used = {*night.hand, *(line.card for _, lines in night.solution.bodies for line in lines)}
         for setup in night.setups:
             roles = [setup.roles[role] for role in setup.cast.values()]
             codes = (
@@ -245,7 +245,7 @@ class Situation(NamedTuple):
     """A block that may run against an enemy, with the cards that it may have and the letters that they send."""
 
     setup: Setup
-    block: Block
+    block: HandlerId
     cards: frozenset[str]
     sent: frozenset[str]
 
@@ -256,7 +256,7 @@ def dead_parts(nights: Sequence[Night]) -> Iterator[Problem]:
     yield from _dead_diagnoses(nights)
 
 
-def _cards_in(night: Night, block: Block) -> set[str]:
+def _cards_in(night: Night, block: HandlerId) -> set[str]:
     """The cards that the player may write in a block, or that are fixed in it."""
     return {line.card for line in (*night.offered(block), *night.solution[block], *night.given.get(block, ()))}
 
@@ -265,7 +265,7 @@ def _situations(night: Night) -> Iterator[Situation]:
     """Each block that can run tonight. Events lead to others through the letters and timers of the cards."""
     blocks = {block: _cards_in(night, block) for card in night.cards.values() for block in card.blocks}
     for setup in night.setups:
-        enemy, roles = setup.enemy, set(setup.cast.values())
+        enemy, roles = setup.faults, set(setup.cast.values())
         lies = (kind for name in enemy.traitors for kind in setup.roles[setup.cast[name]].lies)
         events = [
             START,
@@ -274,7 +274,7 @@ def _situations(night: Night) -> Iterator[Situation]:
             *lies,
         ]
         for event in events:
-            for block in (Block(role, event) for role in sorted(roles)):
+            for block in (HandlerId(role, event) for role in sorted(roles)):
                 cards = blocks.get(block, set())
                 codes = [code for id_ in cards for code in night.cards[id_].code]
                 sent = {kind for code in codes for _, kind in code.sends}
@@ -379,9 +379,9 @@ def _can_hold(node: ast.AST, steps: Mapping[str, Situation], others: Sequence[Si
 
 def _possible(situation: Situation, fact: str) -> set[object] | None:
     """The true values that an attribute of a step may have or contain; None if that is not known."""
-    (setup, block, cards, sent), enemy = situation, situation.setup.enemy
+    (setup, block, cards, sent), enemy = situation, situation.setup.faults
     people = {name for name, role in setup.cast.items() if role == block.role}
-    is_letter = block.event in setup.letters
+    is_letter = block.event in setup.messages
     known: dict[str, Iterable[object]] = {
         "event": [block.event],
         "who": people,

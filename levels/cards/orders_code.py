@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from engine.language.setup import Line, Orders
+from engine.language.setup import Handlers, Line
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.puzzle import NoPuzzleError, puzzle_file, puzzle_par
 from levels.format import campaign
@@ -29,7 +29,7 @@ def is_built_in(level: Level) -> bool:
     return any(each.play_digest == level.play_digest for each in _versions(level.id))
 
 
-def code_of(level: Level, night: Night, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> OrdersCode:
+def code_of(level: Level, night: Night, orders: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> OrdersCode:
     """Encode breakable orders as a friend code.
 
     Raises `NoPuzzleError`, or `Stopped` if the search is cancelled.
@@ -46,7 +46,7 @@ def code_of(level: Level, night: Night, orders: Orders, limits: SearchLimits = D
     return OrdersCode(level.id, OrdersCode.version_of(level.play_digest), night.number, lines)
 
 
-def _orders_in(number: int, night: Night) -> Orders | None:
+def _orders_in(number: int, night: Night) -> Handlers | None:
     """Decode the orders in a friend code's number; None if it is invalid.
 
     The blocks that are not open are the same for every player.

@@ -3,14 +3,14 @@
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
-from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.fault_free import fault_free_move
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code
 from engine.language.run.interpreter import Meter, evaluate, fill, items_of, text_of
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from engine.language.values import Record
 from levels.cards.explain.diagnosis import MAX_WORK, names_of
 from levels.cards.tricks import Trick, _lies_from, _with_lies
@@ -49,7 +49,7 @@ def drafted(trace: Trace) -> set[Envelope]:
 
 def starts_drafted(night: Night) -> bool:
     """Whether the night opens on `first_draft`. With several situations, a search must first choose one."""
-    one_draft = len(night.setups) == 1 and not night.setups[0].enemy.repeats
+    one_draft = len(night.setups) == 1 and not night.setups[0].faults.repeats
     return night.futile or (night.attack_wins and bool(night.sections) and one_draft)
 
 
@@ -59,7 +59,7 @@ def first_draft(world: World) -> Trace:
     A traitor with one letter for each receiver starts with the first that his role lists.
     """
     trace, first = board_run(world), dict[int, Switch]()
-    for each in () if world.enemy.repeats else switches(trace):
+    for each in () if world.faults.repeats else switches(trace):
         first.setdefault(each.envelope.receiver, each)
     for each in reversed(first.values()):
         trace = Toggle(each.envelope).applied_to(trace)
@@ -87,7 +87,7 @@ def switches(trace: Trace) -> list[Switch]:
     There are none unless the night has rounds, and no lie can repeat.
     """
     world, found = trace.world, dict[Envelope, Switch]()
-    if (world.enemy.duplicates and world.enemy.repeats) or not world.setup.rounds:
+    if (world.faults.duplicates and world.faults.repeats) or not world.setup.rounds:
         return []
     steps = list(enumerate(zip(trace.states, trace.moves, strict=False)))
     told = {world.lies(state)[move.subject]: at for at, (state, move) in steps if move.kind == "lie"}
@@ -98,9 +98,9 @@ def switches(trace: Trace) -> list[Switch]:
             number = world.lies(state)[move.subject]
             envelope, at = world.envelope(number), told.get(number)
             facts = {
-                **world.machine.fields_of(envelope.sender, envelope.letter),
+                **world.machine.fields_of(envelope.sender, envelope.payload),
                 "who": world.machine.names[envelope.receiver],
-                "event": envelope.letter.kind,
+                "event": envelope.payload.kind,
                 "round": round_,
             }
             trick = Trick(start, move) if at is None else _take_back(trace, at)
@@ -109,7 +109,7 @@ def switches(trace: Trace) -> list[Switch]:
 
 
 def _take_back(trace: Trace, at: int) -> Trick:
-    move = calm_move(trace.world, trace.states[at])
+    move = fault_free_move(trace.world, trace.states[at])
     assert move is not None  # The round has yet to end.
     return Trick(at, move)
 
@@ -193,8 +193,8 @@ def _filled(night: Night, trace: Trace, steps: int | None) -> tuple[FilledTable 
         return items if isinstance(items, tuple) else (items,)
 
     def mark(row: OutcomeRow, scope: Mapping[str, Any]) -> str:
-        step, fields = scope["step"].fields, trace.world.setup.letters
-        letter = Letter(step["event"], tuple(step[name] for name in fields.get(step["event"], ())))
+        step, fields = scope["step"].fields, trace.world.setup.messages
+        letter = Payload(step["event"], tuple(step[name] for name in fields.get(step["event"], ())))
         words = trace.world.machine.words(letter) if letter.kind in fields else ""
         return fill(row.mark, {"letter": words, **scope}, meter)
 
@@ -228,7 +228,7 @@ def box_towards(night: Night, attack: Trace, trace: Trace) -> Box | None:
     boxes = table.boxes if (table := outcome_table(night, trace)) else []
     wanted = {each.envelope for each in switches(attack) if each.is_on} if boxes else set()
     wrong = (each for each in boxes if each.switch.is_on != (each.switch.envelope in wanted))
-    repeats = trace.world.enemy.repeats
+    repeats = trace.world.faults.repeats
     return min(wrong, key=lambda each: (each.switch.is_on != repeats, each.switch.trick.at), default=None)
 
 
@@ -253,7 +253,7 @@ def tally(night: Night, trace: Trace, steps: int | None = None) -> Tally | None:
     Raises `CodeError`.
     """
     table, sections = _filled(night, trace, steps)
-    if table and not trace.world.enemy.repeats:
+    if table and not trace.world.faults.repeats:
         table = table._replace(rows=tuple((label, tuple(map(_one_box, row))) for label, row in table.rows))
     return Tally(table, sections) if table else None
 

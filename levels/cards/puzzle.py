@@ -12,7 +12,7 @@ from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE, Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import ANY, Orders
+from engine.language.setup import ANY, Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.tricks import trick_towards, tricks
 from levels.cards.verdicts import verdicts_of
@@ -31,7 +31,7 @@ class NoPuzzleError(Exception):
 
 
 @lru_cache(maxsize=16)
-def survive_calm(night: Night, orders: Orders) -> bool:
+def survive_calm(night: Night, orders: Handlers) -> bool:
     """Whether orders work in every situation, as long as nobody interferes."""
     try:
         return not any(board_run(World(setup, orders)).failure for setup in night.all_setups)
@@ -39,7 +39,7 @@ def survive_calm(night: Night, orders: Orders) -> bool:
         return False
 
 
-def puzzle_par(night: Night, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Par:
+def puzzle_par(night: Night, orders: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> Par:
     """Search for an attack on orders, and return its par.
 
     Raises `NoPuzzleError`, or `Stopped` if the search is cancelled.
@@ -51,7 +51,9 @@ def puzzle_par(night: Night, orders: Orders, limits: SearchLimits = DEFAULT_LIMI
     return attack_par(night, orders, limits=limits)
 
 
-def attack_par(night: Night, orders: Orders, limit: float = inf, limits: SearchLimits = DEFAULT_LIMITS) -> Par:
+def attack_par(
+    night: Night, orders: Handlers, limit: float = inf, limits: SearchLimits = DEFAULT_LIMITS
+) -> Par:
     """The par of an attack on orders that are known to work without faults. For `limit`, see `par_of`."""
     verdict = verdicts_of(night).within(limits)(orders)
     if verdict.holds:
@@ -64,13 +66,13 @@ def attack_par(night: Night, orders: Orders, limit: float = inf, limits: SearchL
 
 
 def puzzle_file(
-    level: Level, night: Night, orders: Orders, origin: str, title: str, limits: SearchLimits = DEFAULT_LIMITS
+    level: Level, night: Night, orders: Handlers, origin: str, title: str, limits: SearchLimits = DEFAULT_LIMITS
 ) -> dict[str, Any]:
     """The content of the level file. `origin` says where the orders come from. Raises as `puzzle_par` does."""
     par, data = puzzle_par(night, orders, limits), level.data
     given = {
         str(block): [f"{card}: {night.cards[card].settings[at]}".removesuffix(": ") for card, at in lines]
-        for block, lines in sorted(orders.blocks)
+        for block, lines in sorted(orders.bodies)
     }
     digest = hashlib.sha256(repr((level.play_digest, night.number, given)).encode()).hexdigest()
     earlier, tonight = data["night"][: night.number], _tonight(level, night)
@@ -153,17 +155,17 @@ def par_of(attack: Trace, limit: float = inf, limits: SearchLimits = DEFAULT_LIM
     if (known := _by_hand(attack, limit)) is None:
         return None
     setup = attack.world.setup
-    if not known or setup.enemy.asynchronous or ANY in (setup.enemy.delays, setup.enemy.holds):
+    if not known or setup.faults.asynchronous or ANY in (setup.faults.delays, setup.faults.holds):
         return Par(known, proven=not known)
     # No run with more lies can beat the known one.
-    enemy = replace(setup.enemy, lies=min(setup.enemy.lies, known))
-    world = World(replace(setup, enemy=enemy, narrow=(), searched=None), attack.world.orders)
+    enemy = replace(setup.faults, lies=min(setup.faults.lies, known))
+    world = World(replace(setup, faults=enemy, narrow=(), searched=None), attack.world.handlers)
     simplest = unless_stopped(_simplest(world, limits.with_states(_PROOF_STATES)), limits)
     if simplest is None:
         return Par(known, proven=False)
     shorter = _by_hand(simplest, limit)
     best = known if shorter is None else min(known, shorter)
-    return Par(best, proven=best == simplest.tricks)
+    return Par(best, proven=best == simplest.fault_count)
 
 
 def _simplest(world: World, limits: SearchLimits) -> Trace | None:
@@ -183,6 +185,6 @@ def _by_hand(attack: Trace, limit: float) -> int | None:
         if trace.failure or (trick := trick_towards(attack, trace)) is None or trick not in tricks(trace):
             break
         trace = trick.applied_to(trace)
-        if trace.tricks > limit:
-            return trace.tricks
-    return trace.tricks if trace.failure else None
+        if trace.fault_count > limit:
+            return trace.fault_count
+    return trace.fault_count if trace.failure else None

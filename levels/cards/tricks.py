@@ -5,14 +5,14 @@ from contextlib import suppress
 from itertools import compress
 from typing import Final, NamedTuple
 
-from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.fault_free import fault_free_move
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.path import path_of
-from engine.checker.world.state import ON_ROAD, Cut, Envelope, Move, State
+from engine.checker.world.state import TAKES_MESSAGE, Cut, Envelope, Move, State
 from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Block, Enemy, Orders
+from engine.language.setup import FaultModel, HandlerId, Handlers
 from engine.util.grammar import join_names, upper
 from levels.fates import journeys_of, reactions_of, statements_of
 from levels.format.orders.faults import bounds_text
@@ -58,17 +58,17 @@ class Trick(NamedTuple):
             made = trace.moves[self.at]
             is_same_lie = self.move != made and _plain(self.move) == _plain(made)  # Only its crash differs.
             later = _lies_from(trace, self.at + (self.move.kind != "lie" or is_same_lie))
-            if self.takes_back(trace) and not trace.world.enemy.duplicates:
+            if self.takes_back(trace) and not trace.world.faults.duplicates:
                 moves.pop()  # It may end the round, and the other lies of that round have to stay.
             return _with_lies(board_run(trace.world, moves), len(moves), later)
-        if (old.road, old.timers, old.agenda) == (new.road, new.timers, new.agenda):
+        if (old.in_flight, old.timers, old.agenda) == (new.in_flight, new.timers, new.agenda):
             return board_run(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
         return _with_letter_tricks(board_run(trace.world, moves), self.at + 1, trace)
 
     def takes_back(self, trace: Trace) -> bool:
         """Whether this only removes a lie from the run."""
         is_at_lie = self.at < len(trace.moves) and trace.moves[self.at].kind == "lie"
-        return is_at_lie and self.move == calm_move(trace.world, trace.states[self.at])
+        return is_at_lie and self.move == fault_free_move(trace.world, trace.states[self.at])
 
     def text(self, night: Night, trace: Trace) -> str:
         """An instruction to use this trick, without a full stop."""
@@ -77,7 +77,7 @@ class Trick(NamedTuple):
             return "Take back this letter"
         if move.kind == "kill":
             return f"Stop {night.name(world.machine.names[move.subject])} for good"
-        letters = [_letter_text(night, world, number) for number in state.road]
+        letters = [_letter_text(night, world, number) for number in state.in_flight]
         if (reaction := world.reaction(state, move)) is None:
             verb = {"capture": "Capture", "hold": "Hold back", "copy": "Keep a copy of"}.get(move.kind)
             purpose = ", to repeat it later" if move.kind == "copy" else ""
@@ -88,7 +88,7 @@ class Trick(NamedTuple):
             return f"Make {who} {night.words.crash} {self.crash_moment(night, trace)}"
         if move.kind == "lie" and reaction.envelope:
             liar = night.name(world.machine.names[reaction.envelope.sender])
-            return f"{upper(liar)} sends {world.machine.words(reaction.envelope.letter)} to {who}"
+            return f"{upper(liar)} sends {world.machine.words(reaction.envelope.payload)} to {who}"
         if move.kind == "wake":
             return f"Let {who} begin"
         if move.kind == "release":
@@ -112,14 +112,14 @@ class Trick(NamedTuple):
         assert reaction is not None
         assert crash is not None
         if isinstance(crash, Cut):
-            return f"in line {int(crash)}, after {count(crash.letters, 'letter')}"
+            return f"in line {int(crash)}, after {count(crash.messages, 'letter')}"
         if not crash and reaction.envelope:
             return "while opening the letter, which is then lost"
         if crash >= len(reaction.lines):
             return "after the last line"
         if night.typed:
             return f"before {statements_of(night.typed.program, trace, self.at)[crash]}"
-        lines = world.orders[Block(world.machine.role_ids[reaction.process], reaction.event)]
+        lines = world.handlers[HandlerId(world.machine.role_ids[reaction.process], reaction.event)]
         return f"before line {crash + 1}" + (f", “{night.text(lines[crash])}”" if quotes_line else "")
 
 
@@ -161,7 +161,7 @@ def _with_letter_tricks(trace: Trace, start: int, old: Trace) -> Trace:
             again = move._replace(subject=0)
             if (
                 calm.kind == "deliver"
-                and now.road[0] == state.road[move.subject]
+                and now.in_flight[0] == state.in_flight[move.subject]
                 and again in old.world.moves(now)
             ):
                 trace, start = board_run(old.world, [*trace.moves[:at], again]), at + 1
@@ -191,7 +191,7 @@ def tricks(trace: Trace) -> Iterator[Trick]:
                     # A lie can be told again, unless that only displaces the first one.
                     if move != made or (move.kind == "lie" and trick.applied_to(trace).moves != trace.moves):
                         yield trick
-    if trace.world.enemy.traitors and trace.ending != "cut" and not trace.failure:
+    if trace.world.faults.traitors and trace.ending != "cut" and not trace.failure:
         with suppress(CodeError):
             last = _focused(trace.world, trace.states[-1])
             for move in (each for each in last if each.kind == "lie" and each.crash is None):
@@ -213,8 +213,8 @@ def _focused(world: World, state: State) -> list[Move]:
 def _is_subtle(world: World, state: State, move: Move) -> bool:
     """Whether the fault model allows a move, but no night is about it."""
     overtakes = move.kind == "deliver" and move.subject > 0
-    incidental = overtakes and (not world.enemy.reorders or (world.setup.whole and world.setup.rounds > 0))
-    return incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.road))
+    incidental = overtakes and (not world.faults.reorders or (world.setup.whole and world.setup.rounds > 0))
+    return incidental or isinstance(move.crash, Cut) or (move.kind == "release" and bool(state.in_flight))
 
 
 def trick_menu(night: Night, trace: Trace, offered: Sequence[Trick]) -> dict[str, Trick | dict[int, Trick]]:
@@ -240,7 +240,7 @@ def nearest(numbers: Collection[int], wanted: int) -> int:
 
 def why_not(kind: str, words: Words, trace: Trace) -> str:
     """Why a step of a run has no trick of this kind."""
-    if kind == "delay" and (most := trace.world.enemy.holds):
+    if kind == "delay" and (most := trace.world.faults.holds):
         spent = trace.states[-1].holds == most
         return "You cannot hold back any more letters." if spent else "No letter can be held back here."
     return {
@@ -265,7 +265,7 @@ def possible_part(world: World, moves: Sequence[Move]) -> list[Move]:
 
 def _plain(move: Move) -> Move:
     """The move without its capture, hold, copy or crash."""
-    return Move("deliver" if move.kind in (*ON_ROAD, "copy") else move.kind, move.subject)
+    return Move("deliver" if move.kind in (*TAKES_MESSAGE, "copy") else move.kind, move.subject)
 
 
 def next_delay(delays: Sequence[Trick], trace: Trace) -> list[Trick]:
@@ -273,7 +273,7 @@ def next_delay(delays: Sequence[Trick], trace: Trace) -> list[Trick]:
 
     Holds are preferred, unless the network is asynchronous. Tricks that release another held message come last.
     """
-    arrivals = [each for each in delays if trace.moves[each.at].kind in (*ON_ROAD, "release")]
+    arrivals = [each for each in delays if trace.moves[each.at].kind in (*TAKES_MESSAGE, "release")]
     arrivals.sort(key=lambda each: each.move.kind == "release")  # Other held letters stay held if they can.
     holds = [each for each in arrivals if each.move.kind == "hold"]
     others = [
@@ -282,7 +282,7 @@ def next_delay(delays: Sequence[Trick], trace: Trace) -> list[Trick]:
         if each.move.kind in ("timeout", "wake") or each.move.subject > trace.moves[each.at].subject
     ]
     # With unlimited powers, one press delays the letter by one step. A hold would often change nothing.
-    return (others or holds) if trace.world.enemy.asynchronous else (holds or others)
+    return (others or holds) if trace.world.faults.asynchronous else (holds or others)
 
 
 def longer_hold(trace: Trace, at: int) -> list[Trick]:
@@ -308,13 +308,13 @@ def kept_held(trace: Trace, trick: Trick) -> list[Trick]:
 
     A trick that chooses what happens next gets none. Nor does an asynchronous enemy, who could wait for ever.
     """
-    if trace.world.enemy.asynchronous or (trick.kind == "delay" and trick.move.kind != "hold"):
+    if trace.world.faults.asynchronous or (trick.kind == "delay" and trick.move.kind != "hold"):
         return []
     found, waits, trace = list[Trick](), list[State](), trick.applied_to(trace)
     while not trace.failure and (step := _next_release(trace, trick.at)) is not None:
         if (state := trace.states[step]) in waits:
             return found[: waits.index(state)]
-        if state.road or not state.timers or len(found) == _LONGEST_WAIT:
+        if state.in_flight or not state.timers or len(found) == _LONGEST_WAIT:
             break
         waits.append(state)
         found.append(Trick(step, Move("timeout", state.timers[0])))
@@ -335,23 +335,23 @@ def trick_towards(attack: Trace, trace: Trace) -> Trick | None:
     return Trick(len(trace.moves), _plain(after[0])) if after and after[0].kind == "lie" else None
 
 
-def powers_used(trace: Trace) -> Enemy:
+def powers_used(trace: Trace) -> FaultModel:
     """The weakest enemy that can make this run."""
     last, moves = trace.states[-1], trace.moves
     steps = zip(trace.states, moves, strict=False)
-    early_starts = sum(move.kind == "wake" and bool(state.road) for state, move in steps)
-    return Enemy(
+    early_starts = sum(move.kind == "wake" and bool(state.in_flight) for state, move in steps)
+    return FaultModel(
         captures=sum(move.kind == "capture" for move in moves),
         delays=sum(map(trace.world.is_delay, trace.states, moves, strict=False)) + early_starts,
         holds=last.holds,
-        reorders=any(move.kind in ON_ROAD and move.subject for move in moves),
+        reorders=any(move.kind in TAKES_MESSAGE and move.subject for move in moves),
         crashes=last.crashes,
         lies=last.lies,
         asynchronous=any(move.kind in ("copy", "kill") for move in moves),
     )
 
 
-def is_within(used: Enemy, allowed: Enemy) -> bool:
+def is_within(used: FaultModel, allowed: FaultModel) -> bool:
     captures = allowed.captures is None or (used.captures is not None and used.captures <= allowed.captures)
     timing = () if allowed.asynchronous else ("delays", "holds", "reorders", "asynchronous")
     return captures and all(getattr(used, key) <= getattr(allowed, key) for key in (*timing, "crashes", "lies"))
@@ -359,20 +359,20 @@ def is_within(used: Enemy, allowed: Enemy) -> bool:
 
 def enemy_texts(night: Night) -> list[str]:
     """What each of a night's enemies may do, without those that another one covers."""
-    enemies = [setup.enemy for setup in night.setups]
+    enemies = [setup.faults for setup in night.setups]
     covered = [each for each in enemies if any(is_within(each, e) and not is_within(e, each) for e in enemies)]
     return list(dict.fromkeys(powers_text(each, night.words) for each in enemies if each not in covered))
 
 
-def runs_text(night: Night, orders: Orders | None = None) -> str:
+def runs_text(night: Night, orders: Handlers | None = None) -> str:
     """What the search of a night covers, as in "every run with 1 lie, or with 1 crash"."""
     if night.faults:
         return f"every run {bounds_text(night, orders) or 'that the rule allows'}"
-    limited = any(setup.targets or not setup.enemy.repeats for setup in night.setups)
+    limited = any(setup.targets or not setup.faults.repeats for setup in night.setups)
     return f"every run {'that the rule allows ' if limited else ''}with {', or with '.join(enemy_texts(night))}"
 
 
-def powers_text(enemy: Enemy, words: Words) -> str:
+def powers_text(enemy: FaultModel, words: Words) -> str:
     unlimited = f"any number of {'lost, late or repeated' if enemy.asynchronous else 'lost'} letters"
     powers = (
         unlimited if enemy.captures is None else count(enemy.captures, "lost letter"),
@@ -395,7 +395,7 @@ def moment(trace: Trace, at: int) -> str:
     if at >= len(trace.moves):
         return f"step {at + 1}, at the end of the run"
     arrivals = (each for each in journeys_of(trace, reactions_of(trace)) if each.ended == at)
-    letter = next((trace.world.machine.words(each.envelope.letter) for each in arrivals), "")
+    letter = next((trace.world.machine.words(each.envelope.payload) for each in arrivals), "")
     return f"step {at + 1}, when {letter} arrives" if letter else f"step {at + 1}"
 
 
@@ -410,7 +410,7 @@ def order_to_reach(night: Night, attack: Trace, trace: Trace) -> str:
     for wanted in letters(attack):
         first = next((each for each in left if each.receiver == wanted.receiver), wanted)
         if first != wanted:
-            one, other = (machine.words(each.letter) for each in (wanted, first))
+            one, other = (machine.words(each.payload) for each in (wanted, first))
             return f"{upper(night.name(machine.names[wanted.receiver]))} must get {one} before {other}."
         if wanted in left:
             left.remove(wanted)

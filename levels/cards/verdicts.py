@@ -8,7 +8,7 @@ from typing import Final
 
 from engine.checker.search.verdict_data import from_data, to_data
 from engine.checker.search.verdicts import Verdict
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level, Stage
 from levels.format.orders.night import Night
@@ -22,9 +22,9 @@ MAX_CACHED: Final = 256
 class Verdicts:
     def __init__(self, night: Night) -> None:
         self._night = night
-        self._known: dict[Orders, Verdict] = {}
+        self._known: dict[Handlers, Verdict] = {}
 
-    def __call__(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
+    def __call__(self, orders: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         """The verdict on orders, from the cache or a new search.
 
         A search that was cancelled, or had other limits than a player's, is cached only if it finished.
@@ -38,7 +38,7 @@ class Verdicts:
             self._known[orders] = verdict
         return verdict
 
-    def within(self, limits: SearchLimits) -> Callable[[Orders], Verdict]:
+    def within(self, limits: SearchLimits) -> Callable[[Handlers], Verdict]:
         """A function that gives a player's verdicts, and raises `Stopped` once `limits` cancel a search."""
         return lambda orders: (
             self._known.get(orders) or unless_stopped(self(orders, limits.with_states()), limits)
@@ -59,11 +59,11 @@ class _StoredNight(Night):
     store: VerdictStore
     digest: str
 
-    def verdict(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
+    def verdict(self, orders: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         if self.setups is not self.original.setups:
             # A modified copy of the night does not match the digest.
             return super().verdict(orders, limits)
-        key = json.dumps([self.digest, self.number, limits.states, sorted(orders.blocks)])
+        key = json.dumps([self.digest, self.number, limits.states, sorted(orders.bodies)])
         if stored := from_data(self.store.get(key), self.setups, orders):
             return stored
         # A search with a lower limit must give the same result whatever has been searched before.

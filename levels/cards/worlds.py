@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.trace import Trace
-from engine.language.setup import START, TIMER, Letter, Orders
+from engine.language.setup import START, TIMER, Handlers, Payload
 from engine.language.values import text_of
 from levels.fates import reactions_of
 from levels.format.orders.night import Night
@@ -17,12 +17,12 @@ class Event(NamedTuple):
 
     kind: str
     sender: str = ""
-    letter: Letter | None = None
+    letter: Payload | None = None
     round: int = 0
 
 
 @lru_cache(maxsize=8)
-def fixed_run(night: Night, orders: Orders) -> Trace | None:
+def fixed_run(night: Night, orders: Handlers) -> Trace | None:
     """None if the night has no fixed world, or no run fails its goal."""
     if night.world is None:
         return None
@@ -36,7 +36,7 @@ def view(night: Night, trace: Trace) -> list[Event]:
     for reaction, state in zip(reactions_of(trace), trace.states, strict=False):
         if reaction and names[reaction.process] == night.world.victim and reaction.event != START:
             envelope = reaction.envelope
-            sender, letter = (names[envelope.sender], envelope.letter) if envelope else ("", None)
+            sender, letter = (names[envelope.sender], envelope.payload) if envelope else ("", None)
             events.append(Event(reaction.event, sender, letter, state.round))
     return events
 
@@ -60,7 +60,7 @@ def giveaway(night: Night, trace: Trace) -> str:
     """How the victim can tell an attack from the fixed world; "" if he cannot, or there is none."""
     if night.world is None:
         return ""
-    if (fixed := fixed_run(night, trace.world.orders)) is None:
+    if (fixed := fixed_run(night, trace.world.handlers)) is None:
         return "This level has a mistake: no run fails the goal of its fixed world."
     if view(night, fixed) == view(night, trace):
         return ""

@@ -7,7 +7,7 @@ from itertools import product
 from random import Random
 from typing import Any, Final, NamedTuple
 
-from engine.language.setup import Line, Orders
+from engine.language.setup import Handlers, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.edits import edit_towards, edits
 from levels.certification.random_plays import MAX_DRAWS, MAX_TURNS, random_drafts, submit
@@ -163,8 +163,8 @@ class CardGuesser:
             if position.run.now.phase not in (self._phase, "won"):
                 position = self._after(position, None)
         self._start = position
-        self._won: Orders | None = None
-        self._tried: set[Orders] = set()
+        self._won: Handlers | None = None
+        self._tried: set[Handlers] = set()
 
     def attempt(self, remembers: bool) -> Position:
         """Make one more try. The result is still playing if it fails. One who `remembers` repeats no orders."""
@@ -201,7 +201,7 @@ class CardGuesser:
             return made
         return [*made, None] if now.trace.failure or self._night.futile else []
 
-    def _repair(self, wanted: Orders) -> list[Action]:
+    def _repair(self, wanted: Handlers) -> list[Action]:
         self._tried.add(wanted)
         if not (self._night.impossible or self._task.verdicts.within(self._limits)(wanted).holds):
             return []
@@ -211,10 +211,10 @@ class CardGuesser:
             orders = edit.applied_to(orders)
         return [*made, None]
 
-    def _draw(self, remembers: bool) -> Orders:
+    def _draw(self, remembers: bool) -> Handlers:
         """The first try changes nothing. After a win, only shorter orders are worth a try."""
         night = self._night
-        given: Orders = self._start.run.now.orders
+        given: Handlers = self._start.run.now.orders
         for _ in range(_DRAWS if self._tried else 0):
             guess = _new_set if self._random.random() < 0.5 else _edited
             orders = guess(night, self._won or given, self._random)
@@ -232,14 +232,14 @@ def _any_kind[A](actions: Sequence[A], random: Random) -> A:
     return random.choice(random.choice(list(kinds.values())))
 
 
-def _edited(night: Night, orders: Orders, random: Random) -> Orders:
+def _edited(night: Night, orders: Handlers, random: Random) -> Handlers:
     for _ in range(random.randint(1, _EDITS)):
         if possible := list(edits(night, orders)):
             orders = _any_kind(possible, random).applied_to(orders)
     return orders
 
 
-def _new_set(night: Night, orders: Orders, random: Random) -> Orders:
+def _new_set(night: Night, orders: Handlers, random: Random) -> Handlers:
     """Keep some lines or none, and add unused cards: often as many as the star for short orders allows."""
     share = random.choice((0, random.random(), 1))
     blocks = {block: [each for each in orders[block] if random.random() < share] for block in night.open}

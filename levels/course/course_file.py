@@ -16,7 +16,8 @@ from levels.course.instructions import checked_address, checked_page
 from levels.course.pack import PENALTY, Deadline, TimeZone
 from levels.format.field_types import Id, Table
 from levels.format.io.errors import file_error, read_file
-from levels.format.io.files import decode, encoding_of, reason
+from levels.format.io.files import reason
+from levels.format.io.text_encoding import decode, encoding_of
 from levels.format.io.toml_source import BYTES, source_of
 from levels.format.validate import tables_of
 from levels.store.transcript import Transcript, transcripts_in

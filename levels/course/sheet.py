@@ -12,8 +12,9 @@ from io import BytesIO, StringIO
 from typing import Any, Final
 
 from levels.format.io.errors import file_error
-from levels.format.io.files import Unreadable, decode, encoding_of, read_bytes
+from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import decode, encoding_of
 from levels.phrases import count
 
 MAX_BYTES: Final = 8 * 2**20

@@ -79,7 +79,7 @@ def _trace_so_far(now: Position) -> Trace:
     states, moves = list[State](), list[Move]()
     for act, state, _ in now.steps:
         move = move_for(now.world, state, act)
-        states.append(state if move else state.with_road((int(act.event),)))
+        states.append(state if move else state.with_in_flight((int(act.event),)))
         moves.append(move or Move("deliver", 0, act.crash))
     ending: Ending = "cut"
     failure = None

@@ -9,7 +9,7 @@ from engine.checker.world.history import Entry, History
 from engine.checker.world.linearizability import Operation
 from engine.language.parse.syntax import CodeError
 from engine.language.readable import readable, shortened_together
-from engine.language.setup import CLIENT_EVENTS, REPLY, REQUEST, Letter, Model
+from engine.language.setup import CLIENT_EVENTS, REPLY, REQUEST, Model, Payload
 from engine.language.values import brief, unboxed
 from levels.explain.story import Story, StoryStep
 
@@ -72,7 +72,7 @@ class ClientView:
         first erased in batches, which is quicker.
         """
         entries, last = self._history.entries, self._story.steps[-1]
-        outputs = [at for at, each in enumerate(entries) if each.letter.kind not in CLIENT_EVENTS]
+        outputs = [at for at, each in enumerate(entries) if each.payload.kind not in CLIENT_EVENTS]
         kept, item = list(range(len(entries))), self._broken_for(goal, list(entries))
         batches = [outputs[at : at + _BATCH] for at in range(0, len(outputs) - _BATCH, _BATCH)]
         for erased in (each for each in batches + [[at] for at in outputs] * 2 if each[0] in kept):
@@ -93,7 +93,7 @@ class ClientView:
             return None
         return brief(failure.item) if failure and failure.goal == goal else None
 
-    def _client(self, request: Letter) -> Client:
+    def _client(self, request: Payload) -> Client:
         names, ticket = self._story.names, request.values[0]
         asked = [(each.number, names[each.process]) for each in self._story.steps if each.call == request]
         replies = [
@@ -103,7 +103,7 @@ class ClientView:
         ]
         return Client(ticket, self._words(request), asked, replies)
 
-    def _words(self, request: Letter) -> str:
+    def _words(self, request: Payload) -> str:
         """Describe a request by its operation's name, if it has one, and its values, as in "write owl"."""
         known = (
             pair for row in self._service.requests for pair in zip(self._service.operations, row, strict=True)

@@ -23,8 +23,8 @@ from engine.language.setup import RESTART
 from engine.util.cached import cache_by_identity
 from levels.explain.story import CALM, Sent, Story, StoryStep
 
-_AFTER_STALL: Final = Limits(timeouts=40, letters=300, steps=400, watched=60)
-_AFTER_VIOLATION: Final = Limits(timeouts=5, letters=50, steps=50, watched=0)
+_AFTER_STALL: Final = Limits(timeouts=40, messages=300, steps=400, watched=60)
+_AFTER_VIOLATION: Final = Limits(timeouts=5, messages=50, steps=50, watched=0)
 _MAX_SEPARATE: Final = 8
 """The most lost messages that are tried one by one. More are grouped by sender, receiver and kind."""
 
@@ -111,7 +111,7 @@ class Counterfactuals:
     def _world(self) -> World:
         """A world without limits on its network and work, which numbers its states like that of the run."""
         whole = self._trace.world
-        world = World(replace(whole.setup, road=maxsize, provable=False), whole.orders, whole=whole)
+        world = World(replace(whole.setup, capacity=maxsize, provable=False), whole.handlers, whole=whole)
         world.machine.meter.limit = maxsize
         return world
 
@@ -166,15 +166,15 @@ class _Replay:
     """
 
     def __init__(self, world: World, state: State, new: Iterable[int]) -> None:
-        self._world, self.state, self._new = world, state._replace(road=(), held=()), deque(new)
-        self._twins = {each: each for each in (*state.road, *state.held)}
+        self._world, self.state, self._new = world, state._replace(in_flight=(), held=()), deque(new)
+        self._twins = {each: each for each in (*state.in_flight, *state.held)}
 
     def repeat(self, state: State, move: Move) -> None:
         """Make the move that the original run makes in `state`, if that is still possible."""
         if move.kind in ("capture", "hold", "copy"):
             return
         world, sent = self._world, list(self._counterpart(state, move))
-        for letter in world.change(state, move).road:
+        for letter in world.change(state, move).in_flight:
             twin = next((e for e in sent if self._route(e) == self._route(letter)), None)
             if twin is not None:
                 self._twins[letter] = twin
@@ -184,7 +184,7 @@ class _Replay:
     def _counterpart(self, state: State, move: Move) -> tuple[int, ...]:
         world, now = self._world, self.state
         if move.kind in ("deliver", "release", "lie"):
-            letter = world.letters_for(state, move)[move.subject]
+            letter = world.messages_for(state, move)[move.subject]
             twin = letter if move.kind == "lie" else self._twins.get(letter)
             return () if twin is None else self._deliver(twin, move.crash)
         if move.kind not in ("event", "timeout", "request"):
@@ -200,33 +200,33 @@ class _Replay:
         return self._make(now, own) if own else ()
 
     def deliver_new(self) -> None:
-        for _ in range(_AFTER_STALL.letters):
+        for _ in range(_AFTER_STALL.messages):
             if self.state.agenda or not self._new or self._world.violation(self.state):
                 return
             self._new += self._deliver(self._new.popleft())
 
     def with_road(self, last: State) -> State:
         """The current state, with the new messages in flight, and those of the original run's `last` state."""
-        letters = *(self._twins[each] for each in last.road if each in self._twins), *self._new
-        return self.state.with_road(self._world.readable(self.state, letters))
+        letters = *(self._twins[each] for each in last.in_flight if each in self._twins), *self._new
+        return self.state.with_in_flight(self._world.readable(self.state, letters))
 
     def _deliver(self, letter: int, crash: int | None = None) -> tuple[int, ...]:
         if self._world.envelope(letter).receiver in self.state.down:
             return ()
-        return self._make(self.state.with_road((letter,)), Move("deliver", 0, crash and int(crash)))
+        return self._make(self.state.with_in_flight((letter,)), Move("deliver", 0, crash and int(crash)))
 
     def _make(self, state: State, move: Move) -> tuple[int, ...]:
         after = self._world.change(state, move)
-        self.state = after.with_road(())
-        return after.road
+        self.state = after.with_in_flight(())
+        return after.in_flight
 
     def _route(self, letter: int) -> tuple[int, str]:
         envelope = self._world.envelope(letter)
-        return envelope.receiver, envelope.letter.kind
+        return envelope.receiver, envelope.payload.kind
 
 
 def route(letter: Sent) -> tuple[int, int, str]:
-    return letter.envelope.sender, letter.envelope.receiver, letter.envelope.letter.kind
+    return letter.envelope.sender, letter.envelope.receiver, letter.envelope.payload.kind
 
 
 def _fewest[T](items: list[T], cures: Callable[[Sequence[T]], bool]) -> list[T]:

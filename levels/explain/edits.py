@@ -11,7 +11,7 @@ from engine.checker.world.state import Envelope
 from engine.language.readable import field_texts, has_seals, readable
 from engine.language.run.recording.executions import Execution, deciding
 from engine.language.run.recording.recorder import recorder_of
-from engine.language.setup import DAWN, RESTART, START, TIMER, Letter
+from engine.language.setup import DAWN, RESTART, START, TIMER, Payload
 from engine.util.grammar import join_names
 from levels.explain.long_values import changed_part
 from levels.explain.story import as_call
@@ -96,12 +96,12 @@ def _when(cues: Sequence[Cue], at: int, unit: str) -> str:
 
 def _trigger(version: Version, cue: Cue) -> str:
     names = version.machine.names
-    if cue.letter is None or cue.event == TIMER:
+    if cue.payload is None or cue.event == TIMER:
         event = _TRIGGERS[cue.event]
     elif cue.sender < 0:
-        event = f"gets {_brief(as_call(cue.letter))}"
+        event = f"gets {_brief(as_call(cue.payload))}"
     else:
-        event = f"reads {_message(version, cue.letter)} from {names[cue.sender]}"
+        event = f"reads {_message(version, cue.payload)} from {names[cue.sender]}"
     return f"{names[cue.process]} {event}{', and crashes' if cue.crashes else ''}"
 
 
@@ -109,8 +109,8 @@ def _brief(call: str) -> str:
     return call if len(call) <= _MAX_VALUE else f"{call.partition('(')[0]}(...)"
 
 
-def _message(version: Version, letter: Letter) -> str:
-    fields = zip(version.setup.letters[letter.kind], field_texts(*letter), letter.values, strict=True)
+def _message(version: Version, letter: Payload) -> str:
+    fields = zip(version.setup.messages[letter.kind], field_texts(*letter), letter.values, strict=True)
     texts = ("..." if has_seals(value) else f"{name}={text}" for name, text, value in fields)
     return _brief(f"{letter.kind}({', '.join(dict.fromkeys(texts))})") if letter.values else letter.kind
 
@@ -141,9 +141,9 @@ def _actions(step: Response, other: Response, messages: list[Envelope]) -> Itera
     for call in dict.fromkeys(step.outputs):
         if step.outputs.count(call) > other.outputs.count(call):
             yield "call", _brief(call) + (" again" if call in other.outputs else "")
-    for letter, group in groupby(messages, lambda each: each.letter):
+    for letter, group in groupby(messages, lambda each: each.payload):
         receivers = [each.receiver for each in group]
-        is_extra = any(each.letter.kind == letter.kind and each.receiver in receivers for each in other.sent)
+        is_extra = any(each.payload.kind == letter.kind and each.receiver in receivers for each in other.sent)
         names = join_names([step.version.machine.names[each] for each in receivers])
         yield "send", f"{'another ' if is_extra else ''}{_message(step.version, letter)} to {names}"
     for name in sorted((step.timers ^ other.timers) & (step.timers ^ step.running), key=readable):
@@ -154,7 +154,7 @@ def _actions(step: Response, other: Response, messages: list[Envelope]) -> Itera
 def _other_value(pair: Pair) -> str:
     if pair.changed_messages:
         old, new = pair.changed_messages[0]
-        before, now = _message(pair.old.version, old.letter), _message(pair.new.version, new.letter)
+        before, now = _message(pair.old.version, old.payload), _message(pair.new.version, new.payload)
         sends = f"sends {now} to {pair.new.version.machine.names[new.receiver]}"
         return f"{sends} with other values" if before == now else f"{sends} instead of {before}"
     name = pair.changed_variables[0]

@@ -13,7 +13,7 @@ from engine.language.parse.syntax import Code, CodeError
 from engine.language.readable import has_seals, readable, shortened
 from engine.language.run.machine import Variables
 from engine.language.seals import parts_of
-from engine.language.setup import CLIENT_EVENTS, DAWN, RESTART, START, TIMER, Block
+from engine.language.setup import CLIENT_EVENTS, DAWN, RESTART, START, TIMER, HandlerId
 from engine.language.values import items_of
 from engine.util.grammar import join_names
 from levels.explain.counterfactuals import counterfactuals
@@ -61,7 +61,7 @@ def opening(story: Story, step: StoryStep) -> str:
         return f"{start} gets {short(as_call(step.call))}"
     if step.letter is None:
         return f"{start} {_TRIGGERS[step.event]}"
-    may_repeat = story.trace.world.enemy.asynchronous or step.letter.scene is None
+    may_repeat = story.trace.world.faults.asynchronous or step.letter.scene is None
     again = " again" if may_repeat and has_read_before(story, step) else ""
     return f"{start} reads {story.names[step.letter.envelope.sender]}'s {words(story, step.letter)}{again}"
 
@@ -86,7 +86,7 @@ def _has_grown(old: Any, new: Any) -> bool:
 
 def uses(story: Story, step: StoryStep, lines: int | None = None) -> Iterator[tuple[bool, str, Any]]:
     """Yield each variable that a step's lines read, as (whether the line is a condition, name, value)."""
-    handler = story.program.cards.get(str(Block(story.machine.role_ids[step.process], step.event)))
+    handler = story.program.cards.get(str(HandlerId(story.machine.role_ids[step.process], step.event)))
     if not handler:
         return
     names, now = _names_by_line(handler[0]), story.variables(step.process, step.before)
@@ -153,7 +153,7 @@ def _with_deeds_of(story: Story, steps: list[StoryStep]) -> list[Variables]:
     states = []
     for process, state in enumerate(story.trace.world.variables(story.trace.states[-1])):
         role = story.role(process)
-        values = dict(zip(role.variables, state, strict=True)) | dict.fromkeys(role.deeds, ())
+        values = dict(zip(role.variables, state, strict=True)) | dict.fromkeys(role.outputs, ())
         for step in steps:
             if step.process == process:
                 for name, arguments in calls(story, step):
@@ -166,7 +166,7 @@ def calls(story: Story, step: StoryStep) -> Iterator[tuple[str, Any]]:
     """The name and the arguments of each of a step's deeds."""
     for line in step.lines:
         for name, recorded in line.assigned.items():
-            if name in story.role(step.process).deeds:
+            if name in story.role(step.process).outputs:
                 yield name, recorded[-1]
 
 
@@ -233,7 +233,7 @@ def _fails_in_order(story: Story, step: StoryStep, letters: list[Sent]) -> bool:
     states = story.trace.world.variables(story.trace.states[step.at])
     for sender, receiver, letter in (each.envelope for each in letters):
         given = story.machine.fields_of(sender, letter)
-        for line in story.machine.run_block(receiver, states[receiver], letter.kind, given):
+        for line in story.machine.run_handler(receiver, states[receiver], letter.kind, given):
             states[receiver] = line.variables
     return breaks_goal(story, states)
 
@@ -288,7 +288,7 @@ def _number(value: Any) -> int | None:
 
 
 def _given(step: StoryStep) -> tuple[Any, ...]:
-    return step.letter.envelope.letter.values if step.letter else ()
+    return step.letter.envelope.payload.values if step.letter else ()
 
 
 def _deed_values(story: Story, acts: list[StoryStep]) -> list[Any]:
@@ -338,7 +338,7 @@ def _counts_rounds(story: Story, step: StoryStep, name: str) -> bool:
     """Whether a number is sent out each time that it changes, unlike a count of replies."""
     steps = [each for each in (*story.earlier(step), step) if name in story.changes(each)]
     values = ((each, story.changes(each)[name][1]) for each in steps)
-    return all(any(value in sent.envelope.letter.values for sent in each.sent) for each, value in values)
+    return all(any(value in sent.envelope.payload.values for sent in each.sent) for each, value in values)
 
 
 def _counted(story: Story, step: StoryStep, name: str) -> Iterator[StoryStep]:
@@ -364,9 +364,9 @@ def _differ(one: Sent, other: Sent) -> bool:
 
 
 def _without_seals(letter: Sent) -> list[Any]:
-    kind, values = letter.envelope.letter
+    kind, values = letter.envelope.payload
     return [kind, *(each for each in values if not has_seals(each))]
 
 
 def _shared_values(one: Sent, other: Sent) -> int:
-    return sum(each in other.envelope.letter.values for each in one.envelope.letter.values)
+    return sum(each in other.envelope.payload.values for each in one.envelope.payload.values)

@@ -36,8 +36,8 @@ def kind_of_mistake(story: Story) -> str:
         kinds = _heeded_lies(story)
     else:
         kinds = _wrong_deeds(story) if story.is_violation else _stalls(story)
-    enemy = story.trace.world.setup.enemy
-    is_calm = not (enemy.asynchronous or enemy.reliable or enemy.traitors or story.trace.tricks)
+    enemy = story.trace.world.setup.faults
+    is_calm = not (enemy.asynchronous or enemy.reliable or enemy.traitors or story.trace.fault_count)
     when = "without any fault" if is_calm else "once the enemy interferes"
     return next(kinds, f"The goal “{failure.goal}” fails {when}")
 
@@ -45,12 +45,12 @@ def kind_of_mistake(story: Story) -> str:
 def _lies(story: Story) -> Iterator[str]:
     if traitors := story.trace.world.traitors:
         lies = [(s.letter.envelope, s.round) for s in story.steps if s.letter and not s.letter.scene]
-        routes = [(each.sender, each.receiver, each.letter.kind, at) for each, at in lies]
+        routes = [(each.sender, each.receiver, each.payload.kind, at) for each, at in lies]
         if not lies:
             yield "It fails if a traitor stays silent"
         if len(set(routes)) < len(routes):
             yield "It fails if a traitor writes to the same process twice in a round"
-        if len({each.letter for each, _ in lies}) > len(traitors):
+        if len({each.payload for each, _ in lies}) > len(traitors):
             yield "It fails if a traitor sends several different letters"
         if len(lies) > len(traitors):
             yield "It fails if a traitor tells the same lie more than once"
@@ -60,7 +60,7 @@ def _lies(story: Story) -> Iterator[str]:
 def _heeded_lies(story: Story) -> Iterator[str]:
     """The classifications that fit the traitors' messages that have an effect, the rarest first."""
     lies = [each.letter.envelope for each in story.steps if each.letter and is_lie(each) and not is_idle(each)]
-    seals = [list(seals_in(each.letter.values)) for each in lies]
+    seals = [list(seals_in(each.payload.values)) for each in lies]
     if story.trace.ending == "harassed":
         yield "A traitor keeps putting off the work"
     if not story.is_violation:
@@ -69,10 +69,10 @@ def _heeded_lies(story: Story) -> Iterator[str]:
         yield "A process acts on a traitor's letter that has the same seal twice"
     if len(set(lies)) < len(lies):
         yield "A process acts on a second copy of a traitor's letter"
-    if any(seal.signer not in story.trace.world.enemy.traitors for each in seals for seal in each):
+    if any(seal.signer not in story.trace.world.faults.traitors for each in seals for seal in each):
         yield "A process acts on a traitor's letter that has a loyal seal"
-    if len({(each.sender, each.letter) for each in lies}) > len(
-        {(each.sender, each.letter.kind) for each in lies}
+    if len({(each.sender, each.payload) for each in lies}) > len(
+        {(each.sender, each.payload.kind) for each in lies}
     ):
         yield "A traitor sends different letters of one kind, and each takes effect"
     yield "A process acts on a traitor's word"

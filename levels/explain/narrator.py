@@ -14,7 +14,7 @@ from engine.language.parse.sharing.nodes import SHARING
 from engine.language.parse.syntax import CodeError
 from engine.language.readable import abbreviated, readable
 from engine.language.run.interpreter import Record, fill
-from engine.language.setup import CLIENT, DAWN, RESTART, START, TIMER, Block
+from engine.language.setup import CLIENT, DAWN, RESTART, START, TIMER, HandlerId
 from engine.model.events import CancelTimer, RestartTimer, Send
 from engine.util.grammar import full_stop, join_names, quantity, upper, with_article
 from levels.explain.attack_story import WAIT
@@ -164,7 +164,7 @@ class Narrator:
         ]
         crash = f"{self.story.names[scene.process]} {self.crash(scene)}." if scene.crashed else ""
         parts = filter(None, (self.heading(scene), done and f"Then: {done}.", crash, *lost))
-        letters = (each.envelope.letter.values for each in (scene.letter, *scene.sent) if each)
+        letters = (each.envelope.payload.values for each in (scene.letter, *scene.sent) if each)
         assigned = (value for line in scene.lines for value in line.assigned.values())
         return without_repeats(" ".join(parts), (*letters, *assigned))
 
@@ -201,7 +201,7 @@ class Narrator:
 
     def _nothing(self, scene: StoryStep) -> str:
         """The words for a step without any action, as in "nothing changes"."""
-        block = Block(self.story.machine.role_ids[scene.process], scene.event)
+        block = HandlerId(self.story.machine.role_ids[scene.process], scene.event)
         if scene.crashed or (self.story.mistake and scene is self._steps[-1]):
             return ""
         if is_lie(scene) and not scene.lines and (error := self.inquiry.record.discarded.get(scene)):
@@ -219,7 +219,7 @@ class Narrator:
         return f"{self._named(letter)} to {self.story.names[letter.envelope.receiver]}"
 
     def _named(self, letter: Sent) -> str:
-        return self._cut(self.story.named(letter.envelope.receiver, letter.envelope.letter))
+        return self._cut(self.story.named(letter.envelope.receiver, letter.envelope.payload))
 
     def _is_unread(self, letter: Sent) -> bool:
         """Whether the receiver was already dead when the letter was sent."""
@@ -263,7 +263,9 @@ class Narrator:
                 message = re.sub(r"(?<=\)): [^()]*$", "", message)
             return f"{item}'s code stops at line {line}: {full_stop(message)}"
         if goal == JAM:
-            return f"The letters multiply until the road is jammed: it can hold only {trace.world.setup.road}."
+            return (
+                f"The letters multiply until the road is jammed: it can hold only {trace.world.setup.capacity}."
+            )
         if goal == TIMER_FLOOD:
             return (
                 f"The timers multiply until more than {MAX_TIMERS:,} are running: each new name starts another."
@@ -359,7 +361,7 @@ class Narrator:
         if deeds and scene is self.decisive and self.story.is_violation and not self.story.mistake:
             return deeds[-1]
         heading = self.story.program.headings.get(
-            Block(self.story.machine.role_ids[scene.process], scene.event)
+            HandlerId(self.story.machine.role_ids[scene.process], scene.event)
         )
         lines = (*scene.lines, scene.skipped) if scene.skipped else scene.lines
         return next((each.line for each in reversed(lines) if each.assigned or each.commands), heading)

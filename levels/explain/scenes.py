@@ -10,7 +10,7 @@ from engine.checker.world.trace import Trace
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import Effect, TypedMachine
 from engine.language.seals import seals_in
-from engine.language.setup import CLIENT, CLIENT_EVENTS, START, TIMER, Letter
+from engine.language.setup import CLIENT, CLIENT_EVENTS, START, TIMER, Payload
 from engine.model.events import Send
 from levels.fates import Mail, SentLetter
 
@@ -52,7 +52,7 @@ class StoryStep:
     past: set[StoryStep] = field(default_factory=set, repr=False)
     number: int = 0
     round: int = 0
-    call: Letter | None = None
+    call: Payload | None = None
     given: Mapping[str, Any] = field(default_factory=dict)
 
     @property
@@ -82,7 +82,7 @@ class SceneBuilder:
         trace, world = self.trace, self.trace.world
         steps = list(zip(trace.states, trace.moves, strict=False))
         endings = ("release", "heal")
-        tricks = [at for at, step in enumerate(steps) if world.tricks(*step) or step[1].kind in endings]
+        tricks = [at for at, step in enumerate(steps) if world.fault_count(*step) or step[1].kind in endings]
         if trace.ending == "harassed":
             tricks = [at for at, step in enumerate(steps) if not _is_on_time(*step)]
         for at, (state, move) in enumerate(steps):
@@ -113,7 +113,7 @@ class SceneBuilder:
         state, crash = self.trace.states[at], self.trace.moves[at].crash
         before, after = (world.variables(each)[process] for each in self.trace.states[at : at + 2])
         scene = StoryStep(at, process, event, before, after, crashed=crash is not None, round=state.round)
-        given = self.machine.fields_of(envelope.sender, envelope.letter) if envelope else {}
+        given = self.machine.fields_of(envelope.sender, envelope.payload) if envelope else {}
         scene.given = given | {"round": min(state.round, world.setup.rounds)}
         lines, changing = self.machine.effects(process, before, event, scene.given)
         if crash is not None:
@@ -124,7 +124,7 @@ class SceneBuilder:
         scene.lines = tuple(lines)
         causes = [self._latest.get(process)]
         if envelope and self.service and event in (*CLIENT_EVENTS, TIMER):
-            scene.call = envelope.letter
+            scene.call = envelope.payload
         elif envelope:
             scene.letter = self._mail.source(envelope, state.round)
             causes += (scene.letter.scene, *scene.letter.arrivals[:1])
@@ -143,13 +143,15 @@ class SceneBuilder:
     def _lenders_of_seals(self, lie: Envelope) -> Iterator[StoryStep | None]:
         """The scenes whose letters first showed the traitors each loyal seal that a lie has."""
         traitors = self.trace.world.traitors
-        wanted = {each for each in seals_in(lie.letter.values) if self.names.index(each.signer) not in traitors}
+        wanted = {
+            each for each in seals_in(lie.payload.values) if self.names.index(each.signer) not in traitors
+        }
         for letter in (
             sorted(self._mail.letters, key=lambda each: each.envelope.receiver not in traitors)
             if wanted
             else ()
         ):
-            if found := wanted.intersection(seals_in(letter.envelope.letter.values)):
+            if found := wanted.intersection(seals_in(letter.envelope.payload.values)):
                 wanted -= found
                 yield letter.scene
 
@@ -164,5 +166,5 @@ def _is_on_time(state: State, move: Move) -> bool:
     There the oldest message arrives first, and the oldest timer fires only when no message is in flight.
     """
     if move.kind == "timeout":
-        return not state.road and move.subject == state.timers[0]
-    return move.kind != "deliver" or state.road[move.subject] == state.road[0]
+        return not state.in_flight and move.subject == state.timers[0]
+    return move.kind != "deliver" or state.in_flight[move.subject] == state.in_flight[0]

@@ -13,9 +13,9 @@ from engine.language.program import Program, calls_in
 from engine.language.readable import field_texts, readable
 from engine.language.run.call_frame import GuardAdvice
 from engine.language.run.machine import Variables
-from engine.language.run.prints import Output, printed
+from engine.language.run.prints import Printed, printed
 from engine.language.run.typed_machine import Effect, TypedMachine
-from engine.language.setup import CLIENT, ERROR, REQUEST, TIMER, Block, Letter, Role
+from engine.language.setup import CLIENT, ERROR, REQUEST, TIMER, HandlerId, Payload, Role
 from engine.model.events import Send
 from levels.explain.scenes import CALM as CALM
 from levels.explain.scenes import DEATH as DEATH
@@ -27,7 +27,7 @@ from levels.explain.scenes import Sent as Sent
 from levels.explain.scenes import StoryStep as StoryStep
 
 
-def as_call(letter: Letter) -> str:
+def as_call(letter: Payload) -> str:
     """Format a request, a reply or an output as a call, as in "reply(47, [owl])"."""
     return f"{letter.kind}({', '.join(map(readable, letter.values))})"
 
@@ -39,7 +39,7 @@ class Story:
         assert isinstance(trace.world.machine, TypedMachine)
         self.program, self.trace, self.machine = program, trace, trace.world.machine
         self.names, self.service = self.machine.names, trace.world.setup.service
-        self._output: dict[StoryStep, list[Output]] = {}
+        self._output: dict[StoryStep, list[Printed]] = {}
         self.is_violation = (
             trace.ending == "violation"
             and trace.failure is not None
@@ -82,7 +82,7 @@ class Story:
 
         Waiting clients keep asking, so there can be many.
         """
-        ignored = set[tuple[int, Letter | None]]()
+        ignored = set[tuple[int, Payload | None]]()
         for scene in scenes:
             has_effect = scene.crashed or any(line.assigned or line.commands for line in scene.lines)
             if self.is_retry(scene) and not has_effect:
@@ -148,24 +148,24 @@ class Story:
 
     def fields(self, scene: StoryStep) -> dict[str, Any]:
         """The values of a scene's letter, by the names that its handler gives them."""
-        letter = scene.letter.envelope.letter if scene.letter else scene.call
+        letter = scene.letter.envelope.payload if scene.letter else scene.call
         values = letter.values if letter else ()
         return dict(zip(self._field_names(scene.process, scene.event), values, strict=False))
 
     def _field_names(self, process: int, event: str) -> tuple[str, ...]:
-        code = self.program.cards.get(str(Block(self.machine.role_ids[process], event)))
+        code = self.program.cards.get(str(HandlerId(self.machine.role_ids[process], event)))
         return tuple(map(str, code[0].origin[2:])) if code else ()
 
-    def named(self, receiver: int, letter: Letter) -> str:
+    def named(self, receiver: int, letter: Payload) -> str:
         """Format a message with the receiver's names for its fields, as in "VOTE(agrees=True)".
 
         If the receiver has no handler for it, the names come from the protocol's first handler for it.
         """
-        names = self._field_names(receiver, letter.kind) or self.program.letters[letter.kind]
+        names = self._field_names(receiver, letter.kind) or self.program.messages[letter.kind]
         fields = (f"{name}={text}" for name, text in zip(names, field_texts(*letter), strict=True))
         return f"{letter.kind}({', '.join(fields)})" if names else letter.kind
 
-    def output(self, scene: StoryStep) -> list[Output]:
+    def output(self, scene: StoryStep) -> list[Printed]:
         """What a scene prints, up to its crash."""
         if scene.lines and scene not in self._output:
             whole = printed(self.machine, scene.process, scene.before, scene.event, scene.given)
@@ -249,7 +249,7 @@ class Story:
         return self.done(process, dict(zip(names, values, strict=True)))
 
     def words(self, letter: Sent) -> str:
-        return self.machine.words(letter.envelope.letter)
+        return self.machine.words(letter.envelope.payload)
 
     @property
     def mistake(self) -> tuple[int, str] | None:

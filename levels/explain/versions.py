@@ -17,7 +17,7 @@ from engine.checker.world.state import Envelope
 from engine.language.program import Program, calls_in
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import Effect, TypedMachine
-from engine.language.setup import CLIENT, ERROR, TIMER, Letter, Role, Setup
+from engine.language.setup import CLIENT, ERROR, TIMER, Payload, Role, Setup
 from engine.model.events import CancelTimer, RestartTimer, Send
 from levels.explain.story import as_call
 
@@ -30,15 +30,15 @@ class Version:
 
     def __init__(self, program: Program, setup: Setup) -> None:
         self.program, self.setup = program, program.within(setup)
-        self.machine = TypedMachine(self.setup, program.orders)
+        self.machine = TypedMachine(self.setup, program.handlers)
         self.variables = [self.machine.begin(each) for each in range(self.machine.processes)]
         self.timers = [frozenset[Any]() for _ in self.variables]
-        self._seen = frozenset[Letter]()
+        self._seen = frozenset[Payload]()
 
     def response(self, cue: Cue, round_: int) -> Response:
         """What this version would do on a cue. Nothing changes until the result is passed to `take`."""
-        given = self.machine.fields_of(cue.sender, cue.letter) if cue.letter else {}
-        expired = {cue.letter.values[0] if cue.letter else None} if cue.event == TIMER else set()
+        given = self.machine.fields_of(cue.sender, cue.payload) if cue.payload else {}
+        expired = {cue.payload.values[0] if cue.payload else None} if cue.event == TIMER else set()
         running = self.timers[cue.process] - expired
         return Response(self, cue, given | {"round": round_}, self.variables[cue.process], running)
 
@@ -46,12 +46,12 @@ class Version:
         self.variables[step.cue.process], self.timers[step.cue.process] = step.after, step.timers
         for each in step.sent:
             if self.is_traitor(each.receiver):
-                self._seen = self._seen.union(overheard(each.letter, 0))
+                self._seen = self._seen.union(overheard(each.payload, 0))
 
     def is_traitor(self, process: int) -> bool:
-        return process >= 0 and self.machine.names[process] in self.setup.enemy.traitors
+        return process >= 0 and self.machine.names[process] in self.setup.faults.traitors
 
-    def can_forge(self, letter: Letter) -> bool:
+    def can_forge(self, letter: Payload) -> bool:
         return bool(writable(self.setup, [letter], self._seen, 0))
 
 
@@ -155,11 +155,11 @@ class Pair(NamedTuple):
     @property
     def changed_messages(self) -> list[tuple[Envelope, Envelope]]:
         """The matched messages that differ in the value of a field that both versions have."""
-        return [(old, new) for old, new in self.matched if self._has_changed(old.letter, new.letter)]
+        return [(old, new) for old, new in self.matched if self._has_changed(old.payload, new.payload)]
 
-    def _has_changed(self, old: Letter, new: Letter) -> bool:
-        before = dict(zip(self.old.version.setup.letters[old.kind], old.values, strict=True))
-        now = dict(zip(self.new.version.setup.letters[new.kind], new.values, strict=True))
+    def _has_changed(self, old: Payload, new: Payload) -> bool:
+        before = dict(zip(self.old.version.setup.messages[old.kind], old.values, strict=True))
+        now = dict(zip(self.new.version.setup.messages[new.kind], new.values, strict=True))
         if len(before) == len(now) and before.keys() != now.keys():  # Fields were renamed.
             return any(map(_differs, old.values, new.values, strict=False))
         return any(_differs(value, now[name]) for name, value in before.items() if name in now)
@@ -187,7 +187,7 @@ class SideBySide:
         self.pairs: list[Pair] = []
         self.unchanged, self.is_impossible = len(cues), False
         self._renamed: dict[str, str] = {}
-        self._counterparts: dict[Envelope, list[tuple[int, Letter]]] = {}
+        self._counterparts: dict[Envelope, list[tuple[int, Payload]]] = {}
         self._reads: dict[Envelope, Iterator[int]] = {}
         self._follow()
 
@@ -219,33 +219,33 @@ class SideBySide:
             self.old.take(pair.old)
             self.new.take(pair.new)
             for before, now in pair.matched:
-                self._renamed[before.letter.kind] = now.letter.kind
-                self._counterparts.setdefault(before, []).append((at, now.letter))
+                self._renamed[before.payload.kind] = now.payload.kind
+                self._counterparts.setdefault(before, []).append((at, now.payload))
 
     def _adapted(self, cue: Cue) -> Cue | None:
         """A cue with its message as the new version has sent it; None for a lie that no longer fits."""
-        if cue.letter is None or cue.sender < 0:
+        if cue.payload is None or cue.sender < 0:
             return cue
         if self.old.is_traitor(cue.sender):
-            letter = self._lie(cue.letter)
+            letter = self._lie(cue.payload)
         else:
-            envelope = Envelope(cue.sender, cue.process, cue.letter)
+            envelope = Envelope(cue.sender, cue.process, cue.payload)
             sent = self._counterparts[envelope]
             reads = next(self._reads.setdefault(envelope, count()))
             own = [each for at, each in sent if at == cue.source] or [each for _, each in sent]
             letter = own[min(reads, len(own) - 1)]
-        return cue._replace(event=letter.kind, letter=letter) if letter else None
+        return cue._replace(event=letter.kind, payload=letter) if letter else None
 
-    def _lie(self, lie: Letter) -> Letter | None:
+    def _lie(self, lie: Payload) -> Payload | None:
         if self.old.can_forge(lie) and not self.new.can_forge(lie):
             return None
-        place = list(self.old.setup.letters).index(lie.kind)
+        place = list(self.old.setup.messages).index(lie.kind)
         fitting = [
             (abs(at - place), kind)  # A renamed kind is likely to have kept its place in the code.
-            for at, (kind, fields) in enumerate(self.new.setup.letters.items())
+            for at, (kind, fields) in enumerate(self.new.setup.messages.items())
             if len(fields) == len(lie.values) and self._is_same_kind(lie.kind, kind)
         ]
-        return Letter(min(fitting)[1], lie.values) if fitting else None
+        return Payload(min(fitting)[1], lie.values) if fitting else None
 
     def _responses(self, old: Response, cue: Cue, round_: int) -> list[Response]:
         """The new version's response for each point at which it could crash, nearest to the old one first."""
@@ -272,7 +272,7 @@ class SideBySide:
                 each
                 for each in added
                 if each.receiver == message.receiver
-                and self._is_same_kind(message.letter.kind, each.letter.kind)
+                and self._is_same_kind(message.payload.kind, each.payload.kind)
             ]
             if alike:
                 matched.append((message, added.pop(added.index(message if message in alike else alike[0]))))
@@ -282,6 +282,6 @@ class SideBySide:
 
     def _is_same_kind(self, old: str, new: str) -> bool:
         """Whether two kinds of message are the same, or the edit may have renamed one to the other."""
-        if old in self.new.setup.letters or new in self.old.setup.letters:
+        if old in self.new.setup.messages or new in self.old.setup.messages:
             return old == new
         return self._renamed[old] == new if old in self._renamed else new not in self._renamed.values()

@@ -15,8 +15,9 @@ from pathlib import Path
 from typing import Final
 
 from engine.model.orders import ATTACK, RETREAT, Order
-from levels.format.io.files import Unreadable, decode, read_bytes
+from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import decode
 
 INBOX: Final = "INBOX"
 REPLY: Final = "REPLY"

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Literal, NamedTuple
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.text.writing import heading
 from levels.format.level import Level
@@ -145,7 +145,7 @@ def with_own_roles(text: str, page: Page) -> str:
     return re.sub(r"(?m)^\w+(?= *, *(?:memory|disk|on)\b)", role, text)
 
 
-def _lines(night: Night, orders: Orders) -> Iterator[str]:
+def _lines(night: Night, orders: Handlers) -> Iterator[str]:
     for block in (each for each in night.headings if orders[each]):
         yield from ("", heading(night, block))
         yield from (f"    {night.text(line)}" for line in orders[block])

@@ -17,7 +17,7 @@ def may_dare(position: Position) -> bool:
     level, task, now = position.level, position.turns.model, position.run.now
     if not (level and isinstance(task, StandingOrders) and now.phase == "writing" and now.trace):
         return False
-    is_broken = now.trace.failure is not None and now.trace.world.orders == now.orders
+    is_broken = now.trace.failure is not None and now.trace.world.handlers == now.orders
     return is_broken and survive_calm(task.night, now.orders) and is_built_in(level)
 
 

@@ -155,7 +155,7 @@ class LevelGame(Game):
 
     def _cost(self, position: Position) -> int | None:
         if self.level.counts_tricks:
-            return int(position.run.now.trace.tricks)
+            return int(position.run.now.trace.fault_count)
         if not self.level.counts_lines:
             return None if position.claimant else self.turns(position.stage).spent(position.run)
         from levels.game.shortening import lines_written

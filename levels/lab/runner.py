@@ -10,7 +10,7 @@ from contextlib import closing, suppress
 from itertools import groupby
 from pathlib import Path
 
-from engine.challenge.catalog import Challenge, IllegalAnswerError, Letter, Question, validate_answer
+from engine.challenge.catalog import Challenge, IllegalAnswerError, Payload, Question, validate_answer
 from engine.challenge.search import CancelledError, search
 from levels.format.io.errors import LevelError, LevelErrors, file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
@@ -75,7 +75,7 @@ def check(
     return Result(challenge, verdict, first.lines, first.files)
 
 
-def _require_same_answers(start: Callable[[str], closing[_Program]], answers: dict[Question, Letter]) -> None:
+def _require_same_answers(start: Callable[[str], closing[_Program]], answers: dict[Question, Payload]) -> None:
     """Ask a new process in reverse order, which exposes most randomness and state."""
 
     def repeat(seed: str, pipelined: bool = False) -> tuple[_Program, dict[Question, object]]:

@@ -10,7 +10,8 @@ from difflib import get_close_matches
 from pathlib import Path
 from urllib.parse import unquote
 
-from levels.format.io.files import Unreadable, decode, read_bytes
+from levels.format.io.files import Unreadable, read_bytes
+from levels.format.io.text_encoding import decode
 
 _USAGE = "give a .py file, or a command such as `-- node general.js`"
 _INTERPRETERS = {

@@ -9,8 +9,9 @@ from itertools import count
 from pathlib import Path
 from typing import NamedTuple
 
-from levels.format.io.files import decode, replace_bytes
+from levels.format.io.files import replace_bytes
 from levels.format.io.format_version import is_newer
+from levels.format.io.text_encoding import decode
 from levels.store.drafts import DRAFTS, merge_draft
 from levels.store.home import Home
 from levels.store.progress import ATTACKS, best_attacks

@@ -10,18 +10,8 @@ from itertools import count
 from pathlib import Path
 from typing import Final
 
-from levels.format.io.files import (
-    Unreadable,
-    decode,
-    encoding_of,
-    newline_of,
-    read_bytes,
-    read_open,
-    reason,
-    replace_bytes,
-    set_aside,
-    with_plain_newlines,
-)
+from levels.format.io.files import Unreadable, read_bytes, read_open, reason, replace_bytes, set_aside
+from levels.format.io.text_encoding import decode, encoding_of, newline_of, with_plain_newlines
 
 DRAFTS: Final = "drafts"
 _MAX_BYTES: Final = 2**20

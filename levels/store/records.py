@@ -7,9 +7,10 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any, Final
 
-from levels.format.io.files import Unreadable, decode, read_bytes, reason, replace_text, set_aside
+from levels.format.io.files import Unreadable, read_bytes, reason, replace_text, set_aside
 from levels.format.io.format_version import NEEDS_UPGRADE, is_newer
 from levels.format.io.sanitize import clean, without_joiners
+from levels.format.io.text_encoding import decode
 from levels.store.transcript import STUDENT, Header
 
 

@@ -17,8 +17,9 @@ from pathlib import Path
 from threading import Lock
 from typing import Any, Final, NoReturn
 
-from levels.format.io.files import Unreadable, decode, read_bytes, read_open, reason, try_lock
+from levels.format.io.files import Unreadable, read_bytes, read_open, reason, try_lock
 from levels.format.io.sanitize import clean, is_clean
+from levels.format.io.text_encoding import decode
 
 FORMAT: Final = 1
 

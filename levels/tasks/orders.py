@@ -16,7 +16,7 @@ from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.model.actions import Choose
 from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
@@ -87,12 +87,12 @@ class OrdersState:
     """
 
     phase: Phase
-    orders: Orders
+    orders: Handlers
     trace: Trace | None = None
     news: Literal["", "refuted", "broken", "untouched", "unknown", "unbreakable", "held"] = ""
     error: str = ""
     failed: frozenset[str] = frozenset()
-    beaten: frozenset[Orders] = frozenset()
+    beaten: frozenset[Handlers] = frozenset()
     repelled: bool = False
     _attacks: frozenset[tuple[Move, ...]] = frozenset()
     grew: str = field(default="", compare=False)
@@ -110,10 +110,10 @@ class StandingOrders(Task[OrdersState]):
         "consult": "Orders can always be repaired. Ask for a hint instead."
     }
 
-    def __init__(self, night: Night, inherited: Orders, *, shortening: bool = False) -> None:
+    def __init__(self, night: Night, inherited: Handlers, *, shortening: bool = False) -> None:
         self.night, self.inherited, self.shortening = night, inherited, shortening
         self.verdicts: Verdicts = verdicts_of(night)
-        self._verdict: Callable[[Orders], Verdict] = self.verdicts
+        self._verdict: Callable[[Handlers], Verdict] = self.verdicts
         self.actions = lru_cache(maxsize=8)(self._actions)
         self._explain = lru_cache(maxsize=8)(partial(explain, night))
 
@@ -246,7 +246,7 @@ class StandingOrders(Task[OrdersState]):
 
     def why_no_claim(self, now: OrdersState) -> str:
         night = self.night
-        if night.futile or (now.phase != "writing" and not (now.trace and now.trace.tricks)):
+        if night.futile or (now.phase != "writing" and not (now.trace and now.trace.fault_count)):
             return "Too early to say: send an attack of your own first."
         if night.impossible and not night.claim:
             return f"This stage ends only after your orders have led to {join_names(night.failure_labels)}."
@@ -290,7 +290,7 @@ class StandingOrders(Task[OrdersState]):
     def ends_try(self, now: OrdersState) -> bool:
         """A try is one attack, or one verdict on edited orders."""
         if now.phase == "attacking" and now.trace:
-            return now.trace.tricks >= _TRICKS_IN_A_TRY or now.news in ("untouched", "held")
+            return now.trace.fault_count >= _TRICKS_IN_A_TRY or now.news in ("untouched", "held")
         return now.news in ("refuted", "unknown") and now.orders != self.initial().orders
 
     def judge(self, now: OrdersState, over: bool) -> Judgement:
@@ -298,7 +298,7 @@ class StandingOrders(Task[OrdersState]):
             return Judgement(None, f"the orders have not {'failed' if self.night.attack_wins else 'held'} yet")
         night = self.night
         if night.par and now.trace:
-            return Judgement(True, _against_par(now.trace.tricks, night.par))
+            return Judgement(True, _against_par(now.trace.fault_count, night.par))
         if night.world:
             victim = night.name(night.world.victim)
             return Judgement(True, f"{victim} sees the same in both worlds, so he does the same in both")
@@ -360,14 +360,14 @@ class StandingOrders(Task[OrdersState]):
         trace = now.trace if now.phase == "attacking" else None
         return bool(trace and trace.failure and not giveaway(self.night, trace))
 
-    def _aim(self, now: OrdersState) -> Orders:
+    def _aim(self, now: OrdersState) -> Handlers:
         """The solution. In an impossible night, it is the next design that fails in a new way."""
         if not self.night.impossible:
             return self.night.solution
         designs = (now.orders, self.night.solution, *self.night.wrong.values())
         return next((each for each in designs if self._fails_anew(now, each)), now.orders)
 
-    def _fails_anew(self, now: OrdersState, orders: Orders) -> bool:
+    def _fails_anew(self, now: OrdersState, orders: Handlers) -> bool:
         """Whether running these orders brings the end of an impossible night nearer."""
         attack = self._verdict(orders).attack
         return bool(attack and attack.failure and attack.failure.goal in self.still_to_fail(now))
@@ -485,7 +485,7 @@ class StandingOrders(Task[OrdersState]):
             return Hint(2, f"Change the lines under “{self.night.headings[edit.block]}”.")
         return self._hint_from_failure(attack, 1)
 
-    def _is_too_long(self, orders: Orders) -> bool:
+    def _is_too_long(self, orders: Handlers) -> bool:
         """Whether the solution is shorter. In a copy without solutions, there is none to lead to."""
         night = self.night
         return night.length(orders) > night.length(night.solution) and self._wins(night.solution)
@@ -510,7 +510,7 @@ class StandingOrders(Task[OrdersState]):
             return Hint(tier, f"The run goes wrong under “{self.night.headings[found.block]}”.", free=True)
         return Hint(tier, "Step through the run, and find the first step that you did not intend.", free=True)
 
-    def _wins(self, orders: Orders) -> bool:
+    def _wins(self, orders: Handlers) -> bool:
         return bool(self._verdict(orders).holds)
 
     def _attack_hint(self, trace: Trace, attack: Trace, tier: Tier) -> Hint:
@@ -537,7 +537,7 @@ class StandingOrders(Task[OrdersState]):
 
 def _is_untouched(trace: Trace) -> bool:
     first = first_draft(trace.world)
-    return (drafted(trace), trace.tricks) == (drafted(first), first.tricks)
+    return (drafted(trace), trace.fault_count) == (drafted(first), first.fault_count)
 
 
 def _against_par(used: int, par: Par) -> str:

@@ -17,7 +17,7 @@ from engine.model.journal import Entry
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits, stopped_after
 from engine.protocols import PROTOCOLS
 from engine.util.grammar import upper
@@ -419,7 +419,7 @@ TASK = Plan
 
 # Where the knobs of a plan start, and how their options combine into a `Setting`.
 
-_ENEMY: Final = frozenset(Enemy.__dataclass_fields__)
+_ENEMY: Final = frozenset(Adversary.__dataclass_fields__)
 _NETWORK: Final = frozenset(knob.name for knob in KNOBS)
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from engine.checker.liveness.fault_free import MAX_TIMEOUTS, PATIENCE
+from engine.checker.liveness.fault_free import EXTENSION, MAX_TIMEOUTS
 from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY
 from engine.checker.replay.run import MAX_WAITING, allows_bursts
 from engine.checker.search.costs import TIMEOUT_HOURS
@@ -155,7 +155,7 @@ def _weathers(page: Page) -> Iterator[tuple[str, str]]:
         for other, sentences in earlier:
             new = [each for each in own if each not in sentences]
             gone = [each for each in sentences if each not in own]
-            adds_losses = weather.setups[0].enemy.asynchronous and not other.setups[0].enemy.asynchronous
+            adds_losses = weather.setups[0].faults.asynchronous and not other.setups[0].faults.asynchronous
             if new and not gone:
                 shown = [f"As in {other.title}.", *new]
             elif adds_losses and len(gone) == 1 < len(sentences):  # Only the rule for letters is replaced.
@@ -166,7 +166,7 @@ def _weathers(page: Page) -> Iterator[tuple[str, str]]:
 
 def _crashing_roles(page: Page) -> list[str]:
     """The roles that can crash."""
-    cast, enemies = page.file.page.cast, (each.setups[0].enemy for each in page.weathers)
+    cast, enemies = page.file.page.cast, (each.setups[0].faults for each in page.weathers)
     return list(dict.fromkeys(cast[name] for each in enemies if each.crashes for name in each.victims or cast))
 
 
@@ -254,14 +254,14 @@ def _service_rules(page: Page, service: Service) -> Iterator[str]:
         )
     yield from _crash_rule(page)
     yield from _reliable_rule(page)
-    if page.weathers[-1].setups[0].enemy.asynchronous:
+    if page.weathers[-1].setups[0].faults.asynchronous:
         yield (
             f"Where letters can be late, any {words.timer} can run out at any moment, and earlier letters may "
             "never arrive once the weather clears."
         )
     if service.holds:
         yield f"Until a client is done, no other comes to its {role}."
-    timer, turns = f"the {words.timer} that was started longest ago", PATIENCE * MAX_TIMEOUTS // SERVICE_HURRY
+    timer, turns = f"the {words.timer} that was started longest ago", EXTENSION * MAX_TIMEOUTS // SERVICE_HURRY
     waiting = {
         "anywhere": f"a waiting client asks the next living {role}, beginning with the one that replied last. "
         f"When each has been asked, {timer} runs out, and the clients ask again",
@@ -278,7 +278,7 @@ def _service_rules(page: Page, service: Service) -> Iterator[str]:
 
 
 def _reliable_rule(page: Page) -> Iterator[str]:
-    if any(each.setups[0].enemy.reliable for each in page.weathers):
+    if any(each.setups[0].faults.reliable for each in page.weathers):
         yield (
             f"Where letters can be late, a {page.file.words.timer} can run out at any moment. Once the weather "
             "clears, the late letters arrive in order, and the work must get done."
@@ -314,11 +314,11 @@ def proof(page: Page) -> Iterator[str]:
             "different lines for them, they count as two kinds. A bug that needs more attempts may be missed."
         )
     yield from _crash_rule(page)
-    if last.setups[0].enemy.asynchronous:
+    if last.setups[0].faults.asynchronous:
         yield (
             f"{upper(with_article(words.timer))} can run out at any moment. The weather may clear at any "
             f"point, and earlier letters may never arrive. After that, the {words.timer}s run out in turn and "
-            f"every letter arrives, and the work must get done within {PATIENCE * MAX_TIMEOUTS:,} timeouts, "
+            f"every letter arrives, and the work must get done within {EXTENSION * MAX_TIMEOUTS:,} timeouts, "
             "or more after a long fault."
         )
     if last.setups[0].bounds:
@@ -326,7 +326,7 @@ def proof(page: Page) -> Iterator[str]:
             "The search checks that the work gets done after every run with only one different letter of each "
             "kind, and after a sample of the other runs."
         )
-    if last.setups[0].enemy.traitors and last.setups[0].enemy.lies:
+    if last.setups[0].faults.traitors and last.setups[0].faults.lies:
         when = "in any round" if page.scored.rounds else "at any moment"
         order = ", and a round's letters arrive in any order" if page.scored.rounds else ""
         yield (
@@ -337,13 +337,13 @@ def proof(page: Page) -> Iterator[str]:
             yield "Traitors share their seals, and can copy any seal that has reached one of them."
         if page.scored.drops_bad_lies:
             yield _DROP_RULE
-        if last.setups[0].enemy.keeps_lying:
+        if last.setups[0].faults.keeps_lying:
             yield (
                 f"In {last.title}, a traitor may go on lying after the weather clears, to all alike. If it "
                 f"keeps restarting every {words.timer}, none runs out. The work must get done within "
                 f"{MAX_WAITS} {words.timer} periods."
             )
-        if last.setups[0].enemy.twins:
+        if last.setups[0].faults.twins:
             yield "The traitors send only what copies of your code write."
         else:
             yield FORGERY_DETAILS if search else _RANDOM_LIES if page.scored.rounds else _TWIN_LIES

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from math import prod
 from typing import Final
 
-from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE, PATIENT_STEPS
+from engine.checker.liveness.fault_free import EXTENSION, MAX_EXTENDED_STEPS, MAX_MESSAGES, MAX_TIMEOUTS
 from engine.checker.liveness.recovery import SERVICE_HURRY
 from engine.checker.world.trace import Trace
 from engine.judge.sizes import SMALL, sizes_in
@@ -29,7 +29,7 @@ def caveats(ruling: Ruling) -> Iterator[str]:
     survived = [each.setups[0] for each in ruling.page.weathers[: ruling.passed]]
     if ruling.verdict.holds and any(each.bounds for each in survived):
         yield "Only some of the runs were checked for getting stuck."
-    if ruling.verdict.holds and any(each.enemy.lies and each.provable for each in survived):
+    if ruling.verdict.holds and any(each.faults.lies and each.provable for each in survived):
         others = "" if ruling.no_simulator else " Others were tried at random."
         yield f"A proof covers only a finite set of lies.{others}"
     if ruling.verdict.holds and any(map(_watches_deaths, survived)):
@@ -42,7 +42,7 @@ def _watches_deaths(setup: Setup) -> bool:
     The search for safety violations treats a dead process as a silent one, which such a goal does not.
     """
     codes = (code for goal in setup.goals if goal.when == "never" for code in (goal.fails, goal.each) if code)
-    return bool(setup.enemy.deaths) and any("alive" in code.attributes for code in codes)
+    return bool(setup.faults.deaths) and any("alive" in code.attributes for code in codes)
 
 
 def _unproved(ruling: Ruling) -> Iterator[str]:
@@ -69,12 +69,13 @@ def _counts(ruling: Ruling) -> Iterator[str]:
 
 def run_caveats(attack: Trace) -> Iterator[str]:
     if attack.failure and attack.ending == "cut":
-        hurry = SERVICE_HURRY if attack.world.enemy.clients else 1
+        hurry = SERVICE_HURRY if attack.world.faults.clients else 1
         yield (
-            f"The search waits for {PATIENCE * MAX_TIMEOUTS // hurry:,} timeouts or {PATIENCE * MAX_LETTERS:,} "
-            f"letters in a row (more after a long fault), and at most {PATIENT_STEPS:,} steps in all."
+            f"The search waits for {EXTENSION * MAX_TIMEOUTS // hurry:,} timeouts "
+            f"or {EXTENSION * MAX_MESSAGES:,} "
+            f"letters in a row (more after a long fault), and at most {MAX_EXTENDED_STEPS:,} steps in all."
         )
-    if attack.world.enemy.twins and attack.states[-1].lies:
+    if attack.world.faults.twins and attack.states[-1].lies:
         yield "Steps that only the traitor's copies needed are left out."
 
 

@@ -137,7 +137,7 @@ def _map_problems(page: Page, runs: Sequence[Trace]) -> Iterator[Problem]:
     """Report each role that lacks `writes_to`, although the solutions write only to its known neighbours."""
     cast, people = page.scored.cast, runs[0].world.view(runs[0].states[0])
     names = list(cast)
-    letters = (run.world.envelope(each) for run in runs for state in run.states for each in state.road)
+    letters = (run.world.envelope(each) for run in runs for state in run.states for each in state.in_flight)
     used = {(names[each.sender], names[each.receiver]) for each in letters}
     for id_, role in page.scored.roles.items():
         pairs = set(permutations((name for name in cast if cast[name] == id_), 2))

@@ -8,7 +8,7 @@ from engine.checker.liveness.typed_runs import judged_run
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.program import Program
-from engine.language.setup import DONE, REPLY, REQUEST, START, Letter
+from engine.language.setup import DONE, REPLY, REQUEST, START, Payload
 from engine.language.values import unboxed
 from levels.format.page.page import Page
 from levels.typed.rulings import without_comments
@@ -40,7 +40,7 @@ class _Act(NamedTuple):
 
 def calm_runs(page: Page, solutions: Iterable[Program]) -> list[Trace]:
     return [
-        judged_run(World(each.within(one), each.orders))
+        judged_run(World(each.within(one), each.handlers))
         for each in solutions
         for one in page.weathers[0].setups
     ]
@@ -111,10 +111,10 @@ def _answers(run: Trace) -> Iterator[_Act]:
     service, entries = run.world.service, history.entries
     heading = f"{service.role}, on request({', '.join(service.request)})"
     for ticket, request in history.requests.items():
-        start = next(at for at, each in enumerate(entries) if each.letter == request)
+        start = next(at for at, each in enumerate(entries) if each.payload == request)
         for end, (server, letter) in enumerate(entries):
             if letter.kind == REPLY and letter.values[0] == ticket:
-                own = (each.letter for each in entries[start:end] if each.process == server)
+                own = (each.payload for each in entries[start:end] if each.process == server)
                 calls = [each for each in own if each.kind not in (REQUEST, REPLY, DONE)] + [letter]
                 given = list(zip(service.request, request.values, strict=True))
                 names = {value: name for name, value in given if name == "ticket" or isinstance(value, str)}
@@ -138,10 +138,10 @@ def _acts_by_process(run: Trace, reads_inputs: bool) -> Iterator[_Act]:
             yield from (_Act(each.heading, condition, each.calls[-1:]) for each in last)
 
 
-def _deeds(run: Trace) -> Iterator[tuple[int, Letter]]:
+def _deeds(run: Trace) -> Iterator[tuple[int, Payload]]:
     """The outputs of a run in order, each with its process. Replies are left out."""
     if history := run.states[-1].history:
-        yield from (each for each in history.entries if each.letter.kind not in (REQUEST, REPLY, DONE))
+        yield from (each for each in history.entries if each.payload.kind not in (REQUEST, REPLY, DONE))
         return
     for state, move in zip(run.states, run.moves, strict=False):
         if reaction := run.world.reaction(state, move):
@@ -149,13 +149,13 @@ def _deeds(run: Trace) -> Iterator[tuple[int, Letter]]:
             before = run.world.variables(state)[reaction.process]
             for line in reaction.lines:
                 for name, old, new in zip(role.variables, before, line.variables, strict=True):
-                    if name in role.deeds and old != new:
-                        has_one_field = len(role.deeds[name].fields) == 1
-                        yield reaction.process, Letter(name, new[-1:] if has_one_field else new[-1])
+                    if name in role.outputs and old != new:
+                        has_one_field = len(role.outputs[name].fields) == 1
+                        yield reaction.process, Payload(name, new[-1:] if has_one_field else new[-1])
                 before = line.variables
 
 
-def _call(deed: Letter, names: dict[Any, str]) -> str:
+def _call(deed: Payload, names: dict[Any, str]) -> str:
     return f"{deed.kind}({', '.join(names.get(each, repr(each)) for each in unboxed(deed.values))})"
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from engine.checker.liveness.typed_runs import calm_run
+from engine.checker.liveness.typed_runs import fault_free_run
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.rounds.typed_search import verdict_in_rounds
 from engine.checker.world.state import Move
@@ -22,8 +22,8 @@ def finale_run(ruling: Ruling, limits: SearchLimits = DEFAULT_LIMITS) -> Trace |
     if program is None or not setups:
         return None
     if not setups[0].rounds:
-        return calm_run(World(program.within(setups[0]), program.orders))
-    return verdict_in_rounds(situations(program, setups), program.orders, limits).attack
+        return fault_free_run(World(program.within(setups[0]), program.handlers))
+    return verdict_in_rounds(situations(program, setups), program.handlers, limits).attack
 
 
 def finale_mistake(error: CodeError) -> str:
@@ -42,8 +42,8 @@ def with_death(calm: Trace, step: int, process: int) -> Trace:
     world = calm.world
     at = next(at for at in range(step + 1, len(calm.states)) if not calm.states[at].agenda)
     state, moves = calm.states[at], list(calm.moves[:at])
-    own = [place for place, each in enumerate(state.road) if world.envelope(each).sender == process]
-    return calm_run(
+    own = [place for place, each in enumerate(state.in_flight) if world.envelope(each).sender == process]
+    return fault_free_run(
         world, [*moves, *(Move("capture", place) for place in reversed(own)), Move("kill", process)]
     )
 

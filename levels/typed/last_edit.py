@@ -51,7 +51,7 @@ def cues_of(story: Story) -> list[Cue]:
         if story.trace.world.setup.rounds and scene.event != START:  # Its letters leave when the round ends.
             source = next((at for at in range(index, len(scenes)) if scenes[at].event == ROUND), len(scenes))
         for sent in scene.sent:
-            key = source, *sent.envelope[:2], sent.envelope.letter.kind
+            key = source, *sent.envelope[:2], sent.envelope.payload.kind
             sources[sent] = source, counts[key]
             counts[key] += 1
         cues.append(_cue(story, scene, sources))
@@ -69,7 +69,7 @@ def _cue(story: Story, scene: StoryStep, sources: dict[Sent, tuple[int, int]]) -
     if scene.letter:
         source, nth = sources.get(scene.letter, (None, 0))
         sender, _, letter = scene.letter.envelope
-        cue = cue._replace(letter=letter, sender=sender, source=source, nth=nth)
+        cue = cue._replace(payload=letter, sender=sender, source=source, nth=nth)
     return cue
 
 

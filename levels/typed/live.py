@@ -53,7 +53,7 @@ def live_setups(page: Page) -> list[Setup]:
 def live_clock(page: Page, program: Program, setup: Setup | None = None) -> ProtocolClock:
     """The clock that runs a protocol live. Its traitors have the lies of all the last weather's inputs."""
     setup = program.within(setup or live_setups(page)[0])
-    if setup.enemy.traitors:
+    if setup.faults.traitors:
         setup = replace(setup, forged=situations(program, page.weathers[-1].setups)[0].forged)
     model = protocol_model(LiveProtocol(program, setup, page.consequences, page.file.page.goal))
     return ProtocolClock(model, player=[Owner.of("traitor", each) for each in model.faults.traitors])

@@ -17,7 +17,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.run.counters import repeat_limit
 from engine.language.run.interpreter import fill
 from engine.language.run.machine import Variables
-from engine.language.setup import CLIENT_EVENTS, DEED_LOG, REPLY, Letter, Orders, Setup
+from engine.language.setup import CLIENT_EVENTS, OUTPUT_LOG, REPLY, Handlers, Payload, Setup
 from engine.language.values import FrozenDict, Record, brief
 from levels.format.page.page import Page
 
@@ -57,7 +57,7 @@ def _calls_in(run: Trace) -> Iterator[_Call]:
         return
     people = run.world.view(run.states[-1])
     for process, (name, role) in enumerate(setup.cast.items()):
-        for deed, (fields, _) in setup.roles[role].deeds.items():
+        for deed, (fields, _) in setup.roles[role].outputs.items():
             for recorded in people[name].fields[deed]:
                 yield _Call(process, deed, (recorded,) if len(fields) == 1 else recorded)
 
@@ -95,7 +95,7 @@ class _Walk:
 
     def __init__(self, page: Page, setup: Setup, usual: Sequence[_Call], rng: Random) -> None:
         self._page, self._setup, self._usual, self._rng = page, setup, usual, rng
-        self._world = World(setup, Orders())
+        self._world = World(setup, Handlers())
         self._roles = [setup.roles[each] for each in setup.cast.values()]
         self._values = _known_values(setup)
 
@@ -136,10 +136,10 @@ class _Walk:
         try:
             fill(self._page.consequences[failure.goal], names)
         except CodeError as error:
-            raise self._world.with_deeds(error, names) from None
+            raise self._world.with_outputs(error, names) from None
 
     def _after_fault(self, state: State) -> State:
-        world, enemy = self._world, self._setup.enemy
+        world, enemy = self._world, self._setup.faults
         if (mortals := world.mortals(state.down)) and self._rng.random() < 0.5:
             return state._replace(down=state.down | {self._rng.choice(mortals)})
         if not enemy.victims or state.crashes >= enemy.crashes:
@@ -159,11 +159,11 @@ class _Walk:
         role = self._roles[process]
         values = dict(zip(role.variables, self._world.variables(state)[process], strict=True))
         recorded = arguments[0] if len(arguments) == 1 else arguments
-        if values[name].count(recorded) >= (repeat_limit(self._setup) if role.deeds[name].counted else 1):
+        if values[name].count(recorded) >= (repeat_limit(self._setup) if role.outputs[name].counted else 1):
             return state
         values[name] += (recorded,)
-        if DEED_LOG in values:
-            values[DEED_LOG] += ((1, name),)
+        if OUTPUT_LOG in values:
+            values[OUTPUT_LOG] += ((1, name),)
         return self._with(state, process, tuple(values.values()))
 
     def _after_entry(self, state: State, calls: Sequence[_Call], actors: Collection[int]) -> State:
@@ -178,7 +178,7 @@ class _Walk:
         process, kind, values = rng.choice([*calls, _Call(rng.choice(servers), REPLY, values)])
         if kind == REPLY and history.requests:
             values = (rng.choice(list(history.requests)), *values[1:])
-        return state._replace(history=history.after(Entry(process, Letter(kind, values))))
+        return state._replace(history=history.after(Entry(process, Payload(kind, values))))
 
     def _candidates(self) -> list[_Call]:
         """The outputs to choose from: the usual ones, one with a changed argument, or wholly random ones."""
@@ -193,7 +193,7 @@ class _Walk:
         return [
             _Call(process, name, tuple(self._any_value() for _ in deed.fields))
             for process, role in enumerate(self._roles)
-            for name, deed in role.deeds.items()
+            for name, deed in role.outputs.items()
         ]
 
     def _any_value(self) -> Any:

@@ -40,7 +40,7 @@ def quorums(program: Program, role: str, constants: Mapping[str, Any]) -> dict[s
     """
     found: dict[str, set[Quorum]] = {}
     handlers = {each.event: program.cards[str(each)][0] for each in program.headings if each.role == role}
-    counters = {each for event in handlers if event in program.letters for each in _counters(handlers[event])}
+    counters = {each for event in handlers if event in program.messages for each in _counters(handlers[event])}
     # A number that a process sends is a round or a ballot, and no count of votes.
     labels = {name for each in handlers.values() for name in _sent_names(each)}
     counters = {each for each in counters if each[0] not in labels}

@@ -37,7 +37,7 @@ from engine.language.run.typed_machine import IN_PROTOCOL
 from engine.language.setup import Setup, Simulation
 from engine.language.values import brief
 from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.cards.text.file import OrdersText, read_text, text_of
 from levels.explain.story import Story
 from levels.format.io.errors import LevelError, LevelErrors
@@ -259,7 +259,7 @@ def rule(
     cannot run, only the exact search does. See `Workers` for `reuses_replies`.
 
     Raises `Stopped` if cancelled, with the number of the weather if a search was in one. A longer attack raises
-    `EnemyUnavailableError` without the simulator.
+    `SimulatorUnavailableError` without the simulator.
     """
     needs_proof, no_simulator = page.proofs != "optional", ASKED_FOR_EXACT
     options = Options(effort, needs_proof, shortens=not rough, reuses_replies=reuses_replies)
@@ -269,7 +269,7 @@ def rule(
                 return _ruling(
                     page, text, limits, store, replace(options, full_proof=full_proof or needs_proof)
                 )
-            except EnemyUnavailableError as error:
+            except SimulatorUnavailableError as error:
                 if effort > 1:
                     raise
                 no_simulator = error.in_one_line
@@ -280,9 +280,9 @@ def rule(
 
 
 def final(ruling: Ruling) -> Ruling:
-    """A ruling that a mark or a check can rest on. Raises `EnemyUnavailableError` for any other."""
+    """A ruling that a mark or a check can rest on. Raises `SimulatorUnavailableError` for any other."""
     if not ruling.is_final:
-        raise EnemyUnavailableError(ruling.no_simulator)
+        raise SimulatorUnavailableError(ruling.no_simulator)
     return ruling
 
 
@@ -392,7 +392,7 @@ def _judged(
     key = _cache_key(page, program, setups[0].simulation, limits, options)
 
     def parsed(data: Any) -> tuple[int, Verdict] | None:
-        found = from_data(with_lines(data, program), setups, program.orders)
+        found = from_data(with_lines(data, program), setups, program.handlers)
         is_valid = found and data.get("passed") in range(len(weathers) + 1) and not found.error
         return (data["passed"], found) if found and is_valid else None
 
@@ -401,7 +401,7 @@ def _judged(
     if not (result := parsed(_searched.get(key))):
         if limits.stopped:
             raise Stopped
-        result = check(weathers, program.orders, limits, options)
+        result = check(weathers, program.handlers, limits, options)
         if limits.stopped:
             raise Stopped(*(result[1].undecided if result[1].holds is None else ()))
         if len(_searched) >= MAX_CACHED:
@@ -431,7 +431,7 @@ def _cache_key(
 
 def _with_cost(ruling: Ruling, program: Program) -> Ruling:
     page = ruling.page
-    calm = scored_run(World(program.within(page.scored), program.orders))
+    calm = scored_run(World(program.within(page.scored), program.handlers))
     cost = service_cost(calm) if page.is_service else cost_of(calm)
     if cost is None:
         return replace(ruling, calm=calm)
@@ -442,7 +442,7 @@ def _with_cost(ruling: Ruling, program: Program) -> Ruling:
     names, own = _cost_names(page, cost, last_round(calm)), {}
     unknown = {"letters"} if is_endless else set()
     if SILENT_HOURS not in names and any(SILENT_HOURS in code.reads for code in page.measures.values()):
-        names[SILENT_HOURS] = silent_hours(calm.world.setup, program.orders)
+        names[SILENT_HOURS] = silent_hours(calm.world.setup, program.handlers)
         unknown |= {SILENT_HOURS} if names[SILENT_HOURS] is None else set()
     for measure, code in page.measures.items():
         if unknown.isdisjoint(code.reads):

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.fault_free import fault_free_move
 from engine.checker.liveness.typed_runs import judged_from
 from engine.checker.search.rounds.forgery import situations
 from engine.checker.search.verdict_data import from_data, to_data
@@ -123,7 +123,7 @@ def saved_ruling(page: Page, saved: SavedTry) -> Ruling | None:
 def _replayed(page: Page, text: str, data: Any) -> Ruling | None:
     program = read(page, text)
     setups = tuple(each for weather in page.weathers for each in situations(program, weather.setups))
-    verdict, passed = from_data(data, setups, program.orders), data["passed"]
+    verdict, passed = from_data(data, setups, program.handlers), data["passed"]
     if verdict is None or verdict.holds or verdict.error:
         return None
     if type(passed) is not int or not 0 <= passed < len(page.weathers):
@@ -157,7 +157,7 @@ def _fails(run: Trace) -> bool:
     if run.ending == "harassed":
         # Only its beginning is saved, and the work gets done once the lies stop. So the rest is believed.
         has_lie = any(move.kind == "lie" for move in run.moves)
-        return world.enemy.keeps_lying and has_lie and world.unmet(last) is not None
-    if run.ending == "quiet" and calm_move(world, last):
+        return world.faults.keeps_lying and has_lie and world.unmet(last) is not None
+    if run.ending == "quiet" and fault_free_move(world, last):
         return False
     return judged_from(world, last).trace.failure is not None

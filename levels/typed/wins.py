@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from engine.checker.search.fault_models import is_calm
+from engine.checker.search.fault_models import is_fault_free
 from engine.language.parse.syntax import CodeError
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.page.page import Page
@@ -23,7 +23,7 @@ def awaits_proof(ruling: Ruling) -> bool:
     if not ruling.page.weathers[-1].setups[0].provable:
         return False
     setups = (each.setups[0] for each in ruling.tested)
-    return not ruling.full_proof and any(each.provable and not is_calm(each) for each in setups)
+    return not ruling.full_proof and any(each.provable and not is_fault_free(each) for each in setups)
 
 
 def with_proof(
@@ -31,7 +31,7 @@ def with_proof(
 ) -> Ruling:
     """Judge a ruling's protocol again, with the full exact search.
 
-    Raises `Stopped` or `EnemyUnavailableError`.
+    Raises `Stopped` or `SimulatorUnavailableError`.
     """
     found = final(rule(ruling.page, ruling.text, limits, store, effort=ruling.effort, reuses_replies=True))
     return replace(found, follows_win=bool(ruling.verdict.holds))

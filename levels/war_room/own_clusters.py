@@ -4,12 +4,12 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from engine.checker.live.cards import LiveOrders
+from engine.checker.live.cards import LiveCards
 from engine.checker.live.clock import ProtocolClock
 from engine.checker.live.machine import LiveProtocol, NewRequest
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import Trace
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.model.actions import Expiry
 from engine.model.cluster.clock import Clock, without_limits
 from engine.model.cluster.moment import Moment, TimedPoke
@@ -33,10 +33,10 @@ def known_attack(position: Position) -> Trace | None:
     states = (now, *(each.run.now for each in reversed(position.tree.entries())))
     # A night that is won by an attack shows that attack.
     traces = (each.trace for each in states if each is now or each.phase == now.phase == "writing")
-    return next((each for each in traces if each and each.failure and each.world.orders == now.orders), None)
+    return next((each for each in traces if each and each.failure and each.world.handlers == now.orders), None)
 
 
-def open_cluster(night: Night, orders: Orders, attack: Trace | None = None) -> Session:
+def open_cluster(night: Night, orders: Handlers, attack: Trace | None = None) -> Session:
     """The cast is that of the night's first enemy, and the player controls its traitors.
 
     The cluster cannot replay a known `attack`, which may crash a process between two lines, copy a seal or
@@ -50,10 +50,10 @@ def open_cluster(night: Night, orders: Orders, attack: Trace | None = None) -> S
     # The cluster shows the processes under their own names, so its sentences must not have display names.
     night = replace(night, consequences={goal: tuple(says) for goal, says in night.consequences.items()})
     broken = explain(night, attack).consequence if attack else ""
-    model = without_limits(LiveOrders(setup, orders, night.consequences, broken).model())
+    model = without_limits(LiveCards(setup, orders, night.consequences, broken).model())
     clock = Clock(model, player=[Owner.of("traitor", each) for each in model.faults.traitors])
-    title, part = f"Your orders for night {night.number}", ", ".join(setup.enemy.traitors)
-    return Session(position=ClusterGame(Prepared(clock, LiveOrders.id, title, part, (JAM,))).start(TITLE))
+    title, part = f"Your orders for night {night.number}", ", ".join(setup.faults.traitors)
+    return Session(position=ClusterGame(Prepared(clock, LiveCards.id, title, part, (JAM,))).start(TITLE))
 
 
 # Runs a typed protocol in the war room's cluster, from its start or from a recorded attack.

@@ -20,7 +20,7 @@ USE_STAND_IN = f"""
 import json, shutil
 from itertools import count
 from pathlib import Path
-from engine.simulator.workers import EnemyUnavailableError, Workers
+from engine.simulator.workers import SimulatorUnavailableError, Workers
 from tui.web.page import enemy_host
 
 folder = Path(shutil.copytree(enemy_host.SCRIPTS, "/tmp/js"))
@@ -33,7 +33,7 @@ def results(jobs, size=2, is_cancelled=lambda: False):
     try:
         with Workers({{"text": "é😀"}}, is_cancelled, size) as workers:
             return json.dumps(list(workers.results(jobs)))
-    except EnemyUnavailableError as error:
+    except SimulatorUnavailableError as error:
         return json.dumps(str(error))
 """
 JUDGE = """

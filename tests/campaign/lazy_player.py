@@ -6,7 +6,7 @@ To try it on a level: `python -m tests.campaign.lazy_player LEVEL_OR_FILE [NIGHT
 import sys
 from itertools import product
 
-from engine.language.setup import Line, Orders
+from engine.language.setup import Handlers, Line
 from levels.cards.certify import fails_again
 from levels.cards.edits import Edit, edits, move_out
 from levels.format.campaign import file_of
@@ -51,7 +51,7 @@ def lazy_wins(level, numbers=()):
     nights = nights_of(level)
     wins = {
         night.number: lazy_win(night, before)
-        for night, before in zip(nights, (Orders(), *(each.solution for each in nights)), strict=False)
+        for night, before in zip(nights, (Handlers(), *(each.solution for each in nights)), strict=False)
         if not (night.attack_wins or night.impossible) and night.number in (numbers or [night.number])
     }
     return {number: how for number, how in wins.items() if how}

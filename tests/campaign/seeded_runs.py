@@ -9,7 +9,7 @@ from random import Random
 from engine.checker.liveness.fault_free import play
 from engine.checker.liveness.typed_runs import board_run
 from engine.language.run.interpreter import Meter, evaluate
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import MAX_WORK, explain, names_of
 from levels.cards.outcome_table import toggles
@@ -30,7 +30,7 @@ QUICK = SearchLimits(states=1_000)
 
 def with_openings(nights):
     """Each night, with the solution of the night before."""
-    return zip(nights, (Orders(), *(each.solution for each in nights)), strict=False)
+    return zip(nights, (Handlers(), *(each.solution for each in nights)), strict=False)
 
 
 def first_attack(night, before):
@@ -86,7 +86,7 @@ def main(id, tries="60", seed="0"):
         source = "no diagnosis" if at < 0 else f"diagnosis {at + 1}"
         print(f"\nNight {number}, {source}: {sentence_of(night, trace)}")
         for block in night.open:
-            print(f"  {block} = {'; '.join(map(night.text, trace.world.orders[block]))}")
+            print(f"  {block} = {'; '.join(map(night.text, trace.world.handlers[block]))}")
         print("\n".join(f"  {each}" for each in run_text(NightRun(night, trace), lambda _: [])))
     unseen = set(range(len(nights[0].diagnoses))) - {at for at, _, _ in shortest}
     print(f"\nDiagnoses that explained no run: {[each + 1 for each in sorted(unseen)]}")

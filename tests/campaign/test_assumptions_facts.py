@@ -12,7 +12,7 @@ from engine.model.events import Message, RoundEnd
 from engine.model.machine import RULES
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan, count_traffic
 from engine.protocols.synchronous.phase_king import NOTHING, PhaseKing, PhaseKingState, Voice
@@ -132,7 +132,7 @@ def test_signed_messages_on_a_ring_take_m_plus_d_rounds(generals: int) -> None:
     diameter = generals - 2
     for rounds, verdict in ((diameter, "broken"), (1 + diameter, "holds")):
         army = Plan.of("signed-messages", generals=generals, depth=rounds - 1, edges=ring)
-        assert assess(army, Enemy(traitors=1)).verdict == verdict
+        assert assess(army, Adversary(traitors=1)).verdict == verdict
 
 
 def test_fixed_shares_leave_five_planes_circling_if_all_call_south() -> None:

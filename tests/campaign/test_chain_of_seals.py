@@ -7,7 +7,7 @@ import pytest
 
 from engine.checker.search.verdicts import verdict
 from engine.language.run.machine import machine_of
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import shipped
@@ -22,7 +22,7 @@ WAX, FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 @pytest.mark.soak
 @pytest.mark.parametrize("cards", ["sealed tardy drop forward", "tell forward tardy signed sealed drop"])
 def test_orders_that_beat_a_lone_traitor_carry_over_and_fall_to_his_friend(cards):
-    orders = WAX.solution | {Block("lieutenant", "ORDER"): tuple(Line(card, 0) for card in cards.split())}
+    orders = WAX.solution | {HandlerId("lieutenant", "ORDER"): tuple(Line(card, 0) for card in cards.split())}
     assert WAX.verdict(orders).holds
     assert FRIEND.opening(orders) == orders
     assert FRIEND.verdict(orders).attack.failure.goal == "split"
@@ -35,14 +35,14 @@ def test_a_lone_traitor_may_leave_his_seal_off():
 
 def test_the_player_attacks_the_obvious_general_rule_as_caesar():
     attack = VARUS.verdict(VARUS.opening(THIRD_ROUND.solution)).attack
-    assert set(attack.world.enemy.traitors) == {"Caesar", "Titus", "Varus"}
+    assert set(attack.world.faults.traitors) == {"Caesar", "Titus", "Varus"}
     assert "stamped the letter again" in diagnose(VARUS, attack).cause
     assert "double" not in THIRD_ROUND.hand
 
 
 def reaction(machine, variables, round_, order, seals):
     letter = {"round": round_, "sender": "Titus", "order": order, "seals": seals}
-    lines = machine.run_block(machine.names.index("Primus"), variables, "ORDER", letter)
+    lines = machine.run_handler(machine.names.index("Primus"), variables, "ORDER", letter)
     return lines[-1].variables, any(line.commands for line in lines)
 
 
@@ -58,7 +58,7 @@ def test_the_last_solution_accepts_r_different_seals_with_caesar_first():
 
 @pytest.mark.soak
 def test_the_general_rule_also_holds_with_fewer_traitors_and_rounds():
-    setup = next(each for each in THIRD_ROUND.setups if "Caesar" in each.enemy.traitors)
+    setup = next(each for each in THIRD_ROUND.setups if "Caesar" in each.faults.traitors)
     assert verdict([replace(setup, cards=VARUS.setups[0].cards)], VARUS.solution).holds
 
 

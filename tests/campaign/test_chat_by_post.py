@@ -4,7 +4,7 @@ from itertools import permutations
 
 import pytest
 
-from engine.language.setup import Block
+from engine.language.setup import HandlerId
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.line_order import order_note
 from levels.format.campaign import FOLDER
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 PATH = FOLDER / "08-the-messenger-service" / "chat-by-post.toml"
 SADDLE, CHARGE, BRIDGE, REPLY, PIANO, HAT, BUCKET, PIGEON = nights_of(load(PATH))
-GUARD = Block("guard", "MAIL")
+GUARD = HandlerId("guard", "MAIL")
 
 
 def read_order(arrivals, needs):

@@ -6,7 +6,7 @@ import pytest
 
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.tricks import tricks
 from levels.format.campaign import FOLDER
 from levels.format.load import load
@@ -15,7 +15,7 @@ from levels.format.orders.stages import nights_of
 pytestmark = pytest.mark.slow
 
 BED, TRUST, WAX, THREE, JUNK = nights_of(load(FOLDER / "05-seals" / "count-the-seals.toml"))
-ORDER = Block("lieutenant", "ORDER")
+ORDER = HandlerId("lieutenant", "ORDER")
 
 
 @pytest.mark.parametrize(("night", "orders"), [(WAX, WAX.solution), (JUNK, JUNK.opening(THREE.solution))])
@@ -51,10 +51,10 @@ def test_forwarding_two_orders_is_necessary_and_enough(limit, goal):
 
 def test_three_traitors_also_send_letters_that_they_have_not_sealed_last():
     world = World(
-        next(each for each in THREE.setups if len(each.enemy.traitors) == 3 and each.whole), THREE.solution
+        next(each for each in THREE.setups if len(each.faults.traitors) == 3 and each.whole), THREE.solution
     )
     lies = (world.envelope(each) for state in board_run(world).states for each in world.lies(state))
-    chains = ((world.machine.names[each.sender], each.letter.values[-1]) for each in lies)
+    chains = ((world.machine.names[each.sender], each.payload.values[-1]) for each in lies)
     assert any(seals and seals[-1] != sender for sender, seals in chains)
 
 

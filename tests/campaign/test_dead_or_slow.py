@@ -4,7 +4,7 @@ from itertools import product
 
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import kept_held, tricks
@@ -23,7 +23,7 @@ def winning_holds(night):
         for wait in kept_held(calm, hold):
             run = wait.applied_to(run)
         if run.failure:
-            found.add(world.envelope(calm.states[hold.at].road[hold.move.subject]).letter.kind)
+            found.add(world.envelope(calm.states[hold.at].in_flight[hold.move.subject]).payload.kind)
     return found
 
 
@@ -51,7 +51,7 @@ def test_no_hourglass_wins_without_a_heartbeat():
     asked = CONTRACT.wrong["time for one ride"]
     for glass, card in product(range(3), ("crown", "sigh")):
         start, timer = (Line("ask"), Line("glass", glass)), (Line(card),)
-        orders = asked | {Block("heir", "start"): start, Block("heir", "timer"): timer}
+        orders = asked | {HandlerId("heir", "start"): start, HandlerId("heir", "timer"): timer}
         assert CONTRACT.verdict(orders).holds is False
 
 
@@ -63,7 +63,10 @@ def test_claudius_has_two_tempting_cards_and_each_fails_in_its_own_way():
 def test_the_obituary_gets_its_joke_wherever_it_is_added():
     opening = CONTRACT.opening(MUSHROOMS.solution)
     for event, card in product(("start", "ASK"), ("sigh", "crown")):
-        block = Block("emperor", event)
-        orders = opening | {block: (*opening[block], Line("obituary")), Block("heir", "timer"): (Line(card),)}
+        block = HandlerId("emperor", event)
+        orders = opening | {
+            block: (*opening[block], Line("obituary")),
+            HandlerId("heir", "timer"): (Line(card),),
+        }
         cause = diagnose(CONTRACT, CONTRACT.verdict(orders).attack).cause
         assert "whether he was dead" in cause or "his own death" in cause

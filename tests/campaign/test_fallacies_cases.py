@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
@@ -87,7 +87,7 @@ def test_one_plan_leaves_every_army_with_one_version_or_an_odd_vote() -> None:
 def test_no_traitor_does_better_than_the_commander_who_halves_the_vote(camps: str) -> None:
     army = Army("North", tuple(camps.split()), ())
     rules = tuple(TIES[version] for version in ("old", *army.own))
-    found = assess(Plan.of("oral-messages", generals=len(rules), depth=1, default=rules), Enemy(traitors=1))
+    found = assess(Plan.of("oral-messages", generals=len(rules), depth=1, default=rules), Adversary(traitors=1))
     assert (found.verdict == "broken") == splits(army.attacked()[1])
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.outcome_table import outcome_table
@@ -27,7 +27,7 @@ def at_dawn(night, *texts):
     """The solution with other lines at dawn, each written as in the level's file."""
     parts = (text.partition(": ") for text in texts)
     lines = tuple(Line(card, night.cards[card].settings.index(setting)) for card, _, setting in parts)
-    return night.solution | {Block("computer", "dawn"): lines}
+    return night.solution | {HandlerId("computer", "dawn"): lines}
 
 
 def attacked(night, orders, *lies):
@@ -70,7 +70,7 @@ def test_the_solution_flies_by_the_median_of_the_computers_medians():
 
 
 def test_the_gremlin_can_be_in_any_altimeter_or_computer():
-    assert {setup.enemy.traitors for setup in WIRE.setups} == {(name,) for name in WIRE.setups[0].cast}
+    assert {setup.faults.traitors for setup in WIRE.setups} == {(name,) for name in WIRE.setups[0].cast}
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_the_update_crashes_only_at_the_height_that_it_divides_by():
 
 def test_the_hand_stays_small_and_the_last_night_keeps_the_players_exchange():
     assert max(len(night.hand) for night in (ALTIMETERS, WIRE, UPDATE)) <= 10
-    block = Block("computer", "dawn")
+    block = HandlerId("computer", "dawn")
     orders = at_dawn(WIRE, "fill", "fly: median")
     assert UPDATE.opening(orders)[block] == orders[block]
 
@@ -143,6 +143,6 @@ def test_the_table_follows_a_false_reading_from_the_gremlin_to_the_vote():
 
 
 def test_a_copy_for_the_broken_computer_is_drawn_in_the_round_in_which_it_arrives():
-    [setup] = (each for each in WIRE.setups if each.enemy.traitors == ("Cy",))
+    [setup] = (each for each in WIRE.setups if each.faults.traitors == ("Cy",))
     text = board_text(NightRun(WIRE, play(World(setup, WIRE.solution))), page=1)
     assert text.index("round 2") < text.rindex("COPY")

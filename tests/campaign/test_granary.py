@@ -9,7 +9,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.language.setup import Block, Enemy, Line
+from engine.language.setup import FaultModel, HandlerId, Line
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import next_delay, tricks
 from levels.format.campaign import shipped
@@ -19,11 +19,11 @@ from tests.soak import exhaustive
 
 LOCK, LEASE, AIRTIGHT, FENCE, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))
 CAPTAINS = ("Anna", "Bruno", "Carla")
-DEATHS = Enemy(reorders=True, crashes=1, victims=CAPTAINS, restarts=False)
+DEATHS = FaultModel(reorders=True, crashes=1, victims=CAPTAINS, restarts=False)
 STRONGER = {
-    LOCK: [Enemy(reorders=True, holds=2)],
+    LOCK: [FaultModel(reorders=True, holds=2)],
     LEASE: [replace(DEATHS, crashes=3)],
-    FENCE: [replace(DEATHS, holds=1), Enemy(reorders=True, delays=2)],
+    FENCE: [replace(DEATHS, holds=1), FaultModel(reorders=True, delays=2)],
     DUCK: [replace(DEATHS, crashes=2, victims=(*CAPTAINS, "Keeper"))],
 }
 """Each faces three captains, with no more late letters than the night's rule allows."""
@@ -41,7 +41,7 @@ def written(night, changes):
         return Line(card, night.cards[card].settings.index(setting))
 
     return night.solution | {
-        Block(*name.split(".")): tuple(map(line, texts)) for name, texts in changes.items()
+        HandlerId(*name.split(".")): tuple(map(line, texts)) for name, texts in changes.items()
     }
 
 
@@ -176,7 +176,7 @@ def test_an_attack_that_nearly_works_gets_a_comment(night, letters, comment):
 
 @pytest.mark.parametrize(("block", "card"), [("captain.COUNT", "write"), ("captain.KEY", "read")])
 def test_a_doubled_line_is_named_and_marked(block, card):
-    at = Block(*block.split("."))
+    at = HandlerId(*block.split("."))
     found = explain(LOCK, LOCK.verdict(LOCK.solution | {at: LOCK.solution[at] * 2}).attack)
     assert f"{card.upper()} goes out twice" in found.cause
     assert (found.block, found.line) == (at, 1)

@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from engine.checker.liveness.fault_free import play
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
@@ -55,13 +55,13 @@ def test_a_mistake_is_told_its_cause(night, design, cause):
 def test_the_third_night_leaves_only_the_slate_to_invent():
     opening = REPLY.opening(HORSE.solution)
     assert [block for block in REPLY.open if opening[block] != REPLY.solution[block]] == [
-        Block("replier", "MSG")
+        HandlerId("replier", "MSG")
     ]
 
 
 def test_letters_that_cross_split_the_movers_with_nothing_left_on_the_road():
     attack = PIANO.verdict(PIANO.opening(REPLY.solution)).attack
-    assert (attack.failure.goal, attack.states[-1].road) == ("split", ())
+    assert (attack.failure.goal, attack.states[-1].in_flight) == ("split", ())
 
 
 @pytest.mark.parametrize("night", [HORSE, REPLY, PIANO, BUCKET], ids=lambda night: night.title)
@@ -96,12 +96,12 @@ def test_the_win_of_the_third_night_shows_a_vector():
 
 
 def cause_of(night, **blocks):
-    lines = {Block(*name.split("_")): tuple(Line(*each) for each in own) for name, own in blocks.items()}
+    lines = {HandlerId(*name.split("_")): tuple(Line(*each) for each in own) for name, own in blocks.items()}
     return diagnose(night, night.verdict(night.solution | lines).attack).text
 
 
 def test_a_letter_that_came_is_not_said_to_be_missing():
-    reader = [each for each in BUCKET.solution[Block("reader", "MSG")] if each.card != "drain"]
+    reader = [each for each in BUCKET.solution[HandlerId("reader", "MSG")] if each.card != "drain"]
     told = cause_of(BUCKET, reader_MSG=reader, crier_ASK=[("repeat", 0)])
     assert "nothing left to wait for" in told
 

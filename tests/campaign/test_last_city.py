@@ -9,7 +9,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.edits import edits
 from levels.cards.explain.diagnosis import diagnose, facts_of, steps_of
 from levels.cards.explain.victory import victory_runs
@@ -55,8 +55,8 @@ def test_the_last_stage_has_the_enemy_and_goals_of_the_siege():
     same = ("cast", "letters", "enemy", "targets", "road", "prompt", "sealed", "loopback", "whole", "bounds")
     for new, old in zip(EXAM.setups, SIEGE.setups, strict=True):
         assert [getattr(new, each) for each in same] == [getattr(old, each) for each in same]
-        assert new.searched.enemy == old.searched.enemy
-        assert [each.enemy for each in new.narrow] == [each.enemy for each in old.narrow]
+        assert new.searched.faults == old.searched.faults
+        assert [each.faults for each in new.narrow] == [each.faults for each in old.narrow]
         assert old.constants.items() <= new.constants.items()
         assert goals_of(new) == goals_of(old)
 
@@ -66,14 +66,14 @@ def test_the_last_stage_has_the_same_letters_as_the_siege_including_lies_and_the
         """Those in flight and those that the traitor can send, in each state of a run with no tricks."""
         run = play(World(setup, night.solution))
         lies = [{run.world.envelope(each) for each in run.world.lies(state)} for state in run.states]
-        return lies, [list(map(run.world.envelope, state.road)) for state in run.states]
+        return lies, [list(map(run.world.envelope, state.in_flight)) for state in run.states]
 
     for new, old in zip(EXAM.setups, SIEGE.setups, strict=True):
         lies, roads = letters(EXAM, new)
         old_lies, old_roads = letters(SIEGE, old)
         assert any(lies)
         assert set().union(*lies) == set().union(*old_lies)
-        if "Caesar" not in new.enemy.traitors:
+        if "Caesar" not in new.faults.traitors:
             assert (lies, roads) == (old_lies, old_roads)
 
 
@@ -114,14 +114,14 @@ def test_the_listed_enemies_beat_whatever_the_fault_model_beats(at, lies):
 def test_the_players_attack_needs_two_lies(night):
     setup, orders = night.setups[0], night.opening(NIGHTS[night.number - 2].solution)
     for lies in (1, 2):
-        assert verdict([replace(setup, enemy=replace(setup.enemy, lies=lies))], orders).holds == (lies == 1)
+        assert verdict([replace(setup, faults=replace(setup.faults, lies=lies))], orders).holds == (lies == 1)
 
 
 @pytest.mark.parametrize(
     ("check", "cause"), [("writer", "Caesar's own VOTE"), ("voter", "but Caesar wrote it")]
 )
 def test_a_forged_name_and_caesars_extra_vote_each_need_their_own_check(check, cause):
-    orders = CAESAR.solution | {Block("lieutenant", "VOTE"): tuple(map(Line, (check, "once", "vote")))}
+    orders = CAESAR.solution | {HandlerId("lieutenant", "VOTE"): tuple(map(Line, (check, "once", "vote")))}
     assert cause in diagnose(CAESAR, CAESAR.verdict(orders).attack).text
 
 
@@ -129,7 +129,7 @@ def test_a_forged_name_and_caesars_extra_vote_each_need_their_own_check(check, c
 def test_splitting_the_army_needs_both_a_lie_and_a_faint(power):
     [setup] = FAINT.setups
     assert verdict([setup], FAINT.solution).attack
-    weaker = replace(setup, enemy=replace(setup.searched.enemy, **{power: 0}), narrow=(), searched=None)
+    weaker = replace(setup, faults=replace(setup.searched.faults, **{power: 0}), narrow=(), searched=None)
     assert verdict([weaker], FAINT.solution).holds
 
 

@@ -24,7 +24,7 @@ WORLD = World(NIGHT.setups[0], NIGHT.solution)
 def holding(*kinds):
     trace = play(WORLD)
     for kind in kinds:
-        steps = [e.ended for e in journeys_of(trace, reactions_of(trace)) if e.envelope.letter.kind == kind]
+        steps = [e.ended for e in journeys_of(trace, reactions_of(trace)) if e.envelope.payload.kind == kind]
         trace = with_tricks(trace, next(e for e in tricks(trace) if (e.at, e.move.kind) == (steps[0], "hold")))
     return trace
 
@@ -48,7 +48,7 @@ def test_in_the_fixed_world_claudius_is_dead():
 def test_nero_takes_the_crown_exactly_if_he_sees_a_death_and_that_takes_two_changes():
     runs = list(every_run())
     assert all(bool(each.failure) != bool(giveaway(NIGHT, each)) for each in runs)
-    assert min(each.tricks for each in runs if each.failure) == 2
+    assert min(each.fault_count for each in runs if each.failure) == 2
 
 
 @pytest.mark.parametrize(

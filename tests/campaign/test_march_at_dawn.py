@@ -10,7 +10,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
@@ -53,7 +53,7 @@ def test_each_main_mistake_is_named(night, design, cause):
 
 
 def test_the_first_pebble_on_a_bad_day_is_blamed():
-    orders = DIE.solution | {Block("leader", "start"): (Line("order"), Line("pebble"))}
+    orders = DIE.solution | {HandlerId("leader", "start"): (Line("order"), Line("pebble"))}
     assert diagnose(DIE, DIE.verdict(orders).attack).cause.startswith("At dusk, Belisarius reached for")
 
 
@@ -87,7 +87,7 @@ def claims(trace):
 def earns_the_lesson(night, orders):
     calm = play(World(night.setups[0], orders))
     kinds = [kind for kind, _ in letters(calm)]
-    unanswered = play(World(night.setups[0], orders | {Block("leader", "NOTE"): ()}))
+    unanswered = play(World(night.setups[0], orders | {HandlerId("leader", "NOTE"): ()}))
     if night is COPIES:
         return kinds.count("ORDER") == 2 and not unanswered.failure
     if night is ANSWERS:
@@ -117,20 +117,20 @@ def test_random_orders_get_a_true_diagnosis_or_earn_the_lesson(night, count):
 
 def test_two_answers_to_each_of_two_orders_also_beat_two_captures():
     orders = ANSWERS.solution | {
-        Block("leader", "start"): tuple(map(Line, ("omens", "order", "order"))),
-        Block("partner", "ORDER"): tuple(map(Line, ("join", "note", "note"))),
+        HandlerId("leader", "start"): tuple(map(Line, ("omens", "order", "order"))),
+        HandlerId("partner", "ORDER"): tuple(map(Line, ("join", "note", "note"))),
     }
     assert ANSWERS.verdict(orders).holds
 
 
 def test_an_unguarded_complaint_is_blamed_on_narses():
     found = diagnose(SILENCE, SILENCE.verdict(SILENCE.wrong["always complain"]).attack)
-    assert found.block == Block("partner", "timer")
+    assert found.block == HandlerId("partner", "timer")
 
 
 @pytest.mark.parametrize(("cards", "marked"), [(["march"], None), (["stay", "march"], 1)])
 def test_a_leftover_line_that_ignores_a_complaint_is_blamed_on_belisarius(cards, marked):
-    block = Block("leader", "NOTE")
+    block = HandlerId("leader", "NOTE")
     found = diagnose(SILENCE, SILENCE.verdict(SILENCE.solution | {block: tuple(map(Line, cards))}).attack)
     assert (found.block, found.line) == (block, marked)
 

@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.soak import soak
@@ -90,7 +90,7 @@ def design(level, number, changes):
         card, _, setting = text.partition(": ")
         return Line(card, night.cards[card].settings.index(setting))
 
-    blocks = {Block(*name.split(".")): filter(None, text.split(", ")) for name, text in changes.items()}
+    blocks = {HandlerId(*name.split(".")): filter(None, text.split(", ")) for name, text in changes.items()}
     return night, night.solution | {block: tuple(map(line, texts)) for block, texts in blocks.items()}
 
 

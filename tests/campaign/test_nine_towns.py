@@ -78,13 +78,13 @@ def test_checking_one_town_at_a_time_gives_the_same_failures(start):
 @pytest.mark.soak
 def test_an_outage_in_which_one_town_hears_nothing_outlasts_a_rumour():
     program = read(PAGE, protocol("Rumour"))
-    assert attacked_by("outages", program.orders, program.within(PAGE.weathers[1].setups[0]), steps=100_000)
+    assert attacked_by("outages", program.handlers, program.within(PAGE.weathers[1].setups[0]), steps=100_000)
 
 
 def test_a_long_silence_is_no_answer():
     program = read(PAGE, protocol("It takes a long silence"))
     assert attacked_by(
-        "silences", program.orders, *program.within(PAGE.weathers[1].setups[0]).with_generated_inputs
+        "silences", program.handlers, *program.within(PAGE.weathers[1].setups[0]).with_generated_inputs
     )
 
 

@@ -57,7 +57,7 @@ def attack_boards(id):
 
 def board_with(night, trace):
     return CardsBoard(
-        night, OrdersState("attacking", trace.world.orders, trace), (NightRun(night, trace),), False
+        night, OrdersState("attacking", trace.world.handlers, trace), (NightRun(night, trace),), False
     )
 
 

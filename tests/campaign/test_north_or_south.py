@@ -7,7 +7,7 @@ import pytest
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.line_order import order_note
 from levels.cards.tricks import tricks
 from levels.format.campaign import FOLDER
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
 FIRST, SECOND = (FOLDER / "09-after-the-lecture" / f"{id}.toml" for id in ("ink-and-pencil", "north-or-south"))
 QUORUM, TIE, ASKING = nights_of(load(FIRST))
 LEFTOVER, RANKS, SLOW_POST, OLDER, PROMISES = nights_of(load(SECOND))
-ASK, WRITE, PAGE = Block("scribe", "ASK"), Block("scribe", "WRITE"), Block("general", "PAGE")
+ASK, WRITE, PAGE = HandlerId("scribe", "ASK"), HandlerId("scribe", "WRITE"), HandlerId("general", "PAGE")
 
 
 def follows_paxos(night, orders):
@@ -99,7 +99,7 @@ def test_the_last_night_agrees_with_the_rules_of_paxos():
     ("night", "name"), [(night, name) for night in (QUORUM, ASKING, RANKS) for name in night.wrong]
 )
 def test_the_last_night_refutes_the_mistakes_of_earlier_nights(night, name):
-    changes = {block: lines for block, lines in night.wrong[name].blocks if lines != night.solution[block]}
+    changes = {block: lines for block, lines in night.wrong[name].bodies if lines != night.solution[block]}
     assert PROMISES.verdict(PROMISES.solution | changes).holds is False
 
 

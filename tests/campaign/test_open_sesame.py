@@ -7,7 +7,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
@@ -49,7 +49,7 @@ def test_each_classic_mistake_is_named(night, design, cause):
 @pytest.mark.soak
 def test_the_word_may_be_forgotten_after_the_gate_has_opened():
     lines = (Line("match"), Line("sealed", 1), Line("open"), Line("forget"))
-    assert NAP.verdict(NAP.solution | {Block("keeper", "YES"): lines}).holds
+    assert NAP.verdict(NAP.solution | {HandlerId("keeper", "YES"): lines}).holds
 
 
 @pytest.mark.parametrize("night", [NAP, BACK_GATE], ids=["nap", "back gate"])
@@ -66,7 +66,7 @@ def copyist(night):
 
 def test_the_named_answer_survives_three_copies_in_any_order():
     setup = copyist(BACK_GATE)
-    stronger = replace(setup, enemy=replace(setup.enemy, lies=3, reorders=True))
+    stronger = replace(setup, faults=replace(setup.faults, lies=3, reorders=True))
     assert verdict([stronger], BACK_GATE.solution).holds
 
 
@@ -74,7 +74,7 @@ def test_the_named_answer_survives_three_copies_in_any_order():
 def test_a_sealed_blank_word_does_not_open_a_gate_that_has_asked_nothing(night):
     setup = copyist(night)
     blank = {**setup.constants, "WORDS": ("",), "NAMES": ("", "Janus")}
-    stronger = replace(setup, enemy=replace(setup.enemy, lies=3), constants=blank, targets={})
+    stronger = replace(setup, faults=replace(setup.faults, lies=3), constants=blank, targets={})
     assert verdict([stronger], night.solution).holds
 
 
@@ -110,7 +110,7 @@ def test_the_expert_stops_a_reflection_but_not_an_answer_from_the_other_gate():
 
 
 def test_a_letter_with_no_number_is_said_to_have_none():
-    orders = COPYIST.solution | {Block("commander", "start"): (Line("order", 2),)}
+    orders = COPYIST.solution | {HandlerId("commander", "start"): (Line("order", 2),)}
     assert "It has no number" in diagnose(COPYIST, COPYIST.verdict(orders).attack).cause
 
 

@@ -9,7 +9,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.certify import fails_again
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.tricks import tricks
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.slow
 
 LEVEL = load(FOLDER / "08-the-messenger-service" / "payday.toml")
 HEAD, PAPER, STRIKE, FRIEND, AUDIT, DRAFT, BANK, POST = nights_of(LEVEL)
-PAY, WAKING = Block("server", "PAY"), Block("server", "restart")
+PAY, WAKING = HandlerId("server", "PAY"), HandlerId("server", "restart")
 
 
 def holding(night, designs):
@@ -63,7 +63,7 @@ def test_whoever_ends_the_strike_pays_first_and_can_be_made_to_pay_three_coins()
     for orders in strike_winners():
         assert cards(orders).index("pay") < cards(orders).index("write")
         assert FRIEND.opening(orders) == orders
-        assert FRIEND.verdict(orders).attack.tricks == 2
+        assert FRIEND.verdict(orders).attack.fault_count == 2
         assert not wins_with_one_move(FRIEND, orders)
 
 

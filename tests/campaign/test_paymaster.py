@@ -8,18 +8,18 @@ import pytest
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 
 FAINT, AUDIT, DRAFT, CHEQUE = nights_of(shipped().level("pay-once"))
-PAY, RESTART = Block("server", "PAY"), Block("server", "restart")
+PAY, RESTART = HandlerId("server", "PAY"), HandlerId("server", "restart")
 
 
 def test_the_first_run_pays_a_rider_twice():
-    attack = FAINT.verdict(FAINT.opening(Orders())).attack
+    attack = FAINT.verdict(FAINT.opening(Handlers())).attack
     assert "nothing about it in the ledger" in explain(FAINT, attack).cause
 
 
@@ -55,7 +55,7 @@ def test_a_classic_mistake_is_refuted_for_its_own_reason(night, design, cause):
 def test_the_faint_is_not_blamed_if_orders_pay_twice_without_one(night, lines, cause):
     orders = night.solution | {PAY: (*lines, Line("done")), RESTART: ()}
     assert cause in explain(night, night.verdict(orders).attack).cause
-    no_faints = [replace(each, enemy=replace(each.enemy, crashes=0)) for each in night.setups]
+    no_faints = [replace(each, faults=replace(each.faults, crashes=0)) for each in night.setups]
     assert verdict(no_faints, orders).attack.failure.goal == "twice"
 
 
@@ -78,7 +78,7 @@ def test_a_draft_may_also_be_torn_up_before_the_next_one(cards):
 
 
 def test_orders_that_never_send_done_are_told_so():
-    attack = CHEQUE.verdict(CHEQUE.solution | {Block("server", "CASHED"): ()}).attack
+    attack = CHEQUE.verdict(CHEQUE.solution | {HandlerId("server", "CASHED"): ()}).attack
     assert "CASHED 1 reaches the clerk, but nobody ever sends DONE 1" in explain(CHEQUE, attack).cause
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from engine.checker.search.verdicts import verdict
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
@@ -18,7 +18,7 @@ BANK, CIRCUS, SECOND_POET, LEECHES = nights_of(shipped().level("post-office"))
 
 
 def test_the_circus_gets_each_cue_exactly_once_from_the_players_own_orders():
-    own = BANK.solution | {Block("porter", "MAIL"): tuple(map(Line, ("receipt", "seen", "hand", "note")))}
+    own = BANK.solution | {HandlerId("porter", "MAIL"): tuple(map(Line, ("receipt", "seen", "hand", "note")))}
     assert own != BANK.solution
     assert BANK.verdict(own).holds
     assert CIRCUS.opening(own) == own

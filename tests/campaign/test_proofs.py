@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 
 from engine.model.orders import ORDERS
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
@@ -51,7 +51,7 @@ def test_three_tents_break_every_small_army(generals, traitors, depth, default):
     assert (worlds.looks_alike(1), worlds.looks_alike(2), worlds.giveaway()) == (True, True, None)
     assert worlds.broken()
     plan = Plan.of("oral-messages", generals=generals, depth=depth, default=default)
-    assert assess(plan, Enemy(traitors=traitors)).verdict != "holds"
+    assert assess(plan, Adversary(traitors=traitors)).verdict != "holds"
 
 
 def test_a_loyal_man_gives_away_three_tents_of_seven():

@@ -6,7 +6,7 @@ import pytest
 
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.text.file import text_of
 from levels.cards.text.program import program_of
 from levels.cards.tricks import tricks
@@ -163,7 +163,7 @@ def test_a_voter_must_not_refuse_a_longer_book(night):
 def test_figure_2s_check_for_a_candidate_earns_the_star_for_short_orders():
     night = ELECTION[3]
     check = Line("dated", night.cards["dated"].settings.index("I am no candidate in its term"))
-    orders = night.solution | {Block("senator", "VOTE"): (check, Line("rule", 0))}
+    orders = night.solution | {HandlerId("senator", "VOTE"): (check, Line("rule", 0))}
     assert night.verdict(orders).holds is True
     assert night.length(orders) <= night.best_lines
 
@@ -171,7 +171,7 @@ def test_figure_2s_check_for_a_candidate_earns_the_star_for_short_orders():
 def test_a_double_vote_is_shown_in_a_short_run():
     night = ELECTION[0]
     attack = night.verdict(night.wrong["check, but never note"]).attack
-    assert (attack.failure.goal, attack.tricks) == ("two-consuls", 0)
+    assert (attack.failure.goal, attack.fault_count) == ("two-consuls", 0)
     assert len(attack.moves) <= 10
 
 
@@ -203,7 +203,7 @@ def test_the_textbooks_quorum_rule_earns_the_star_for_short_orders():
     night = BOOKS[0]
     three = night.cards["enough"].settings.index("three")
     lines = Line("count", 0), Line("enough", three), Line("announce", 0)
-    orders = night.solution | {Block("senator", "OK"): lines}
+    orders = night.solution | {HandlerId("senator", "OK"): lines}
     assert night.verdict(orders).holds is True
     assert night.length(orders) <= night.best_lines
 

@@ -9,7 +9,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.edits import edits
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
@@ -54,13 +54,13 @@ def test_the_checker_and_plain_counting_agree_that_only_two_votes_work(setting, 
 
 @pytest.mark.parametrize("night", [TRAITOR, EVERYTHING])
 def test_any_general_may_be_the_traitor_and_every_goal_always_applies(night):
-    assert {setup.enemy.traitors for setup in night.setups} == {(each,) for each in CAST}
-    assert all(setup.enemy.reorders and not setup.constants["SPLIT_ONLY"] for setup in night.setups)
+    assert {setup.faults.traitors for setup in night.setups} == {(each,) for each in CAST}
+    assert all(setup.faults.reorders and not setup.constants["SPLIT_ONLY"] for setup in night.setups)
     assert "all wait" in night.goal
 
 
 def test_in_the_last_stage_any_letter_may_be_lost_and_anybody_may_faint():
-    assert all((e.enemy.captures, e.enemy.victims) == (None, CAST) for e in EVERYTHING.setups)
+    assert all((e.faults.captures, e.faults.victims) == (None, CAST) for e in EVERYTHING.setups)
 
 
 @pytest.mark.usefixtures("shared_verdicts")
@@ -85,7 +85,7 @@ def test_the_cause_of_a_failure_is_one_free_key_away():
 def test_the_players_attack_needs_both_a_lie_and_a_faint(power):
     [setup] = FAINT.setups
     assert verdict([setup], FAINT.solution).attack
-    weaker = replace(setup, enemy=replace(setup.searched.enemy, **{power: 0}), narrow=(), searched=None)
+    weaker = replace(setup, faults=replace(setup.searched.faults, **{power: 0}), narrow=(), searched=None)
     assert verdict([weaker], FAINT.solution).holds
 
 
@@ -106,7 +106,7 @@ def can_break_a_goal(world):
             return True
         for move in world.moves(state):
             after = world.after(state, move)
-            after = after._replace(road=tuple(sorted(after.road)), timers=tuple(sorted(after.timers)))
+            after = after._replace(in_flight=tuple(sorted(after.in_flight)), timers=tuple(sorted(after.timers)))
             if after not in seen:
                 seen.add(after)
                 stack.append(after)
@@ -117,12 +117,14 @@ def can_break_a_goal(world):
 def test_the_search_with_restarts_agrees_with_a_plain_one(seed):
     """The search skips the moment before a restart, and states that the enemy reaches with fewer faints."""
     rng, orders = Random(seed), EVERYTHING.solution
-    waking = Block("lieutenant", "restart")
+    waking = HandlerId("lieutenant", "restart")
     orders |= {waking: tuple(map(Line, rng.sample(("turn", "tell", "flee"), rng.randint(1, 2))))}
     orders = rng.choice(list(edits(EVERYTHING, orders))).applied_to(orders)
     setup = EVERYTHING.setups[0]
     safety = tuple(each for each in setup.goals if each.when == "never")
-    setup = replace(setup, enemy=replace(setup.enemy, lies=1), goals=safety, narrow=(), searched=None, road=12)
+    setup = replace(
+        setup, faults=replace(setup.faults, lies=1), goals=safety, narrow=(), searched=None, capacity=12
+    )
     assert verdict([setup], orders).holds != can_break_a_goal(World(setup, orders))
 
 

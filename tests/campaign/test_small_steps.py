@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.format.campaign import FIRST_LESSON, shipped
 from levels.format.orders.stages import nights_of
 from levels.format.tracks import Track
@@ -47,7 +47,7 @@ def test_a_path_has_at_most_15_levels(track):
 
 @pytest.mark.parametrize("id", WITH_CARDS)
 def test_only_the_last_required_stage_has_more_than_five_spare_cards(id):
-    nights, before = nights_of(PACK.level(id)), Orders()
+    nights, before = nights_of(PACK.level(id)), Handlers()
     for night in nights[: (PACK.nights_to_win(id) or len(nights)) - 1]:
         opening, before = night.opening(before), night.solution
         spare = {card.line.card for block in night.open for card in spare_cards(night, opening, block)}

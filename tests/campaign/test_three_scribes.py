@@ -7,7 +7,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.state import Move
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.explain.victory import victory_runs
 from levels.cards.outcome_table import outcome_table
@@ -31,7 +31,9 @@ def design(night, **blocks):
         return Line(card, night.cards[card].settings.index(setting))
 
     return night.solution | {
-        Block("scribe" if event in ("ASK", "WRITE") else "general", event): tuple(map(line, texts.split(", ")))
+        HandlerId("scribe" if event in ("ASK", "WRITE") else "general", event): tuple(
+            map(line, texts.split(", "))
+        )
         for event, texts in blocks.items()
     }
 
@@ -152,8 +154,8 @@ def test_the_duel_begins_with_every_line_but_those_for_resending():
         PAXOS, ASK="junior: below, note, report", WRITE="junior: below, older, write: over anything, answer"
     )
     assert DUEL.opening(own) == own | {
-        Block("general", "start"): (Line("ask"),),
-        Block("general", "timer"): (),
+        HandlerId("general", "start"): (Line("ask"),),
+        HandlerId("general", "timer"): (),
     }
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.line_order import order_note
 from levels.cards.tricks import kept_held, tricks
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
 
 LEVEL = load(FOLDER / "04-the-silent-general" / "two-emperors.toml")
 LUNCH, NO_GUESSING, WORLDS, CONTRACT, SENATE, SMALL_PRINT, BUTLER = nights_of(LEVEL)
-NERO, CLAUDIUS = Block("heir", "start"), Block("emperor", "start")
+NERO, CLAUDIUS = HandlerId("heir", "start"), HandlerId("emperor", "start")
 
 
 def every_run(world, moves=()):

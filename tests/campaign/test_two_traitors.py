@@ -8,7 +8,7 @@ from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
 from engine.language.run.machine import machine_of
-from engine.language.setup import Block, Orders
+from engine.language.setup import HandlerId, Handlers
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.lie_form import LieForm
 from levels.cards.outcome_table import box_towards, outcome_table
@@ -21,9 +21,9 @@ FRIEND, GOSSIP, MARBLE = nights_of(shipped().level("two-traitors"))
 
 
 def test_one_round_of_notes_falls_to_four_lies_and_beats_either_traitor_alone():
-    assert FRIEND.verdict(FRIEND.solution).attack.tricks == 4
+    assert FRIEND.verdict(FRIEND.solution).attack.fault_count == 4
     [setup] = FRIEND.setups
-    alone = [replace(setup, enemy=replace(setup.enemy, traitors=(each,))) for each in ("Caesar", "Nero")]
+    alone = [replace(setup, faults=replace(setup.faults, traitors=(each,))) for each in ("Caesar", "Nero")]
     assert verdict(alone, FRIEND.solution).holds
 
 
@@ -45,24 +45,24 @@ def test_the_lie_form_starts_at_a_lie_that_has_not_been_told():
     for _ in range(3):
         lies = [each for each in tricks(trace) if each.kind == "lie" and each.at == 0]
         trace = LieForm(FRIEND, trace, lies).fill({})[0].applied_to(trace)
-    assert trace.tricks == 3
+    assert trace.fault_count == 3
 
 
 @pytest.mark.parametrize("order", ORDERS)
 def test_taking_back_one_lie_keeps_the_others(order):
-    assert switched(FRIEND, FRIEND.solution, *ORDERS, order).tricks == 2
+    assert switched(FRIEND, FRIEND.solution, *ORDERS, order).fault_count == 2
 
 
 @pytest.mark.parametrize("kind", ["ORDER", "NOTE", "GOSSIP"])
 def test_a_retreat_does_what_silence_does_so_the_traitors_need_not_write_it(kind):
     block, letter = (
-        Block("lieutenant", kind),
+        HandlerId("lieutenant", kind),
         {"round": 2, "sender": "Nero", "about": "Felix", "order": "retreat"},
     )
     for line in GOSSIP.offered(block) or GOSSIP.solution[block]:
-        machine = machine_of(GOSSIP.setups[0], Orders() | {block: (line,)})
+        machine = machine_of(GOSSIP.setups[0], Handlers() | {block: (line,)})
         me = machine.names.index("Decius")
-        [result] = machine.run_block(me, machine.begin(me), kind, letter)
+        [result] = machine.run_handler(me, machine.begin(me), kind, letter)
         assert result.variables == machine.begin(me)
         assert all(each.payload.values[-1] == "retreat" for each in result.commands)
 
@@ -129,7 +129,7 @@ def test_three_traitors_split_the_army_with_a_lie_in_every_round():
 @pytest.mark.soak
 @pytest.mark.parametrize("votes", ["3+", "4+"])
 def test_the_hints_lead_to_a_win_although_only_some_lies_have_a_box(votes):
-    total, decide = MARBLE.solution[dawn := Block("lieutenant", "dawn")]
+    total, decide = MARBLE.solution[dawn := HandlerId("lieutenant", "dawn")]
     decide = decide._replace(setting=MARBLE.cards["decide"].settings.index(votes))
     orders = MARBLE.solution | {dawn: (total, decide)}
     attack, trace = MARBLE.verdict(orders).attack, switched(MARBLE, orders)
@@ -153,7 +153,7 @@ def test_no_attack_on_the_marble_can_spare_a_round(spared):
 @pytest.mark.parametrize("traitors", [("Caesar", "Decius"), ("Felix", "Lucius")])
 def test_the_solution_also_holds_against_traitors_who_are_not_suspects(traitors):
     setups = [
-        replace(each, enemy=replace(each.enemy, traitors=traitors), narrow=()) for each in GOSSIP.setups[:2]
+        replace(each, faults=replace(each.faults, traitors=traitors), narrow=()) for each in GOSSIP.setups[:2]
     ]
     assert verdict(setups, GOSSIP.solution).holds
 
@@ -169,9 +169,9 @@ def test_the_solution_also_holds_against_traitors_who_are_not_suspects(traitors)
     ],
 )
 def test_a_doubled_line_is_explained(event, at, enough, cause):
-    total, decide = GOSSIP.solution[dawn := Block("lieutenant", "dawn")]
+    total, decide = GOSSIP.solution[dawn := HandlerId("lieutenant", "dawn")]
     total = total._replace(setting=GOSSIP.cards["sum-up"].settings.index(enough))
     orders = GOSSIP.solution | {dawn: (total, decide)}
-    lines = orders[block := Block("lieutenant", event)]
+    lines = orders[block := HandlerId("lieutenant", event)]
     attack = GOSSIP.verdict(orders | {block: (*lines[: at + 1], *lines[at:])}).attack
     assert cause in diagnose(GOSSIP, attack).cause

@@ -8,7 +8,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Enemy, Line
+from engine.language.setup import FaultModel, HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
@@ -36,7 +36,7 @@ def changed(night, **blocks):
         return Line(card, int(setting or 0))
 
     return night.solution | {
-        Block("lieutenant", event): tuple(map(line, words.split())) for event, words in blocks.items()
+        HandlerId("lieutenant", event): tuple(map(line, words.split())) for event, words in blocks.items()
     }
 
 
@@ -56,7 +56,7 @@ def test_other_correct_orders_are_accepted(night, blocks):
 def stronger(night):
     """One more lie than the search covers, if it has a bound. The other setups only rename the traitors."""
     for setup in (each for each in night.setups[:3] if each.searched):
-        yield against(setup, replace(setup.enemy, lies=setup.searched.enemy.lies + 1))
+        yield against(setup, replace(setup.faults, lies=setup.searched.faults.lies + 1))
 
 
 @pytest.mark.soak
@@ -93,7 +93,7 @@ def letters_to(name, trace):
 
 def test_the_three_worlds_look_alike_to_the_lieutenants():
     first, second, third = runs = victory_runs(WORLDS, WORLDS.solution, None)
-    assert [each.world.enemy.traitors for each in runs] == [("Secundus",), ("Caesar",), ("Primus",)]
+    assert [each.world.faults.traitors for each in runs] == [("Secundus",), ("Caesar",), ("Primus",)]
     assert letters_to("Primus", first) == letters_to("Primus", second)
     assert letters_to("Secundus", second) == letters_to("Secundus", third)
 
@@ -160,7 +160,7 @@ def test_later_lies_stay_in_their_round_when_an_earlier_one_is_added_or_taken_ba
 
 
 def test_the_board_does_not_name_a_traitor_before_the_run():
-    assert first_picture(FOUR).world.enemy == Enemy()
+    assert first_picture(FOUR).world.faults == FaultModel()
 
 
 def test_a_guard_below_the_vote_is_diagnosed_as_too_late():

@@ -81,8 +81,8 @@ def test_no_seeded_design_beats_the_theorem():
 
 @pytest.mark.soak
 def test_the_coin_also_survives_a_death():
-    night, dying = NIGHTS[4], NIGHTS[0].setups[0].enemy
-    assert verdict([replace(each, enemy=dying) for each in night.setups], night.solution).holds
+    night, dying = NIGHTS[4], NIGHTS[0].setups[0].faults
+    assert verdict([replace(each, faults=dying) for each in night.setups], night.solution).holds
 
 
 async def test_two_delays_draw_the_loop(tmp_path):

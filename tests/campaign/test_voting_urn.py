@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.explain.victory import victory_runs
@@ -96,7 +96,7 @@ def test_check_rejects_a_claim_where_an_attack_works():
     two = SOURCE.replace(
         'traitors = 1, suspects = ["Tertius"]', 'traitors = 2, suspects = ["Tertius", "Primus"]'
     )
-    [problem] = problems_of(nights_of(loads(two))[1], Orders())
+    [problem] = problems_of(nights_of(loads(two))[1], Handlers())
     assert problem.path == ("night", 1, "claim")
 
 

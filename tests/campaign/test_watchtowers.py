@@ -10,7 +10,7 @@ import levels
 from engine.checker.liveness.typed_runs import board_run
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose, steps_of
 from levels.cards.outcome_table import outcome_table
 from levels.cards.tricks import tricks
@@ -36,7 +36,7 @@ def on_news(night, lines):
     """The solution with other lines for NEWS."""
     parts = (each.partition(": ") for each in lines.split(", "))
     block = tuple(Line(card, night.cards[card].settings.index(setting)) for card, _, setting in parts)
-    return night.solution | {Block("captain", "NEWS"): block}
+    return night.solution | {HandlerId("captain", "NEWS"): block}
 
 
 @pytest.mark.parametrize(
@@ -102,7 +102,7 @@ def test_a_letter_that_keeps_the_promised_time_is_not_late():
 
 def test_the_orders_are_not_replaced_while_the_player_writes():
     assert not any(night.given for night in (ARCHER, ARROWS))
-    assert list(WINTER.given) == [Block("captain", "dawn")]
+    assert list(WINTER.given) == [HandlerId("captain", "dawn")]
     assert not any(block.event == "dawn" for block in WINTER.headings)
     assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand)
 
@@ -134,8 +134,8 @@ def test_flooding_needs_one_more_round_than_there_are_crashes():
 @pytest.mark.parametrize(("arrows", "rounds"), [(1, 2), (2, 2), (2, 3)])
 def test_the_enemy_agrees(arrows, rounds):
     setup = ARROWS.setups[0]
-    enemy, constants = replace(setup.enemy, crashes=arrows), {**setup.constants, "LAST_ROUND": rounds}
-    changed = replace(setup, enemy=enemy, rounds=rounds, constants=constants)
+    enemy, constants = replace(setup.faults, crashes=arrows), {**setup.constants, "LAST_ROUND": rounds}
+    changed = replace(setup, faults=enemy, rounds=rounds, constants=constants)
     assert verdict([changed], ARROWS.solution).holds is (rounds > arrows)
 
 
@@ -172,7 +172,7 @@ def test_the_stalled_committee_is_back_at_dusk_so_the_attack_can_be_repeated():
     ]
     # The held votes are for the first ballot, so they change nothing when they arrive.
     end = trace.states[-1]
-    assert {trace.world.envelope(each).letter.values[0] for each in end.held} == {1}
+    assert {trace.world.envelope(each).payload.values[0] for each in end.held} == {1}
 
 
 def test_the_table_shows_the_circle():
@@ -184,8 +184,8 @@ def test_the_table_shows_the_circle():
 
 def test_one_arrow_also_stalls_the_committee_as_the_last_lesson_admits():
     setup = COMMITTEE.setups[0]
-    enemy = replace(ARCHER.setups[0].enemy, reorders=False)
-    trace = board_run(World(replace(setup, enemy=enemy), COMMITTEE.solution))
+    enemy = replace(ARCHER.setups[0].faults, reorders=False)
+    trace = board_run(World(replace(setup, faults=enemy), COMMITTEE.solution))
     falls = (each for each in tricks(trace) if (each.at, each.move.crash) == (0, 0))
     *_, last = steps_of(next(falls).applied_to(trace))
     assert (last.fields["after"].fields["ballot"] > 8, last.fields["after"].fields["acts"]) == (True, "")

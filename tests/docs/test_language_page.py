@@ -59,7 +59,7 @@ def test_a_difference_from_python(example, result):
 
 def test_the_shared_value_is_changed():
     program = parsed(SHARED)
-    machine = TypedMachine(program.within(PAGE.scored), program.orders)
+    machine = TypedMachine(program.within(PAGE.scored), program.handlers)
     after, _ = machine.outcome(0, machine.begin(0), "VOTE", {"agrees": True, "sender": "Bruno"})
     assert {True: frozenset({"Bruno"})} in after
 

@@ -34,12 +34,12 @@ LIMITS = {
     "Characters in a string literal": syntax.MAX_SIZE,
     "Items under a seal": seals.MAX_SEALED - 1,
     "Size of one role's code": expressions.MAX_NODES,
-    "Timeouts to finish": fault_free.MAX_TIMEOUTS * fault_free.PATIENCE,
+    "Timeouts to finish": fault_free.MAX_TIMEOUTS * fault_free.EXTENSION,
     "Timeouts for a service to recover": fault_free.MAX_TIMEOUTS
-    * fault_free.PATIENCE
+    * fault_free.EXTENSION
     // recovery.SERVICE_HURRY,
-    "Letters after each timeout": fault_free.MAX_LETTERS * fault_free.PATIENCE,
-    "Steps to finish": fault_free.PATIENT_STEPS,
+    "Letters after each timeout": fault_free.MAX_MESSAGES * fault_free.EXTENSION,
+    "Steps to finish": fault_free.MAX_EXTENDED_STEPS,
     "Waits to finish despite endless lies": recovery.MAX_WAITS,
     "Letters in flight": reader._ROAD,
     "Letters in flight on a large page": reader._WIDE_ROAD,
@@ -66,7 +66,7 @@ LIMITS = {
     "Operations in an asynchronous night": machine.MAX_TOTAL_WORK * machine.ASYNCHRONOUS_FACTOR,
     "Lies in a run of cards": setup.ANY,
     "Timeouts after an asynchronous enemy stops": fault_free.MAX_TIMEOUTS,
-    "Letters after each of those timeouts": fault_free.MAX_LETTERS,
+    "Letters after each of those timeouts": fault_free.MAX_MESSAGES,
     "Letters in one `talk`": rules.MAX_TALK,
     "Characters in a lie": naming.MAX_LENGTH,
     "Nesting in a lie": naming._MAX_DEPTH,

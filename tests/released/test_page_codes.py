@@ -9,7 +9,7 @@ from unittest.mock import Mock
 import pytest
 
 from engine.checker.liveness.typed_runs import board_run
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards import puzzle as par
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import explain
@@ -57,7 +57,7 @@ def test_a_puzzle_has_no_comment_solution_or_hint():
     level = loads(text := puzzle_text(starter_code()))
     assert "#" not in text
     assert not {"protocol", "hint", "name", "finale"} & level.data.keys()
-    assert not list(problems_of(nights_of(level)[0], Orders()))
+    assert not list(problems_of(nights_of(level)[0], Handlers()))
 
 
 @pytest.mark.soak

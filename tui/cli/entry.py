@@ -86,7 +86,7 @@ def _run(arguments: Sequence[str] | None) -> int:
 
 def _report_error(error: Exception, as_json: bool = False) -> int:
     """Print an error, and with `as_json` also as JSON on standard output. Returns the exit code."""
-    from engine.simulator.host import EnemyUnavailableError
+    from engine.simulator.host import SimulatorUnavailableError
     from levels.format.io.errors import LevelErrors, whole_file_error
     from levels.format.io.sanitize import clean
 
@@ -100,7 +100,7 @@ def _report_error(error: Exception, as_json: bool = False) -> int:
         as_json = False
     elif isinstance(error, CommandError):
         errors = [whole_file_error("", message)]
-    elif isinstance(error, EnemyUnavailableError):
+    elif isinstance(error, SimulatorUnavailableError):
         errors = [whole_file_error("", error.in_one_line)]
     else:
         errors = [whole_file_error("", f"something went wrong ({type(error).__name__}): {message}")]

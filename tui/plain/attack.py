@@ -10,7 +10,7 @@ from engine.checker.by_hand.naming import message_text
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import HarmlessCalmError, verbs
 from engine.language.parse.syntax import CodeError
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from engine.util.grammar import upper
 from levels.explain.attack_story import AttackStory
 from levels.explain.narrator import Narrator
@@ -90,7 +90,7 @@ class PlainAttack:
                 say(f"{words.refusal(error)} Type list to see your choices.")
             except Refused as error:
                 say(str(error))
-            except EnemyUnavailableError as error:
+            except SimulatorUnavailableError as error:
                 say(error.in_one_line)
             except CodeError as error:
                 say(f"That move {level_mistake(error)}")
@@ -162,7 +162,7 @@ class PlainAttack:
                 self._console.say("Write each seal as seal(WHO, value). Use your own, or those that you hold.")
             for item in (each for each in items(now) if each.kind == "received"):
                 assert item.envelope is not None
-                self._console.line(f"  You hold: {message_text(item.envelope.letter, now.names)}")
+                self._console.line(f"  You hold: {message_text(item.envelope.payload, now.names)}")
 
     def _hint(self) -> None:
         """The free hints come first, and then the price of the enemy's."""

@@ -14,7 +14,7 @@ from io import BufferedReader, TextIOWrapper, UnsupportedOperation
 from itertools import accumulate, groupby
 from typing import Final, TextIO
 
-from levels.format.io.files import encoding_of
+from levels.format.io.text_encoding import encoding_of
 from levels.key_text import DEFAULT_KEYS, fill_keys, template, without_keys
 from levels.store.home import Home
 from tui.app.input.terminal import FALLBACK_SIZE

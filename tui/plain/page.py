@@ -6,7 +6,7 @@ from typing import Final
 
 from engine.checker.world.trace import Trace
 from engine.language.parse.syntax import CodeError
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.cards.orders_code import OWN_LEVEL
 from levels.cards.text.file import OrdersText, read_text, text_of
 from levels.explain.narrator import Narrator as RunNarrator
@@ -103,7 +103,7 @@ class PlainPage:
                     commands[word]()
                 elif word not in ("", "help", "?"):  # The prompt lists the commands.
                     raise Refused(self._why_not(word))
-            except (Refused, LevelErrors, EnemyUnavailableError) as refused:
+            except (Refused, LevelErrors, SimulatorUnavailableError) as refused:
                 console.say(str(refused))
 
     def _commands(self) -> dict[str, Callable[[], object]]:

@@ -12,7 +12,7 @@ from engine.checker.search.verdicts import Verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.run.machine import Variables
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.model.events import Command
 from engine.util.grammar import join_names, quantity, upper
 from levels.cards.orders_code import code_of
@@ -46,7 +46,7 @@ class _Told(NamedTuple):
 
 
 def pool_of(protocol: Protocol, random: Random) -> Pool:
-    """Search for the questions about a protocol. Raises `EnemyUnavailableError` if a page needs Deno."""
+    """Search for the questions about a protocol. Raises `SimulatorUnavailableError` if a page needs Deno."""
     flaws, level = flaws_of(protocol, random), protocol.level
     return Pool(
         level=level.id,
@@ -103,7 +103,7 @@ def _question(protocol: Protocol, flaw: Flaw) -> Question:
 
 def _code(protocol: Protocol, flaw: Flaw) -> str:
     with suppress(NoPuzzleError):
-        if isinstance(orders := flaw.removal.orders, Orders):
+        if isinstance(orders := flaw.removal.orders, Handlers):
             return code_of(protocol.level, protocol.cards, orders).line
         assert flaw.ruling is not None
         return dare_code(protocol.level, flaw.ruling).line
@@ -150,7 +150,7 @@ def _first_difference(narrator: Narrator, original: Protocol) -> tuple[int, str]
     """The first step in which the student's own code does something else, and a sentence about it."""
     assert isinstance(original.orders, str)
     story, program = narrator.story, read(page_of(original.level), original.orders)
-    world = World(program.within(story.trace.world.setup), program.orders)
+    world = World(program.within(story.trace.world.setup), program.handlers)
     own = world.machine
     for each in story.steps:
         names = [*story.role(each.process).variables]

@@ -43,7 +43,7 @@ def run_text(run: NightRun, lines_of: Callable[[int], list[str]] | None = None) 
 
 def _cards(run: NightRun, step: int) -> list[str]:
     block, done = run.block(step), effects(run, step)
-    return [f"{run.trace.world.orders[block][at].card}: {done[at]}" for at in done] if block else []
+    return [f"{run.trace.world.handlers[block][at].card}: {done[at]}" for at in done] if block else []
 
 
 def effects(run: NightRun, step: int) -> Mapping[int, str]:
@@ -211,7 +211,7 @@ class _Step:
     shown: int
 
     def scene(self) -> Scene:
-        run, now = self.run, OrdersState("writing", self.run.trace.world.orders, self.run.trace, "refuted")
+        run, now = self.run, OrdersState("writing", self.run.trace.world.handlers, self.run.trace, "refuted")
         board = CardsBoard(run.night, now, (run,), source=self._source)
         row = board.row_of(self.shown) if self.shown < len(run.reactions) else None
         return Scene(board.describe(row), pointer=row)

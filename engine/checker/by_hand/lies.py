@@ -14,7 +14,7 @@ from engine.checker.world.acts import BELL
 from engine.checker.world.state import Envelope
 from engine.language.readable import has_seals
 from engine.language.seals import Seal, can_make, resealed, seals_in, substituted, words_in
-from engine.language.setup import START, TIMER, Letter
+from engine.language.setup import START, TIMER, Payload
 from engine.language.values import items_of
 from engine.model.events import Send
 
@@ -58,10 +58,10 @@ class Forge:
     @cached_property
     def held(self) -> tuple[Seal, ...]:
         """The seals of loyal processes that have reached the traitors."""
-        seals = (seal for each in inbox(self.now) for seal in seals_in(each.letter.values))
-        return tuple(each for each in dict.fromkeys(seals) if each.signer not in self.now.setup.enemy.traitors)
+        seals = (seal for each in inbox(self.now) for seal in seals_in(each.payload.values))
+        return tuple(each for each in dict.fromkeys(seals) if each.signer not in self.now.setup.faults.traitors)
 
-    def _honest(self) -> Iterator[Letter]:
+    def _honest(self) -> Iterator[Payload]:
         """What the traitor's own code would send, if it read its messages and then timed out."""
         machine, process = self.now.world.machine, self.traitor
         variables, given = machine.begin(process), {"round": self.now.state.round}
@@ -72,8 +72,8 @@ class Forge:
             if isinstance(event := events.pop(0), str):
                 variables, commands = machine.outcome(process, variables, event, given)
             else:
-                fields = given | machine.fields_of(event.sender, event.letter)
-                variables, commands = machine.outcome(process, variables, event.letter.kind, fields)
+                fields = given | machine.fields_of(event.sender, event.payload)
+                variables, commands = machine.outcome(process, variables, event.payload.kind, fields)
             sends = [each for each in commands if isinstance(each, Send)]
             events[:0] = (
                 Envelope(process, process, each.payload) for each in sends if each.receiver == process
@@ -81,24 +81,24 @@ class Forge:
             yield from (each.payload for each in sends)
 
     @cached_property
-    def _genuine(self) -> list[Letter]:
+    def _genuine(self) -> list[Payload]:
         """Messages that the protocol has written, the most useful first.
 
         In each, the traitor's seal replaces that of the sender.
         """
         sent = [each for _, each in sent_so_far(self.now)]
-        echoes = (self._echo(each.letter, self.now.names[each.sender]) for each in reversed(sent))
+        echoes = (self._echo(each.payload, self.now.names[each.sender]) for each in reversed(sent))
         return list(dict.fromkeys((*reversed(list(self._honest())), *echoes)))
 
-    def _echo(self, message: Letter, sender: str) -> Letter:
+    def _echo(self, message: Payload, sender: str) -> Payload:
         own = (Seal(self._name, e.value) if _is_sealed_by(e, sender) else e for e in message.values)
-        return Letter(message.kind, tuple(own))
+        return Payload(message.kind, tuple(own))
 
-    def _samples(self, kind: str) -> list[Letter]:
+    def _samples(self, kind: str) -> list[Payload]:
         return [each for each in (*self._genuine, *self.now.setup.forged) if each.kind == kind]
 
     def _can_write(self, value: Any) -> bool:
-        return can_make(value, self.now.setup.enemy.traitors, self.held)
+        return can_make(value, self.now.setup.faults.traitors, self.held)
 
     def _writable(self, value: Any) -> Any:
         """A copy of a value without the seals that the traitor cannot produce.
@@ -109,11 +109,11 @@ class Forge:
             return type(value)(filter(self._can_write, value))
         return resealed(value, self._name, self._can_write)
 
-    def templates(self) -> list[Letter]:
+    def templates(self) -> list[Payload]:
         """A message of each kind that somebody reads. Its certificates are empty, for the player to fill."""
-        kinds = {kind: fields for kind, fields in self.now.setup.letters.items() if readers(self.now, kind)}
-        firsts = ([*self._samples(kind), Letter(kind, (None,) * len(own))][0] for kind, own in kinds.items())
-        return [Letter(kind, tuple(map(self._blank, values))) for kind, values in firsts]
+        kinds = {kind: fields for kind, fields in self.now.setup.messages.items() if readers(self.now, kind)}
+        firsts = ([*self._samples(kind), Payload(kind, (None,) * len(own))][0] for kind, own in kinds.items())
+        return [Payload(kind, tuple(map(self._blank, values))) for kind, values in firsts]
 
     def _blank(self, value: Any) -> Any:
         return type(value)() if _is_certificate(value) else self._writable(value)
@@ -125,10 +125,10 @@ class Forge:
             return _is_certificate(next(filter(has_seals, values)))
         return self.now.setup.has_seals and values[:1] in ([()], [frozenset()])
 
-    def seals(self, message: Letter, field: int) -> list[Seal]:
+    def seals(self, message: Payload, field: int) -> list[Seal]:
         """The seals to offer for a certificate: all held ones, and the traitors' own, also on this message."""
         sample = next((e for e in self._samples(message.kind) if has_seals(e.values[field])), message)
-        sample = Letter(sample.kind, resealed(sample.values, self._name, lambda _: False))
+        sample = Payload(sample.kind, resealed(sample.values, self._name, lambda _: False))
         for at, value in enumerate(message.values):
             sample = sample if at == field else self.changed(sample, at, value)
         own = seals_in((sample.values[field], message.values[field]))
@@ -136,7 +136,7 @@ class Forge:
         every = (Seal(signer, value) for value in values for signer in self.now.names)
         return list(filter(self._can_write, every))
 
-    def choices(self, message: Letter, field: int) -> list[Any]:
+    def choices(self, message: Payload, field: int) -> list[Any]:
         """The values to offer for a field."""
         seen = [each.values[field] for each in self._samples(message.kind)]
         if isinstance(own := message.values[field], Seal):
@@ -164,7 +164,7 @@ class Forge:
             else:
                 yield from (each for each in (0, *words, *sent) if type(each) is int)
 
-    def changed(self, message: Letter, field: int, value: Any) -> Letter:
+    def changed(self, message: Payload, field: int, value: Any) -> Payload:
         """A message with another value in a field. The traitor's own seals on the old one are made again.
 
         A seal that is in a certificate with loyal seals stays as it is, like those.
@@ -173,12 +173,12 @@ class Forge:
             value if at == field else self._sealed_again(each, message.values, field, value)
             for at, each in enumerate(message.values)
         )
-        return Letter(message.kind, tuple(values))
+        return Payload(message.kind, tuple(values))
 
     def _sealed_again(self, item: Any, fields: Sequence[Any], field: int, new: Any) -> Any:
         if _is_certificate(item) and not any(each in self.held for each in item):
             return type(item)(self._sealed_again(each, fields, field, new) for each in item)
-        if not isinstance(item, Seal) or item.signer not in self.now.setup.enemy.traitors:
+        if not isinstance(item, Seal) or item.signer not in self.now.setup.faults.traitors:
             return item
         old = fields[field]
         if not isinstance(item.value, tuple) or old not in item.value:

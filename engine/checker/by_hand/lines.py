@@ -103,17 +103,17 @@ class _Search:
                 break
             if each != _CALM:
                 now = follow(now, _decisions_for(now, each) if isinstance(each, Act) else [each])
-            elif _CALM.verb not in now.withheld and self._fails_in_calm(now):
+            elif _CALM.verb not in now.withheld and self._fails_without_faults(now):
                 now = replace(now, is_broken=True, previous=now, decision=_CALM)
         self._work += len(now.steps) - steps
         return now
 
-    def _fails_in_calm(self, now: Position) -> bool:
-        key = now.state, now.setup.enemy.asynchronous or now.in_flight
+    def _fails_without_faults(self, now: Position) -> bool:
+        key = now.state, now.setup.faults.asynchronous or now.in_flight
         if key not in self._fails:
             recovery = Recovery()
             try:
-                self._fails[key] = bool(recovery.outcome(now.run.fork(), patience=1))
+                self._fails[key] = bool(recovery.outcome(now.run.fork(), factor=1))
             except (FailingRunError, AbandonedRunError) as error:
                 self._fails[key] = isinstance(error, FailingRunError)
             self._work += recovery.steps
@@ -133,7 +133,7 @@ def _shortcuts(now: Position, line: Line, after: Position) -> Iterator[Line]:
         lie = now.world.envelope(first.event)
         copies = (Act(each, now.world.envelope_number(lie._replace(receiver=each))) for each in now.loyal)
         same = [each for each in copies if each in line]
-        yield [naming.lie(now, lie.sender, (each.process for each in same), lie.letter), *_without(line, same)]
+        yield [naming.lie(now, lie.sender, (each.process for each in same), lie.payload), *_without(line, same)]
     elif after.decision.verb in ("deliver", "talk"):
         for talk, done in _talks(now, after.decision):
             if isinstance(first, Act):
@@ -231,7 +231,7 @@ def safe_states(start: Position) -> set[State] | None:
     Talks, holds, and cuts at which messages only wait are left out, since single deliveries can do the same.
     Positions that differ only in their pools of messages are merged, which can only help the attacker.
     """
-    shortcuts = {"talk", "hold"} if start.setup.enemy.partitions else {"talk", "hold", "cut", "heal"}
+    shortcuts = {"talk", "hold"} if start.setup.faults.partitions else {"talk", "hold", "cut", "heal"}
     start = replace(start, held=(), apart=frozenset(), withheld=start.withheld | shortcuts)
     is_pool = _is_pool(start)
     reached, queue = {_key(start, is_pool): start}, deque([start])
@@ -264,9 +264,9 @@ def can_crash(now: Position) -> bool:
 
 def _is_pool(now: Position) -> bool:
     """Whether the attacker picks each message that arrives, so that their order and spare ones don't matter."""
-    enemy = now.setup.enemy
-    in_order = {"talk", "round"} if enemy.asynchronous else {"talk", "round", "calm"}
-    return bool(enemy.reorders) and not (verbs(now) & in_order or is_timely(now.setup) or can_crash(now))
+    faults = now.setup.faults
+    in_order = {"talk", "round"} if faults.asynchronous else {"talk", "round", "calm"}
+    return bool(faults.reorders) and not (verbs(now) & in_order or is_timely(now.setup) or can_crash(now))
 
 
 def _key(now: Position, is_pool: bool) -> Hashable:
@@ -278,7 +278,7 @@ def _key(now: Position, is_pool: bool) -> Hashable:
     if can_crash(now):
         return now.decisions
     in_flight = () if is_pool else now.in_flight
-    sent = frozenset(now.run.network.sent if now.setup.enemy.asynchronous else ())
+    sent = frozenset(now.run.network.sent if now.setup.faults.asynchronous else ())
     return now.state, in_flight, sent, tuple(sorted(now.held)), now.apart
 
 

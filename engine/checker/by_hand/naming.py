@@ -14,7 +14,7 @@ from engine.checker.by_hand.position import Position
 from engine.checker.replay.run import new_request
 from engine.checker.world.acts import Act
 from engine.language.seals import MAX_SEALED, Seal
-from engine.language.setup import DONE, Letter
+from engine.language.setup import DONE, Payload
 from engine.language.values import FrozenDict, brief, items_of, unboxed
 
 
@@ -32,8 +32,8 @@ def process_of(now: Position, word: str) -> int:
 
 
 def _address(now: Position, message: int) -> tuple[int, int, str]:
-    sender, receiver, letter = now.world.envelope(message)
-    return sender, receiver, letter.kind
+    sender, receiver, payload = now.world.envelope(message)
+    return sender, receiver, payload.kind
 
 
 def about_message(now: Position, verb: str, messages: Sequence[int], at: int) -> Decision:
@@ -48,7 +48,7 @@ def message_index(now: Position, messages: Sequence[int], decision: Decision) ->
     if len(decision.words) not in (3, 4):
         raise decision.misuse()
     sender, receiver, kind, number, *_ = *decision.words, "1"
-    kind = kind if kind in now.setup.letters else kind.upper()
+    kind = kind if kind in now.setup.messages else kind.upper()
     address = process_of(now, sender), process_of(now, receiver), kind
     alike = (at for at, each in enumerate(messages) if _address(now, each) == address)
     for count, at in enumerate(alike, 1):
@@ -57,7 +57,7 @@ def message_index(now: Position, messages: Sequence[int], decision: Decision) ->
     raise DecisionError("there is no such letter")
 
 
-def lie(now: Position, traitor: int, receivers: Iterable[int], message: Letter) -> Decision:
+def lie(now: Position, traitor: int, receivers: Iterable[int], message: Payload) -> Decision:
     return about(now, "lie", (traitor, *receivers))._replace(message=message_text(message, now.names))
 
 
@@ -65,7 +65,7 @@ def timer_choices(now: Position) -> dict[Decision, Act]:
     """A decision for each timer that is running, oldest first."""
     choices = {}
     for act in now.run.timeouts():
-        name = now.world.envelope(act.event).letter.values[0] if isinstance(act.event, int) else None
+        name = now.world.envelope(act.event).payload.values[0] if isinstance(act.event, int) else None
         word = re.sub(r"\W+", "-", brief(name)).strip("-") or "-"
         choices[about(now, "timeout", [act.process], *([word] if name is not None else []))] = act
     return choices
@@ -99,7 +99,7 @@ _MAX_DEPTH: Final = 12
 MAX_NUMBER: Final = 1_000_000_000
 
 
-def message_text(message: Letter, names: Collection[str]) -> str:
+def message_text(message: Payload, names: Collection[str]) -> str:
     """Format a message as `parse_message` reads it. The `names` of processes get no quotes."""
 
     def listed(values: Any) -> str:
@@ -119,7 +119,7 @@ def message_text(message: Letter, names: Collection[str]) -> str:
     return f"{message.kind}({listed(message.values)})"
 
 
-def parse_message(text: str) -> Letter:
+def parse_message(text: str) -> Payload:
     """Parse a message, in which a bare name is a string. Raises `ValueError`, with a text for the player."""
     if len(text) > MAX_LENGTH:
         raise ValueError(f"a letter may have {MAX_LENGTH:,} characters")
@@ -130,9 +130,9 @@ def parse_message(text: str) -> Letter:
         tree = None
     match tree:
         case ast.Name(kind):
-            return Letter(kind, ())
+            return Payload(kind, ())
         case ast.Call(ast.Name(kind), arguments, []):
-            return Letter(kind, tuple(_value(each, 0) for each in arguments))
+            return Payload(kind, tuple(_value(each, 0) for each in arguments))
     raise ValueError("write a letter as KIND(value, value), with nothing after the bracket")
 
 

@@ -12,7 +12,7 @@ from engine.checker.world.acts import Act
 from engine.checker.world.state import State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from engine.language.setup import START, Orders, Setup
+from engine.language.setup import START, Handlers, Setup
 
 
 class Transition(NamedTuple):
@@ -45,9 +45,9 @@ class Position:
     decision: Decision | None = None
 
     @classmethod
-    def start(cls, setup: Setup, orders: Orders) -> Position:
+    def start(cls, setup: Setup, handlers: Handlers) -> Position:
         """The position once all processes have started. Raises `CodeError`."""
-        return cls(setup, ReplayedRun(simulated_world(setup, orders)))._caught_up()
+        return cls(setup, ReplayedRun(simulated_world(setup, handlers)))._caught_up()
 
     @property
     def world(self) -> World:
@@ -86,7 +86,9 @@ class Position:
     def trace(self) -> Trace:
         """The failing run of a broken position, as the referee replays it."""
         last = self.previous if self.previous and self.decision and self.decision.verb == "calm" else self
-        return trace_of(Counterexample(self.setup, path_of_acts(self.world, last.run.acts)), self.world.orders)
+        return trace_of(
+            Counterexample(self.setup, path_of_acts(self.world, last.run.acts)), self.world.handlers
+        )
 
     # The network.
 
@@ -97,7 +99,7 @@ class Position:
     @property
     def repeatable(self) -> tuple[int, ...]:
         """The earlier messages of which a copy can still arrive."""
-        sent = self.run.network.sent if self.setup.enemy.asynchronous else ()
+        sent = self.run.network.sent if self.setup.faults.asynchronous else ()
         return self.world.readable(self.state, tuple(e for e in sent if e not in self.run.network.in_flight))
 
     @property
@@ -149,7 +151,7 @@ class Position:
         except FailingRunError:
             is_broken = True
         except AbandonedRunError:
-            if act.event != START:  # A protocol that jams the network by itself fails in calm weather.
+            if act.event != START:  # A protocol that jams the network by itself fails without faults.
                 raise DecisionError("the run has grown too large to go on") from None
         interruptible = {**self.interruptible, act.process: self} if act.crash is None else {}
         steps = *self.steps, Transition(act, self.state, run.state)

@@ -14,13 +14,13 @@ from engine.checker.by_hand.naming import (
     timer_choices,
 )
 from engine.checker.by_hand.position import Position
-from engine.checker.liveness.recovery import Recovery, calm_rest
+from engine.checker.liveness.recovery import Recovery, fault_free_rest
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun
 from engine.checker.search.fault_models import is_timely
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event, act_of
 from engine.checker.world.state import Envelope
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import Block, Letter
+from engine.language.setup import HandlerId, Payload
 from engine.util.grammar import quantity
 
 MAX_TALK: Final = 100
@@ -37,20 +37,20 @@ class HarmlessCalmError(DecisionError):
 
 def verbs(now: Position) -> set[str]:
     """The kinds of decision that the fault model has, and that are not withheld."""
-    setup, enemy, service = now.setup, now.setup.enemy, now.setup.service
-    delays = enemy.asynchronous or enemy.reliable
+    setup, faults, service = now.setup, now.setup.faults, now.setup.service
+    delays = faults.asynchronous or faults.reliable
     allowed = {
         "deliver": True,
         "talk timeout calm": not setup.rounds,
         "round": setup.rounds,
         "hold": delays,
-        "cut heal": delays or enemy.partitions,
-        "lose repeat": enemy.asynchronous,
-        "crash": enemy.crashes,
-        "kill": enemy.deaths,
+        "cut heal": delays or faults.partitions,
+        "lose repeat": faults.asynchronous,
+        "crash": faults.crashes,
+        "kill": faults.deaths,
         "ask": service,
         "done": service and service.holds,
-        "lie": enemy.traitors and enemy.lies,
+        "lie": faults.traitors and faults.lies,
     }
     return {verb for names, applies in allowed.items() if applies for verb in names.split()} - now.withheld
 
@@ -146,7 +146,7 @@ def _next_among(now: Position, group: Collection[int]) -> int | None:
 
 
 def _cut(now: Position, decision: Decision) -> Position:
-    group, most = frozenset(_loyal(now, each) for each in decision.words), now.setup.enemy.partitions
+    group, most = frozenset(_loyal(now, each) for each in decision.words), now.setup.faults.partitions
     if not 0 < len(group) < len(now.loyal):
         raise DecisionError("a cut needs somebody on each side")
     if group == now.cut_off:
@@ -185,7 +185,7 @@ def _crash(now: Position, decision: Decision) -> Position:
     process = _subject(now, decision, 1, 2)
     name, points = now.names[process], crash_points(now, process)
     if not now.run.may_crash(process):
-        is_victim = name in now.setup.enemy.victims
+        is_victim = name in now.setup.faults.victims
         raise DecisionError("this weather allows no more crashes" if is_victim else f"{name} cannot crash")
     if decision.words[1:]:
         if decision.words[1] not in map(str, points):
@@ -258,22 +258,22 @@ def _lie(now: Position, decision: Decision) -> Position:
 
 def readers(now: Position, kind: str) -> list[int]:
     """The loyal processes that have a handler for a kind of message."""
-    return [each for each in now.loyal if now.world.orders[Block(now.world.machine.role_ids[each], kind)]]
+    return [each for each in now.loyal if now.world.handlers[HandlerId(now.world.machine.role_ids[each], kind)]]
 
 
-def checked_lie(now: Position, text: str) -> Letter:
+def checked_lie(now: Position, text: str) -> Payload:
     """Parse a traitor's message. Raises `DecisionError` unless the traitors can write it."""
     try:
         kind, values = parse_message(text)
     except ValueError as error:
         raise DecisionError(str(error)) from None
-    kind = kind if kind in now.setup.letters else kind.upper()
-    if kind not in now.setup.letters:
-        raise DecisionError(f"the kinds of letter are {', '.join(now.setup.letters)}")
-    if len(values) != len(fields := now.setup.letters[kind]):
+    kind = kind if kind in now.setup.messages else kind.upper()
+    if kind not in now.setup.messages:
+        raise DecisionError(f"the kinds of letter are {', '.join(now.setup.messages)}")
+    if len(values) != len(fields := now.setup.messages[kind]):
         raise DecisionError(f"{kind} has {quantity(len(fields), 'value')}")
     assert isinstance(now.world.machine, TypedMachine)
-    message = Letter(kind, now.world.machine.stored(values))
+    message = Payload(kind, now.world.machine.stored(values))
     if not now.world.can_write(now.state, message):
         raise DecisionError("you can use only your own seal, and those that have reached you")
     return message
@@ -299,7 +299,7 @@ def calmed(now: Position) -> Position:
     """What a position leads to once the faults stop. Of an endless run, only the first steps are taken."""
     rest, fails = _calm_rest(now.run.fork())
     now = replace(now, held=(), apart=frozenset(), previous=now, decision=Decision("calm"))
-    while now.in_flight and now.setup.enemy.asynchronous:
+    while now.in_flight and now.setup.faults.asynchronous:
         now = now.without(0)
     for act in rest:
         now = now.delivering(now.in_flight.index(act.event)) if act.event in now.in_flight else now.after(act)
@@ -315,7 +315,7 @@ def _calm_rest(run: ReplayedRun) -> tuple[list[Act], bool]:
         return run.acts[before:], True
     except AbandonedRunError:
         return [], False
-    rest = calm_rest(run)
+    rest = fault_free_rest(run)
     return [act_of(run.world, *each) for each in zip(rest.states, rest.moves[:MAX_TALK], strict=False)], fails
 
 

@@ -10,7 +10,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError, Template
 from engine.language.run.interpreter import fill
 from engine.language.run.machine import LineResult, Variables
-from engine.language.setup import DAWN, RESTART, START, TIMER, Clock, Goal, Letter, Orders, Setup
+from engine.language.setup import DAWN, RESTART, START, TIMER, Clock, Goal, Handlers, Payload, Setup
 from engine.model.cluster.clock import LATENCY
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Event, Receive, Restart, RestartTimer, Send, Start, Timeout
@@ -45,7 +45,7 @@ class Step(NamedTuple):
     """The latest step of a typed protocol's process: its event, its replies and outputs, and what it prints."""
 
     cause: Event
-    outputs: tuple[Letter, ...] = ()
+    outputs: tuple[Payload, ...] = ()
     printed: tuple[str, ...] = ()
 
 
@@ -67,10 +67,10 @@ class Local(NamedTuple):
     error: str = ""
     step: Step | None = None
     stop_after: int | None = None
-    seen: frozenset[Letter] = frozenset()
+    seen: frozenset[Payload] = frozenset()
 
 
-class LiveOrders(Machine):
+class LiveCards(Machine):
     """A protocol made of cards, as a `Machine` that the live cluster can run.
 
     If there are rounds, each process times its own. Traitors send only what the player injects.
@@ -81,28 +81,30 @@ class LiveOrders(Machine):
     verdicts = ()
     rounds = 0
 
-    def __init__(self, setup: Setup, orders: Orders, says: Mapping[str, Template], broken: str = "") -> None:
-        """Builds the machine for the protocol `orders`.
+    def __init__(
+        self, setup: Setup, handlers: Handlers, says: Mapping[str, Template], broken: str = ""
+    ) -> None:
+        """Builds the machine for the protocol `handlers`.
 
         `says` has the sentence for the failure of each goal, and `broken` that of a known attack.
         """
         self.broken = broken
-        self.setup, self._says, self._world = setup, says, World(setup, orders)
-        self._orders = self._world.machine
-        self.names, self.processes = self._orders.names, self._orders.processes
+        self.setup, self._says, self._world = setup, says, World(setup, handlers)
+        self._handlers = self._world.machine
+        self.names, self.processes = self._handlers.names, self._handlers.processes
 
     def model(self) -> Model:
-        faults = Faults(traitors=self._world.traitors, fifo=not self.setup.enemy.reorders)
+        faults = Faults(traitors=self._world.traitors, fifo=not self.setup.faults.reorders)
         return Asynchronous(self, (None,) * self.processes, faults)
 
     def begin(self, process: int) -> Local:
         asleep = self.names[process] in self.setup.latecomers
-        return Local(self._orders.begin(process), min(1, self.setup.rounds), asleep)
+        return Local(self._handlers.begin(process), min(1, self.setup.rounds), asleep)
 
     def step(self, process: int, state: Any, event: Event) -> tuple[Local, tuple[Command, ...]]:
         if state.error or process in self._world.traitors:
             return state, ()
-        self._orders.meter.used = 0  # The limit is meant for one search, and this run may never end.
+        self._handlers.meter.used = 0  # The limit is meant for one search, and this run may never end.
         try:
             return self._step(process, state, event)
         except CodeError as error:
@@ -119,7 +121,7 @@ class LiveOrders(Machine):
             case Start():
                 return self._run(process, state, START, given, bell)
             case Restart():
-                woken = state._replace(variables=self._orders.after_crash(process, state.variables))
+                woken = state._replace(variables=self._handlers.after_crash(process, state.variables))
                 return self._run(process, woken, RESTART, given, bell)
             case Timeout(key) if key == BELL and state.round < rounds:
                 return state._replace(round=state.round + 1, held=()), (*state.held, *bell)
@@ -128,12 +130,12 @@ class LiveOrders(Machine):
             case Receive(_) if state.round > rounds:
                 return state, ()
             case Receive(message):
-                fields = self._orders.fields_of(message.sender, message.payload)
+                fields = self._handlers.fields_of(message.sender, message.payload)
                 return self._run(process, state, message.payload.kind, given | fields)
         return self._run(process, state, TIMER, given)
 
     def _lines(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[LineResult, ...]:
-        return self._orders.run_block(process, state.variables, event, given)
+        return self._handlers.run_handler(process, state.variables, event, given)
 
     def _run(
         self, process: int, state: Local, event: str, given: dict[str, Any], more: tuple[Command, ...] = ()
@@ -153,7 +155,7 @@ class LiveOrders(Machine):
 
     def _timer_key(self, process: int, variables: Variables, clock: Clock) -> str:
         """Time is scaled so that the cluster's slowest message takes the clock's `max_delay`."""
-        role = self.setup.roles[self._orders.role_ids[process]]
+        role = self.setup.roles[self._handlers.role_ids[process]]
         length = dict(zip(role.variables, variables, strict=True)).get(clock.timer)
         if not isinstance(length, int):
             return TIMER
@@ -172,13 +174,13 @@ class LiveOrders(Machine):
     def injectable_messages(self, process: int) -> tuple[tuple[int, Any], ...]:
         """The (receiver, message) pairs that a traitor can send without a loyal process's signature."""
         lies = map(self._world.envelope, self._world.lies(self._world.initial()))
-        return tuple((each.receiver, each.letter) for each in lies if each.sender == process)
+        return tuple((each.receiver, each.payload) for each in lies if each.sender == process)
 
     # Goals.
 
     def view(self, now: Configuration) -> dict[str, Any]:
         """The names that a goal can read."""
-        return self._orders.view(
+        return self._handlers.view(
             [each.variables for each in now.states], now.crashed, len(now.crashed) + now.restarts
         )
 
@@ -199,9 +201,9 @@ class LiveOrders(Machine):
         return (self._judge(each, model, now, ended=True) for each in self.setup.goals)
 
     def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> Verdict:
-        self._orders.meter.used, view = 0, self.view(now)
+        self._handlers.meter.used, view = 0, self.view(now)
         try:
-            for item in self._orders.failing_items(goal, view):
+            for item in self._handlers.failing_items(goal, view):
                 says = fill(self._says[goal.id], {**view, "it": item})
                 return Verdict(False, says if ended or goal.when == "never" else SO_FAR + says)
         except CodeError as error:
@@ -209,7 +211,7 @@ class LiveOrders(Machine):
         return Verdict(True, "")
 
     def _fits(self, model: Model, now: Configuration) -> Verdict:
-        most = max(MAX_IN_FLIGHT, self.setup.road)
+        most = max(MAX_IN_FLIGHT, self.setup.capacity)
         return Verdict(len(now.wire) <= most, f"Over {most} letters are on the road.")
 
     def _runs(self, model: Model, now: Configuration) -> Verdict:
@@ -221,8 +223,8 @@ class LiveOrders(Machine):
 
     # Display.
 
-    def words(self, payload: Letter) -> str:
-        return self._orders.words(payload)
+    def words(self, payload: Payload) -> str:
+        return self._handlers.words(payload)
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
-        return self._orders.facts(process, state.variables)
+        return self._handlers.facts(process, state.variables)

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from engine.checker.live.machine import LiveProtocol, NewRequest, Retry, Timer
 from engine.checker.world.lies import writable
-from engine.language.setup import CLIENT, READ, REQUEST, Letter, Setup
+from engine.language.setup import CLIENT, READ, REQUEST, Payload, Setup
 from engine.model.actions import Delivery, Expiry, SchedulerEvent
 from engine.model.cluster.clock import Clock
 from engine.model.cluster.moment import Moment
@@ -72,7 +72,7 @@ class ProtocolClock(Clock):
         due = super()._next(moment)
         match due:
             case (time, Expiry(_, Timer(_, None) | Retry())) if moment.time < time + MAX_WAIT:
-                # A letter that the player has held back is not waited for.
+                # A message that the player has held back is not waited for.
                 spans = moment.flights
                 prompt = [
                     m for m in moment.now.wire if spans[m.serial].end - spans[m.serial].start <= self.latency[1]
@@ -94,7 +94,7 @@ _TICKET_STEP: Final = 100
 """How much higher the tickets are each time that the level's requests are used up and start again."""
 
 
-def request_event(server: int, request: Letter) -> Receive:
+def request_event(server: int, request: Payload) -> Receive:
     return Receive(Message(0, CLIENT, server, request, 0))
 
 
@@ -103,9 +103,9 @@ def protocol_model(machine: LiveProtocol) -> Asynchronous:
 
     It allows any number of crashes and lost messages, whatever the level's fault model does.
     """
-    enemy = machine.setup.enemy
-    traitors = tuple(map(machine.names.index, enemy.traitors))
-    faults = Faults(traitors, captures=None, crashes=maxsize, restarts=maxsize, fifo=not enemy.reorders)
+    fault_model = machine.setup.faults
+    traitors = tuple(map(machine.names.index, fault_model.traitors))
+    faults = Faults(traitors, captures=None, crashes=maxsize, restarts=maxsize, fifo=not fault_model.reorders)
     model = Asynchronous(machine, (None,) * machine.processes, faults)
     model.surroundings = ProtocolSurroundings(machine.setup)
     return model
@@ -142,7 +142,7 @@ class ProtocolSurroundings(Surroundings):
             return asked
         return min(self._servers, key=lambda each: (each in now.crashed, each <= asked))
 
-    def _new_request(self, now: Configuration, is_read: bool) -> Letter:
+    def _new_request(self, now: Configuration, is_read: bool) -> Payload:
         """The next client's request, with an unused ticket. The operations other than a read take turns."""
         assert self._service is not None
         rows, taken = self._service.requests, now.noted[0].requests
@@ -150,7 +150,7 @@ class ProtocolSurroundings(Surroundings):
         number, ticket = next(each for each in enumerate(tickets) if each[1] not in taken)
         writes = len(self._service.operations) - (READ in self._service.operations)
         chosen = rows[number % len(rows)][-1 if is_read or not writes else number % writes]
-        return Letter(REQUEST, (ticket, *chosen.values[1:]))
+        return Payload(REQUEST, (ticket, *chosen.values[1:]))
 
     def usable(self, configuration: Configuration, payloads: Sequence[Any]) -> Collection[Any]:
         """The messages among `payloads` that traitors can send now.

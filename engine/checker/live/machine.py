@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, NamedTuple
 
-from engine.checker.live.cards import MAX_IN_FLIGHT, LiveOrders, Local, Step
+from engine.checker.live.cards import MAX_IN_FLIGHT, LiveCards, Local, Step
 from engine.checker.world.history import Entry, History
 from engine.checker.world.lies import overheard
 from engine.checker.world.state import Reaction
@@ -14,7 +14,7 @@ from engine.language.readable import field_texts, readable
 from engine.language.run.machine import LineResult
 from engine.language.run.prints import printed
 from engine.language.run.typed_machine import TimerOfLength, TypedMachine
-from engine.language.setup import CLIENT, ERROR, HISTORY_NAMES, TIMER, Block, Goal, Letter, Setup
+from engine.language.setup import CLIENT, ERROR, HISTORY_NAMES, TIMER, Goal, HandlerId, Payload, Setup
 from engine.model.configuration import Configuration
 from engine.model.events import CancelTimer, Command, Event, Receive, RestartTimer, Send, Timeout
 from engine.model.properties import Property, Verdict
@@ -48,11 +48,11 @@ class NewRequest(NamedTuple):
 class Retry(NamedTuple):
     """The key of a waiting client's timer, with the server that it has asked last."""
 
-    request: Letter
+    request: Payload
     server: int
 
 
-class LiveProtocol(LiveOrders):
+class LiveProtocol(LiveCards):
     """A typed protocol, as a `Machine` that the live cluster can run.
 
     The history of a service is the only item of `Configuration.noted`.
@@ -65,7 +65,7 @@ class LiveProtocol(LiveOrders):
 
         `setup` must already have the program's code. `goal` is the level's task in one line.
         """
-        super().__init__(setup, program.orders, says)
+        super().__init__(setup, program.handlers, says)
         self.program, self.goal = program, goal
 
     def step(self, process: int, state: Any, event: Event) -> tuple[Local, tuple[Command, ...]]:
@@ -79,7 +79,9 @@ class LiveProtocol(LiveOrders):
         state = state._replace(step=Step(event))
         match event:
             case Timeout(Timer(name)) if self.setup.service:
-                return self._run(process, state, TIMER, self._orders.fields_of(process, Letter(TIMER, (name,))))
+                return self._run(
+                    process, state, TIMER, self._handlers.fields_of(process, Payload(TIMER, (name,)))
+                )
         return super()._step(process, state, event)
 
     def _lines(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[LineResult, ...]:
@@ -91,7 +93,7 @@ class LiveProtocol(LiveOrders):
     ) -> tuple[Local, tuple[Command, ...]]:
         assert state.step is not None
         after, issued = super()._run(process, state, event, given)
-        commands, outputs = list[Command](), list[Letter]()
+        commands, outputs = list[Command](), list[Payload]()
         for each in issued:
             if isinstance(each, RestartTimer):
                 length = each.length if isinstance(each, TimerOfLength) else None
@@ -108,10 +110,10 @@ class LiveProtocol(LiveOrders):
         return after._replace(step=step, stop_after=None, error=error), (*commands, *more)
 
     def _printed(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[str, ...]:
-        assert isinstance(self._orders, TypedMachine)
-        outputs = printed(self._orders, process, state.variables, event, given)
+        assert isinstance(self._handlers, TypedMachine)
+        outputs = printed(self._handlers, process, state.variables, event, given)
         if outputs and state.stop_after is not None:
-            effects, changing = self._orders.effects(process, state.variables, event, given)
+            effects, changing = self._handlers.effects(process, state.variables, event, given)
             for skipped in changing[state.stop_after :][:1]:
                 end = next(at for at, each in enumerate(effects) if each is skipped)
                 outputs = [each for each in outputs if each.at < end]
@@ -136,10 +138,10 @@ class LiveProtocol(LiveOrders):
         """
         loyal = [p for p in range(self.processes) if p not in self._world.traitors]
         return tuple(
-            (receiver, letter)
-            for letter in self.setup.forged
+            (receiver, message)
+            for message in self.setup.forged
             for receiver in loyal
-            if Block(self._orders.role_ids[receiver], letter.kind) in self.program.headings
+            if HandlerId(self._handlers.role_ids[receiver], message.kind) in self.program.headings
         )
 
     def is_request(self, key: Any) -> bool:
@@ -160,16 +162,16 @@ class LiveProtocol(LiveOrders):
         history = noted[0] if noted else History(self.setup)
         for process, (old, new) in enumerate(zip(before, after, strict=True)):
             if new is not old:
-                cause, letters = new.step.cause, new.step.outputs
+                cause, messages = new.step.cause, new.step.outputs
                 if isinstance(cause, Receive) and cause.message.sender == CLIENT:
-                    letters = (cause.message.payload, *letters)
-                for letter in letters:
-                    history = history.after(Entry(process, letter))
+                    messages = (cause.message.payload, *messages)
+                for message in messages:
+                    history = history.after(Entry(process, message))
         return (history,)
 
     def view(self, now: Configuration) -> dict[str, Any]:
         down = [*now.crashed, *map(self.names.index, self.setup.away)]
-        names = self._orders.view(
+        names = self._handlers.view(
             [each.variables for each in now.states], down, len(now.crashed) + now.restarts
         )
         return names | now.noted[0].names(HISTORY_NAMES) if now.noted else names
@@ -210,23 +212,23 @@ class LiveProtocol(LiveOrders):
     # Display.
 
     def _named(self, process: int, state: Local) -> dict[str, Any]:
-        role = self.setup.roles[self._orders.role_ids[process]]
+        role = self.setup.roles[self._handlers.role_ids[process]]
         return dict(zip(role.variables, state.variables, strict=True))
 
     def variables(self, process: int, state: Local) -> dict[str, Any]:
         """The variables to show for a process: its inputs, and those that the player has declared."""
-        role = self._orders.role_ids[process]
+        role = self._handlers.role_ids[process]
         shown = {*self.program.variables[role], *self.setup.roles[role].inputs}
         return {name: value for name, value in self._named(process, state).items() if name in shown}
 
-    def deeds(self, process: int, state: Local) -> list[str]:
+    def outputs(self, process: int, state: Local) -> list[str]:
         """A process's outputs so far, written as calls. Those of a service are in its history instead."""
-        return calls_in(self.setup.roles[self._orders.role_ids[process]], self._named(process, state))
+        return calls_in(self.setup.roles[self._handlers.role_ids[process]], self._named(process, state))
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         return tuple((name, readable(value)) for name, value in self.variables(process, state).items())
 
-    def message_text(self, payload: Letter) -> str:
-        pairs = zip(self.setup.letters[payload.kind], field_texts(*payload), strict=True)
+    def message_text(self, payload: Payload) -> str:
+        pairs = zip(self.setup.messages[payload.kind], field_texts(*payload), strict=True)
         fields = ", ".join(f"{name}={text}" for name, text in pairs)
         return f"{payload.kind}({fields})" if fields else payload.kind

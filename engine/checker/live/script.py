@@ -12,7 +12,7 @@ from engine.checker.live.cards import BELL, ROUND
 from engine.checker.live.clock import ProtocolClock, request_event
 from engine.checker.live.machine import NewRequest, Timer
 from engine.checker.world.acts import DEATH, PARTITION
-from engine.language.setup import CLIENT_EVENTS, DAWN, DONE, RESTART, START, TIMER, Letter, Setup
+from engine.language.setup import CLIENT_EVENTS, DAWN, DONE, RESTART, START, TIMER, Payload, Setup
 from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import ImpossiblePoke, Moment, Poke, PokeKind, Span
 from engine.model.configuration import Configuration, Phase
@@ -34,7 +34,7 @@ class Cue(NamedTuple):
     Attributes:
         number: that of the step in the chart; 0 if it is not shown there.
         event: the kind of a message, any other event of a handler, `DEATH`, `PARTITION` or `BELL`.
-        letter: what arrives: a message, a request, or the name of a timer.
+        payload: what arrives: a message, a request, or the name of a timer.
         source: the index of the cue that sent the message; None for a lie.
         nth: which of that cue's messages of this kind, from `sender` to `process`, it is.
         lines: how many lines of the handler run, if not all. It then `crashes`, or the run ends.
@@ -44,7 +44,7 @@ class Cue(NamedTuple):
     number: int
     process: int
     event: str
-    letter: Letter | None = None
+    payload: Payload | None = None
     sender: int = -1
     source: int | None = None
     nth: int = 0
@@ -71,15 +71,15 @@ class Performance:
         assert isinstance(clock.model, Asynchronous)
         self._clock, self._model, self.cues, self._is_edited = clock, clock.model, cues, is_edited
         self._setup = clock.protocol.setup
-        self._delayed_until = time_of(unchanged) if unchanged and self._setup.enemy.reliable else 0
-        self._letters: dict[int, Message] = {}
+        self._delayed_until = time_of(unchanged) if unchanged and self._setup.faults.reliable else 0
+        self._messages: dict[int, Message] = {}
         """The index of a cue -> the message that it delivers."""
         self.skipped: list[Cue] = []
         """The cues that could not be played."""
 
     def moments(self) -> Iterator[Moment]:
         """The moment before anybody starts, and one after each cue, up to the first broken goal."""
-        machine, self._letters, self.skipped = self._model.machine, {}, []
+        machine, self._messages, self.skipped = self._model.machine, {}, []
         states = tuple(map(machine.begin, range(machine.processes)))
         noted = machine.updated_history((), states, states)
         asleep = replace(self._model.initial(), states=states, wire=(), timers=(), noted=noted)
@@ -113,7 +113,7 @@ class Performance:
                 return None
             moment = self._react(moment, cue.process, event, cue.lines)
         if cue.event == DEATH or cue.crashes:
-            # Letters stay on their way, because the process may restart before they arrive.
+            # Messages stay on their way, because the process may restart before they arrive.
             now = moment.now
             timers = tuple(each for each in now.timers if each[0] != cue.process)
             now = replace(now, crashed=tuple(sorted({*now.crashed, cue.process})), timers=timers)
@@ -123,17 +123,17 @@ class Performance:
     def _event(self, moment: Moment, index: int, cue: Cue) -> Event | None:
         if cue.event in _EVENTS:
             return _EVENTS[cue.event]
-        if cue.event in CLIENT_EVENTS and cue.letter and self._setup.service:
-            is_early = cue.event == DONE and cue.letter not in moment.now.noted[0].holding
+        if cue.event in CLIENT_EVENTS and cue.payload and self._setup.service:
+            is_early = cue.event == DONE and cue.payload not in moment.now.noted[0].holding
             is_busy = cue.event != DONE and cue.process in moment.now.noted[0].busy
-            is_new = cue.letter.values[0] not in moment.now.noted[0].requests
-            return None if is_early or (is_busy and is_new) else request_event(cue.process, cue.letter)
+            is_new = cue.payload.values[0] not in moment.now.noted[0].requests
+            return None if is_early or (is_busy and is_new) else request_event(cue.process, cue.payload)
         if cue.event == TIMER:
             running = [key for p, key in moment.now.timers if p == cue.process and isinstance(key, Timer)]
-            named = [each for each in running if cue.letter and each.name == cue.letter.values[0]]
+            named = [each for each in running if cue.payload and each.name == cue.payload.values[0]]
             return Timeout((named or running)[0]) if named or len(running) == 1 else None
-        letter = self._letters.get(index)
-        return Receive(letter) if letter and letter.serial not in moment.lost else None
+        message = self._messages.get(index)
+        return Receive(message) if message and message.serial not in moment.lost else None
 
     def _react(self, moment: Moment, process: int, event: Event, lines: int | None = None) -> Moment:
         states = list(moment.now.states)
@@ -145,7 +145,7 @@ class Performance:
         return self._clock.moved(moment, self._model.rescheduled(now), entries)
 
     def _unscripted(self, moment: Moment) -> list[Message]:
-        wanted = {each.serial for at, each in self._letters.items() if time_of(at) >= moment.time}
+        wanted = {each.serial for at, each in self._messages.items() if time_of(at) >= moment.time}
         return [each for each in moment.now.wire if each.serial not in wanted]
 
     def _due_before(self, moment: Moment, index: int) -> list[Message]:
@@ -153,12 +153,12 @@ class Performance:
 
         In an edited protocol's fault-free run, none overtakes that cue's own message.
         """
-        letters, enemy = self._unscripted(moment), self._setup.enemy
-        if not self._is_edited or enemy.asynchronous or enemy.reliable or self._setup.rounds:
-            return letters
-        if own := self._letters.get(index):
-            return [each for each in letters if each.serial < own.serial]
-        return [] if self.cues[index].event == START else letters
+        messages, faults = self._unscripted(moment), self._setup.faults
+        if not self._is_edited or faults.asynchronous or faults.reliable or self._setup.rounds:
+            return messages
+        if own := self._messages.get(index):
+            return [each for each in messages if each.serial < own.serial]
+        return [] if self.cues[index].event == START else messages
 
     def _without_unscripted(self, moment: Moment, index: int) -> Moment:
         """Clears the network of the messages that no cue names, before the cue at `index`.
@@ -170,10 +170,10 @@ class Performance:
             return moment
         for _ in range(MAX_UNSCRIPTED if self._is_edited else 0):
             reachable = (m for m in self._due_before(moment, index) if m.serial not in moment.lost)
-            letter = next((each for each in reachable if each.receiver not in moment.now.crashed), None)
-            if letter is None or moment.violations:
+            message = next((each for each in reachable if each.receiver not in moment.now.crashed), None)
+            if message is None or moment.violations:
                 break
-            moment = self._react(moment, letter.receiver, Receive(letter))
+            moment = self._react(moment, message.receiver, Receive(message))
         gone = {each.serial for each in self._due_before(moment, index)}
         wire = tuple(each for each in moment.now.wire if each.serial not in gone)
         return self._moved(moment, replace(moment.now, wire=wire))
@@ -184,35 +184,37 @@ class Performance:
         new, wire, sent = [each for each in now.wire if each.serial > known], list(now.wire), now.sent
         ends = {each.serial: max(time, self._delayed_until) + STEP for each in new}
         for at, cue in enumerate(self.cues[index + 1 :], index + 1):
-            letter = self._letter_for(cue, new) if cue.source == index else None
+            message = self._message_for(cue, new) if cue.source == index else None
             if cue.source is None and cue.sender >= 0 and at == index + 1:
-                letter = self._lie(cue)
-            if letter is None:
+                message = self._lie(cue)
+            if message is None:
                 continue
-            if not letter.serial or any(each is letter for each in self._letters.values()):  # A lie or a copy.
+            if not message.serial or any(
+                each is message for each in self._messages.values()
+            ):  # A lie or a copy.
                 sent += 1
-                letter = replace(letter, serial=sent)
-                wire.append(letter)
-            self._letters[at], ends[letter.serial] = letter, time_of(at)
+                message = replace(message, serial=sent)
+                wire.append(message)
+            self._messages[at], ends[message.serial] = message, time_of(at)
         moment = self._moved(moment, replace(now, wire=tuple(wire), sent=sent))
         flights = {**moment.flights, **{serial: Span(time, end) for serial, end in ends.items()}}
         timers = {key: span._replace(end=self._timeout(key[0], index)) for key, span in moment.timers.items()}
-        lost = {each.serial for each in self._unscripted(moment)} if self._setup.enemy.asynchronous else set()
+        lost = {each.serial for each in self._unscripted(moment)} if self._setup.faults.asynchronous else set()
         return replace(moment, flights=flights, timers=timers, lost=moment.lost | lost)
 
-    def _letter_for(self, cue: Cue, letters: Sequence[Message]) -> Message | None:
+    def _message_for(self, cue: Cue, messages: Sequence[Message]) -> Message | None:
         """Finds the message that a cue delivers. If an edit has renamed its kind, any kind will do."""
-        fitting = [each for each in letters if (each.sender, each.receiver) == (cue.sender, cue.process)]
-        if cue.event in self._setup.letters:
+        fitting = [each for each in messages if (each.sender, each.receiver) == (cue.sender, cue.process)]
+        if cue.event in self._setup.messages:
             fitting = [each for each in fitting if each.payload.kind == cue.event]
         return fitting[cue.nth] if cue.nth < len(fitting) else None
 
     def _lie(self, cue: Cue) -> Message | None:
-        assert cue.letter is not None
-        fields = self._setup.letters.get(cue.event)
-        if fields is None or len(fields) != len(cue.letter.values):
+        assert cue.payload is not None
+        fields = self._setup.messages.get(cue.event)
+        if fields is None or len(fields) != len(cue.payload.values):
             return None
-        return Message(0, cue.sender, cue.process, cue.letter, 0)
+        return Message(0, cue.sender, cue.process, cue.payload, 0)
 
     def _timeout(self, process: int, index: int) -> int:
         """When a process's next timer runs out, or else a time after the end."""
@@ -244,7 +246,7 @@ def storm(clock: ProtocolClock) -> list[Moment]:
     setup, dice = clock.protocol.setup, Random(clock.seed)
     moments = [clock.start()]
     for time, kind in _plan(setup):
-        moments += _until(clock, moments[-1], time, dice if setup.enemy.asynchronous else None)
+        moments += _until(clock, moments[-1], time, dice if setup.faults.asynchronous else None)
         if moments[-1].violations or len(moments) > MAX_MOMENTS:
             return moments
         with suppress(ImpossiblePoke):
@@ -282,7 +284,7 @@ def _until(clock: ProtocolClock, moment: Moment, time: int, dice: Random | None 
 
 
 def _plan(setup: Setup) -> Plan:
-    if setup.rounds or setup.enemy.traitors:
+    if setup.rounds or setup.faults.traitors:
         return tuple(
             (round_ * ROUND + 10 * lie, "lie") for round_ in range(setup.rounds or 1) for lie in range(4)
         )
@@ -295,23 +297,23 @@ def _fault(clock: ProtocolClock, moment: Moment, kind: Fault, dice: Random) -> M
     A lie is chosen at random. Anything else hits the eligible process that has sent the most messages, which is
     often a leader.
     """
-    now, names, enemy = moment.now, clock.model.machine.names, clock.protocol.setup.enemy
+    now, names, faults = moment.now, clock.model.machine.names, clock.protocol.setup.faults
     if kind == "lie":
         choice = clock.model.choice(now)
         if choice is None or now.phase is not Phase.UTTERANCES or len(choice.options) < 2:
             return moment
         return clock.answer(moment, 1 + int(dice.random() * (len(choice.options) - 1)))
     targets = list(range(len(names)))
-    if kind == "crash" and not enemy.crashes:  # A death, since no restart will follow.
+    if kind == "crash" and not faults.crashes:  # A death, since no restart will follow.
         roles = clock.protocol.setup.cast
-        targets = [each for each in targets if dict(enemy.deaths).get(roles[names[each]])]
+        targets = [each for each in targets if dict(faults.deaths).get(roles[names[each]])]
     elif kind == "crash":
-        targets = [each for each in targets if names[each] in enemy.victims]
+        targets = [each for each in targets if names[each] in faults.victims]
     elif kind == "restart":
-        targets = list(now.crashed) if enemy.crashes else []
+        targets = list(now.crashed) if faults.crashes else []
     elif kind == "request":
         targets = [each for each in targets if (each, NewRequest(is_read=False)) in now.timers]
-    elif not (enemy.asynchronous or enemy.partitions):
+    elif not (faults.asynchronous or faults.partitions):
         targets = []
     if not targets:
         return moment

@@ -6,34 +6,19 @@ For a typed protocol, it is enough that the work gets done once from every state
 which accumulate, so in a finite search every run has a last one. What is met after that stays met.
 """
 
-from collections.abc import Callable
-from collections.abc import Iterator
-from enum import Enum
-from enum import auto
-from functools import cache
-from itertools import combinations
-from itertools import islice
-from typing import Final
-from engine.checker.search.asynchronous.steps import DEATH
-from engine.checker.search.asynchronous.steps import Act
-from engine.checker.search.asynchronous.steps import Event
-from engine.checker.search.asynchronous.steps import Locals
-from engine.checker.search.asynchronous.steps import Steps
-from engine.checker.search.asynchronous.steps import replaced
-from engine.language.setup import TIMER
-from engine.checker.liveness.fault_free import MAX_LETTERS
-from engine.checker.liveness.fault_free import MAX_TIMEOUTS
 from collections import defaultdict
-from collections.abc import Collection
-from collections.abc import Hashable
-from collections.abc import Iterable
-from itertools import product
-from engine.checker.search.asynchronous.steps import Options
-from engine.checker.world.state import Numbering
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
+from enum import Enum, auto
+from functools import cache
+from itertools import combinations, islice, product
 
+from engine.checker.liveness.fault_free import MAX_MESSAGES, MAX_TIMEOUTS
+from engine.checker.search.asynchronous.steps import DEATH, Act, Event, Locals, Options, Steps, replaced
+from engine.checker.world.state import Numbering
+from engine.language.setup import TIMER
 
 Doomed = frozenset[int]
-"""The processes that die: at once by the enemy's `deaths`, or else at their next event."""
+"""The processes that die: at once by the adversary's `deaths`, or else at their next event."""
 
 
 class Outcome(Enum):
@@ -49,19 +34,19 @@ class Progress:
         steps: Steps,
         spend: Callable[[int], None],
         timeouts: int = MAX_TIMEOUTS,
-        letters: int = MAX_LETTERS,
+        messages: int = MAX_MESSAGES,
     ) -> None:
-        """Prepare to follow fault-free runs, each within the limits `timeouts` and `letters`.
+        """Prepare to follow fault-free runs, each within the limits `timeouts` and `messages`.
 
         `steps` must have no bounds, since such a run may exceed them.
         """
-        self._steps, self._spend, self._timeouts, self._letters = steps, spend, timeouts, letters
+        self._steps, self._spend, self._timeouts, self._messages = steps, spend, timeouts, messages
         self._known: dict[tuple[Locals, int, Doomed], Outcome] = {}
         self._deaths, self._blank = cache(self._possible_deaths), cache(self._blank_of)
 
     def deaths(self, locals: Locals) -> list[Doomed]:
-        """Each set of processes that the enemy can still kill, the smallest first."""
-        return self._deaths(self._steps.world.enemy.crashes - self._steps.crashes(locals))
+        """Each set of processes that the adversary can still kill, the smallest first."""
+        return self._deaths(self._steps.world.faults.crashes - self._steps.crashes(locals))
 
     def _possible_deaths(self, most: int) -> list[Doomed]:
         victims = sorted(self._steps.late_victims)
@@ -148,7 +133,7 @@ class Progress:
     ) -> tuple[Locals, bool]:
         """The state after all the messages that a timeout causes, and whether they came to an end."""
         steps, now, events = self._steps, list(locals), list[Event]([TIMER])
-        for event in islice(events, self._letters):
+        for event in islice(events, self._messages):
             actor = steps.receivers.get(event, process)
             if not steps.locals[now[actor]].down:
                 act, now[actor], sent, _ = steps.step(now[actor], event, 0 if actor in doomed else None)
@@ -156,7 +141,7 @@ class Progress:
                 if log is not None:
                     log.append(act)
         self._spend(len(events))
-        return tuple(now), len(events) <= self._letters
+        return tuple(now), len(events) <= self._messages
 
 
 # The same check for a typed protocol, but from many states at once.
@@ -244,7 +229,7 @@ class BulkProgress:
         branches: list[tuple[list[int], list[Event], int]] = [(list(groups), [TIMER], 0)]
         while branches:
             now, events, at = branches.pop()
-            while at < len(events) <= MAX_LETTERS:
+            while at < len(events) <= MAX_MESSAGES:
                 actor = receivers.get(events[at], process)
                 outcomes, at = step(now[actor], events[at]), at + 1
                 if len(outcomes) > 1:

@@ -1,37 +1,32 @@
 """Checks that a replayed run recovers once the faults stop."""
 
 from collections.abc import Iterator
-from itertools import combinations
+from itertools import combinations, groupby
 from typing import Final
-from engine.checker.replay.run import LONG_RUN
-from engine.checker.replay.run import FailingRunError
-from engine.checker.replay.run import ReplayedRun
-from engine.checker.replay.run import RunEnd
-from engine.checker.liveness.fault_free import MAX_LETTERS
-from engine.checker.liveness.fault_free import MAX_TIMEOUTS
-from engine.checker.liveness.fault_free import PATIENCE
-from engine.checker.liveness.fault_free import PATIENT_STEPS
-from engine.checker.world.acts import DEATH
-from engine.checker.world.acts import Act
-from engine.checker.world.acts import act_of
-from engine.checker.liveness.fault_free import WATCHED_STEPS
-from engine.checker.liveness.fault_free import CalmRun
-from engine.checker.liveness.fault_free import Limits
-from engine.checker.liveness.fault_free import follow
+
+from engine.checker.liveness.fault_free import (
+    EXTENSION,
+    MAX_EXTENDED_STEPS,
+    MAX_MESSAGES,
+    MAX_TIMEOUTS,
+    WATCHED_STEPS,
+    FaultFreeRun,
+    Limits,
+    follow,
+)
+from engine.checker.replay.run import LONG_RUN, FailingRunError, ReplayedRun, RunEnd
+from engine.checker.world.acts import DEATH, Act, act_of
 from engine.checker.world.goals import MAX_TIMERS
 from engine.checker.world.state import State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from itertools import groupby
-from engine.language.setup import TIMER
-from engine.language.setup import Block
-
+from engine.language.setup import TIMER, HandlerId
 
 TIMEOUTS_PER_STEP: Final = 2
 """The timeouts, and the messages in a row, that a recovery is allowed for each step before it.
 
 A process may have that far to catch up. Like the fixed limits, which apply if they are larger, this is
-multiplied by `PATIENCE` before it counts against a protocol.
+multiplied by `EXTENSION` before it counts against a protocol.
 """
 SERVICE_HURRY: Final = 4
 """What the limit on timeouts is divided by for a service, whose clients ask again after each timeout."""
@@ -39,31 +34,31 @@ _WATCHED_SHARE: Final = 0.15
 """The share of the steps spent on checking that finished work stays done, above which the check is skipped."""
 
 
-def calm_rest(run: ReplayedRun, patience: int = 1) -> Trace:
+def fault_free_rest(run: ReplayedRun, factor: int = 1) -> Trace:
     """The trace of what happens if the faults stop now."""
-    return _followed(run, patience, WATCHED_STEPS).trace
+    return _followed(run, factor, WATCHED_STEPS).trace
 
 
-def _followed(run: ReplayedRun, patience: int, watched: int) -> CalmRun:
+def _followed(run: ReplayedRun, factor: int, watched: int) -> FaultFreeRun:
     earned = TIMEOUTS_PER_STEP * len(run.acts)
-    timeouts, letters = patience * max(MAX_TIMEOUTS, earned), patience * max(MAX_LETTERS, earned)
+    timeouts, messages = factor * max(MAX_TIMEOUTS, earned), factor * max(MAX_MESSAGES, earned)
     is_service = run.state.history is not None
     if is_service:
         timeouts //= SERVICE_HURRY
-    limits = Limits(timeouts, letters, PATIENT_STEPS, watched)
+    limits = Limits(timeouts, messages, MAX_EXTENDED_STEPS, watched)
     return follow(run.world, _start(run), limits, not is_service, run.budget.stop_if_cancelled)
 
 
 def _start(run: ReplayedRun) -> State:
-    if not run.world.enemy.asynchronous:
-        return run.state.with_road(tuple(run.network.in_flight))
+    if not run.world.faults.asynchronous:
+        return run.state.with_in_flight(tuple(run.network.in_flight))
     if run.state.history:
         return run.state
     return run.state._replace(timers=tuple(sorted(run.state.timers)), crashes=0)  # So that more are equal.
 
 
 def _runs_out_of_room(run: ReplayedRun, rest: Trace) -> bool:
-    """Whether a short fault leaves work undone for so long that a log fills up. The enemy has not filled it."""
+    """Whether a short fault leaves work undone for so long that the protocol itself fills up a log."""
     if not len(run.acts) <= LONG_RUN < len(run.acts) + len(rest.moves):
         return False
     world, (before, last) = run.world, rest.states[-2:]
@@ -77,7 +72,7 @@ class Recovery:
     def __init__(self) -> None:
         self._finishing, self.steps, self._watched = set[State](), 0, 0
 
-    def outcome(self, run: ReplayedRun, patience: int = PATIENCE) -> RunEnd:
+    def outcome(self, run: ReplayedRun, factor: int = EXTENSION) -> RunEnd:
         """How a run ends if the faults stop now.
 
         If that breaks a goal, the steps are taken in `run` itself, which raises `FailingRunError`.
@@ -85,7 +80,7 @@ class Recovery:
         if _start(run) in self._finishing:
             return RunEnd.FINISHES
         may_watch = self._watched <= _WATCHED_SHARE * run.budget.steps
-        rest, _, watched, late_violation = _followed(run, patience, WATCHED_STEPS * may_watch)
+        rest, _, watched, late_violation = _followed(run, factor, WATCHED_STEPS * may_watch)
         rest = late_violation or rest
         self.steps, self._watched = self.steps + len(rest.moves), self._watched + watched
         if not rest.failure:
@@ -99,7 +94,7 @@ class Recovery:
                 run.do(act_of(run.world, state, move))
         if rest.ending != "cut":
             return RunEnd.STUCK
-        if len(rest.moves) > PATIENT_STEPS and TIMEOUTS_PER_STEP * len(run.acts) > MAX_TIMEOUTS:
+        if len(rest.moves) > MAX_EXTENDED_STEPS and TIMEOUTS_PER_STEP * len(run.acts) > MAX_TIMEOUTS:
             run.budget.spend(len(rest.moves))
             return RunEnd.FINISHES  # Inconclusive: the limit in steps came first.
         return RunEnd.ENDLESS
@@ -115,9 +110,9 @@ class Recovery:
 
 
 def possible_deaths(world: World) -> Iterator[frozenset[int]]:
-    """Each set of processes that the enemy can kill, the smallest first."""
+    """Each set of processes that the adversary can kill, the smallest first."""
     away = world.initial().down
-    mortals, most = world.mortals(away), sum(count for _, count in world.enemy.deaths)
+    mortals, most = world.mortals(away), sum(count for _, count in world.faults.deaths)
     for size in range(most + 1):
         for dead in combinations(mortals, size):
             if all(each in world.mortals(away.union(dead[:at])) for at, each in enumerate(dead)):
@@ -142,7 +137,7 @@ def harassed(run: ReplayedRun) -> list[Act] | None:
 
     It is long enough to show the lies at work twice.
     """
-    if not run.world.enemy.keeps_lying or len(waits := _waits(run)) < MAX_WAITS:
+    if not run.world.faults.keeps_lying or len(waits := _waits(run)) < MAX_WAITS:
         return None
     lies = (at for at, act in enumerate(run.acts) if _is_lie(run, act) and at < waits[-1])
     ends = sorted({next(each for each in waits if each > at) for at in lies})
@@ -155,8 +150,8 @@ def _is_lie(run: ReplayedRun, act: Act) -> bool:
 
 def _readers(run: ReplayedRun, lie: int) -> set[int]:
     world = run.world
-    kind, roles = world.envelope(lie).letter.kind, enumerate(world.machine.role_ids)
-    return {at for at, role in roles if at not in world.traitors and world.orders[Block(role, kind)]}
+    kind, roles = world.envelope(lie).payload.kind, enumerate(world.machine.role_ids)
+    return {at for at, role in roles if at not in world.traitors and world.handlers[HandlerId(role, kind)]}
 
 
 def _private_lies(run: ReplayedRun) -> Iterator[int]:
@@ -165,11 +160,11 @@ def _private_lies(run: ReplayedRun) -> Iterator[int]:
 
     def content(numbered: tuple[int, Act]) -> object:
         event = numbered[1].event
-        return isinstance(event, int) and _is_lie(run, numbered[1]) and world.envelope(event).letter
+        return isinstance(event, int) and _is_lie(run, numbered[1]) and world.envelope(event).payload
 
-    for letter, group in groupby(enumerate(run.acts), content):
+    for message, group in groupby(enumerate(run.acts), content):
         indexes, acts = zip(*group, strict=True)
-        if letter and {each.process for each in acts} != _readers(run, acts[0].event):
+        if message and {each.process for each in acts} != _readers(run, acts[0].event):
             yield from indexes
 
 
@@ -178,17 +173,17 @@ def _waits(whole: ReplayedRun) -> list[int]:
     world, run, private = whole.world, ReplayedRun(whole.world), set(_private_lies(whole))
     waits, restarted = list[int](), set[int]()
     for at, act in enumerate(whole.acts):
-        road, timers = run.network.in_flight, run.state.timers
+        in_flight, timers = run.network.in_flight, run.state.timers
         is_due = act.event == TIMER and timers[0] == act.process
-        if not (road or run.state.agenda) and (is_due or (timers and restarted.issuperset(timers))):
+        if not (in_flight or run.state.agenda) and (is_due or (timers and restarted.issuperset(timers))):
             waits.append(at)
             restarted.clear()
-        is_in_order = (is_due and not road) or act.event in road[:1] or run.state.agenda
+        is_in_order = (is_due and not in_flight) or act.event in in_flight[:1] or run.state.agenda
         if not (at not in private if _is_lie(run, act) else is_in_order) or not world.unmet(run.state):
             waits.clear()
         if world.effects(run.cause(act.process, act.event), None)[2]:
             restarted.add(act.process)
-        if act.event in road:
-            road.remove(act.event)
+        if act.event in in_flight:
+            in_flight.remove(act.event)
         run.do(act)
     return waits

@@ -7,8 +7,8 @@ from operator import itemgetter
 from sys import maxsize
 from typing import NamedTuple
 
-from engine.checker.liveness.fault_free import PATIENCE, play
-from engine.checker.liveness.recovery import Recovery, calm_rest, harassed, possible_deaths
+from engine.checker.liveness.fault_free import EXTENSION, play
+from engine.checker.liveness.recovery import Recovery, fault_free_rest, harassed, possible_deaths
 from engine.checker.liveness.typed_runs import abridged
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd, follow
 from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
@@ -16,32 +16,32 @@ from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace, possible_moves
 from engine.checker.world.transitions import World
-from engine.language.setup import Letter, Orders, Setup
+from engine.language.setup import Handlers, Payload, Setup
 
 
 class Counterexample(NamedTuple):
-    """A plan that fails in a setup: at once, or when the faults stop after its last step."""
+    """A path that fails in a setup: at once, or when the faults stop after its last step."""
 
     setup: Setup
-    plan: RunPath
+    path: RunPath
 
 
-def simulated_world(setup: Setup, orders: Orders) -> World:
-    """The world for simulation. Without rounds its network is unbounded, since the enemy could fill any."""
-    road = setup.road if setup.rounds else maxsize
-    world = World(replace(setup, road=road, provable=False), orders)
+def simulated_world(setup: Setup, handlers: Handlers) -> World:
+    """The world for simulation. Without rounds its network is unbounded, since the adversary could fill any."""
+    in_flight = setup.capacity if setup.rounds else maxsize
+    world = World(replace(setup, capacity=in_flight, provable=False), handlers)
     world.machine.meter.limit = maxsize  # A `Budget` limits the work. This limit would be an error in a goal.
     return world
 
 
-def with_deaths(world: World, plan: RunPath) -> RunPath | None:
-    """Extend a plan with the permanent crashes that make it fail, or return None if none do.
+def with_deaths(world: World, path: RunPath) -> RunPath | None:
+    """Extend a path with the permanent crashes that make it fail, or return None if none do.
 
     A run that gets stuck or breaks a goal is preferred to an endless one.
     """
     endless = None
     for dead in possible_deaths(world):
-        longer = [*plan, *(PathStep(process, DEATH, id=-1 - process) for process in sorted(dead))]
+        longer = [*path, *(PathStep(process, DEATH, id=-1 - process) for process in sorted(dead))]
         outcome = replayed(world, longer)[1]
         if outcome > RunEnd.ENDLESS:
             return longer
@@ -50,32 +50,34 @@ def with_deaths(world: World, plan: RunPath) -> RunPath | None:
     return endless
 
 
-def trace_of(found: Counterexample, orders: Orders) -> Trace:
+def trace_of(found: Counterexample, handlers: Handlers) -> Trace:
     """Turn a counterexample into the `Trace` that the player sees.
 
     It is replayed in the `World`, which must agree that every move is possible and that the run fails.
     """
-    run, outcome = replayed_once(simulated_world(found.setup, orders), found.plan)
-    simulated, world = run.world, World(found.setup, orders)
+    run, outcome = replayed_once(simulated_world(found.setup, handlers), found.path)
+    simulated, world = run.world, World(found.setup, handlers)
     harassment = outcome is RunEnd.ENDLESS and harassed(run)
     acts = translated(harassment or run.acts, simulated, world)
     if found.setup.rounds:
         return _trace_in_rounds(world, acts)
-    letters = (world.envelope(each.event) for each in acts if isinstance(each.event, int))
-    _invent(world, [each.letter for each in letters if each.sender in world.traitors])
+    messages = (world.envelope(each.event) for each in acts if isinstance(each.event, int))
+    _invent(world, [each.payload for each in messages if each.sender in world.traitors])
     if harassment:
         replay = _replay(world, acts, is_violation=False)
         return Trace(
             world, tuple(replay.moves), tuple(replay.states), "harassed", world.unmet(replay.states[-1])
         )
-    rest = calm_rest(run)
-    rest = abridged(rest if rest.failure else calm_rest(run, PATIENCE))
-    calm = [act_of(simulated, *each) for each in zip(rest.states, rest.moves, strict=False)]
+    rest = fault_free_rest(run)
+    rest = abridged(rest if rest.failure else fault_free_rest(run, EXTENSION))
+    fault_free = [act_of(simulated, *each) for each in zip(rest.states, rest.moves, strict=False)]
     replay = _replay(world, acts, is_violation=outcome is RunEnd.VIOLATION)
-    replay.continue_calmly(translated(calm, simulated, world))
+    replay.continue_without_faults(translated(fault_free, simulated, world))
     if rest.ending == "loop" and replay.states[-1] not in replay.states[:-1]:
-        # The first time round, the timers were still in the enemy's order.
-        replay.continue_calmly(translated(calm[rest.states.index(rest.states[-1]) :], simulated, world))
+        # The first time round, the timers were still in the adversary's order.
+        replay.continue_without_faults(
+            translated(fault_free[rest.states.index(rest.states[-1]) :], simulated, world)
+        )
     last = replay.states[-1]
     violation = world.violation(last)
     ending = "violation" if violation else rest.ending
@@ -88,8 +90,8 @@ def _replay(world: World, acts: list[Act], is_violation: bool) -> Replay:
     The steps of different processes are reordered if that saves delays, and no goal can tell.
     """
     replay = Replay(world, in_order=world.setup.service is not None)
-    if not world.enemy.asynchronous:
-        replay.continue_calmly(acts)
+    if not world.faults.asynchronous:
+        replay.continue_without_faults(acts)
     elif is_violation:
         replay.moves_for(acts)
         if not replay.breaks_a_goal:
@@ -98,7 +100,7 @@ def _replay(world: World, acts: list[Act], is_violation: bool) -> Replay:
     else:
         replay.moves_for([each for each in acts if each.event != DEATH])
         replay.lose_the_rest()
-        replay.continue_calmly([each for each in acts if each.event == DEATH])
+        replay.continue_without_faults([each for each in acts if each.event == DEATH])
     return replay
 
 
@@ -126,46 +128,46 @@ def _trace_in_rounds(world: World, acts: list[Act]) -> Trace:
             moves.append(Move("bell" if event == BELL else "event"))
         elif world.envelope(event).sender in world.traitors:
             moves.append(Move("lie", event))
-            lies.append(world.envelope(event).letter)
+            lies.append(world.envelope(event).payload)
         else:
             moves.append(Move("deliver", event))
     _invent(world, lies)
     return play(world, possible_moves(world, moves))
 
 
-def _invent(world: World, lies: list[Letter]) -> None:
+def _invent(world: World, lies: list[Payload]) -> None:
     world.invented = tuple(each for each in dict.fromkeys(lies) if each not in world.setup.forged)
 
 
-# Follows a plan in the `World`, and says how it ends.
+# Follows a path in the `World`, and says how it ends.
 
 
 class ConfirmedPath(RunPath):
-    """A failing plan that keeps its replay, since a stall takes thousands of steps to confirm."""
+    """A failing path that keeps its replay, since a stall takes thousands of steps to confirm."""
 
-    def __init__(self, plan: RunPath, run: ReplayedRun, outcome: RunEnd) -> None:
-        super().__init__(plan)
+    def __init__(self, path: RunPath, run: ReplayedRun, outcome: RunEnd) -> None:
+        super().__init__(path)
         self.run, self.outcome = run, outcome
 
 
-def replayed_once(world: World, plan: RunPath) -> tuple[ReplayedRun, RunEnd]:
-    """The run of a plan, and how it ends. A `ConfirmedPath` returns its saved run, in that run's own world."""
-    return (plan.run, plan.outcome) if isinstance(plan, ConfirmedPath) else replayed(world, plan)
+def replayed_once(world: World, path: RunPath) -> tuple[ReplayedRun, RunEnd]:
+    """The run of a path, and how it ends. A `ConfirmedPath` returns its saved run, in that run's own world."""
+    return (path.run, path.outcome) if isinstance(path, ConfirmedPath) else replayed(world, path)
 
 
-def replayed(world: World, plan: RunPath) -> tuple[ReplayedRun, RunEnd]:
-    """The run of a plan, and how it ends. If its recovery breaks a goal, that is part of the run."""
+def replayed(world: World, path: RunPath) -> tuple[ReplayedRun, RunEnd]:
+    """The run of a path, and how it ends. If its recovery breaks a goal, that is part of the run."""
     run = ReplayedRun(world)
-    return run, outcome_of(run, plan, [], lambda: recovery_of(run))
+    return run, outcome_of(run, path, [], lambda: recovery_of(run))
 
 
 def recovery_of(run: ReplayedRun) -> RunEnd:
-    return RunEnd.ENDLESS if harassed(run) else Recovery().outcome(run, PATIENCE)
+    return RunEnd.ENDLESS if harassed(run) else Recovery().outcome(run, EXTENSION)
 
 
-def outcome_of(run: ReplayedRun, plan: RunPath, taken: RunPath, recover: Callable[[], RunEnd]) -> RunEnd:
+def outcome_of(run: ReplayedRun, path: RunPath, taken: RunPath, recover: Callable[[], RunEnd]) -> RunEnd:
     try:
-        follow(run, plan, taken)
+        follow(run, path, taken)
         return recover()
     except FailingRunError:
         return RunEnd.VIOLATION

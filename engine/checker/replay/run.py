@@ -8,7 +8,7 @@ from enum import IntEnum
 from sys import maxsize
 from typing import Any, Final, Self
 
-from engine.checker.liveness.fault_free import MAX_LETTERS
+from engine.checker.liveness.fault_free import MAX_MESSAGES
 from engine.checker.search.fault_models import is_timely
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event, move_for
 from engine.checker.world.goals import JAM, TIMER_FLOOD
@@ -16,12 +16,12 @@ from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.reactions import Cause
 from engine.checker.world.state import Envelope, Move
 from engine.checker.world.transitions import World
-from engine.language.setup import CLIENT, DONE, TIMER, Letter, Setup
+from engine.language.setup import CLIENT, DONE, TIMER, Payload, Setup
 
 LONG_RUN: Final = 250
 """The length beyond which a run may outgrow a limit of the language without failing.
 
-Given enough steps, the enemy can fill any log.
+Given enough steps, the adversary can fill any log.
 """
 
 
@@ -77,7 +77,7 @@ class FailingRunError(Exception):
 
 
 class AbandonedRunError(Exception):
-    """Ends a run that the enemy has made too large to go on, which is not the protocol's fault."""
+    """Ends a run that the adversary has made too large to go on, which is not the protocol's fault."""
 
 
 @dataclass
@@ -102,7 +102,7 @@ class Network:
 
 
 class ReplayedRun:
-    """A run's state, network and acts so far. Its messages are in `network`, never in `State.road`.
+    """A run's state, network and acts so far. Its messages are in `network`, never in `State.in_flight`.
 
     A step raises `FailingRunError`, `AbandonedRunError` or `OutOfStepsError`.
     """
@@ -133,14 +133,14 @@ class ReplayedRun:
         move = move_for(world, state, act)
         if move is None:
             assert isinstance(act.event, int)
-            state, move = state.with_road((act.event,)), Move("deliver", 0, act.crash)
+            state, move = state.with_in_flight((act.event,)), Move("deliver", 0, act.crash)
         after = world.change(state, move)
-        self.state = after.with_road(()) if after.road else after
-        self.network.post(after.road)
+        self.state = after.with_in_flight(()) if after.in_flight else after
+        self.network.post(after.in_flight)
         self.acts.append(act)
         if act.event in (DEATH, PARTITION):
             self.network.in_flight = list(world.readable(after, tuple(self.network.in_flight)))
-        return after.road
+        return after.in_flight
 
     def catch_up(self) -> None:
         """Run the handlers that are due at once: at the start, after a crash, and at dawn."""
@@ -166,9 +166,9 @@ class ReplayedRun:
         return next((each.event for each in self.timeouts() if each.process == process), None)
 
     def may_crash(self, process: int) -> bool:
-        enemy = self.world.enemy
-        is_victim = self.world.machine.names[process] in enemy.victims
-        return is_victim and enemy.restarts and self.state.crashes < enemy.crashes
+        faults = self.world.faults
+        is_victim = self.world.machine.names[process] in faults.victims
+        return is_victim and faults.restarts and self.state.crashes < faults.crashes
 
     def cause(self, process: int, event: Event) -> Cause:
         """The key of an event's effects in the `World`'s cache: process, local state, event and round."""
@@ -179,16 +179,16 @@ class ReplayedRun:
 
 
 def path_of_acts(world: World, acts: Iterable[Act]) -> RunPath:
-    run, plan, origins = ReplayedRun(world), RunPath(), dict[Event, tuple[int, int]]()
+    run, path, origins = ReplayedRun(world), RunPath(), dict[Event, tuple[int, int]]()
     with suppress(FailingRunError):
         for id_, act in enumerate(acts):
             event = world.envelope(act.event) if isinstance(act.event, int) else act.event
-            plan.append(PathStep(act.process, event, act.crash, id_, origins.get(act.event)))
+            path.append(PathStep(act.process, event, act.crash, id_, origins.get(act.event)))
             sent = run.do(act)
             origins.update(
                 {each: (id_, _alike(world, sent, world.envelope(each)).index(each)) for each in sent}
             )
-    return plan
+    return path
 
 
 def _alike(world: World, messages: Sequence[int], wanted: Envelope) -> list[int]:
@@ -196,14 +196,14 @@ def _alike(world: World, messages: Sequence[int], wanted: Envelope) -> list[int]
     return [
         message
         for message, each in envelopes
-        if each.receiver == wanted.receiver and each.letter.kind == wanted.letter.kind
+        if each.receiver == wanted.receiver and each.payload.kind == wanted.payload.kind
     ]
 
 
-def follow(run: ReplayedRun, plan: RunPath, taken: RunPath) -> None:
+def follow(run: ReplayedRun, path: RunPath, taken: RunPath) -> None:
     """Take each step that is possible when its turn comes, and append it to `taken`."""
-    world, sent, tickets = run.world, dict[int, tuple[int, ...]](), dict[Any, Letter]()
-    for step in plan:
+    world, sent, tickets = run.world, dict[int, tuple[int, ...]](), dict[Any, Payload]()
+    for step in path:
         while run.state.agenda and run.state.agenda[0] != (step.process, step.event):
             run.do(Act(*run.state.agenda[0]))
         act = _next_act(run, step, sent, tickets)
@@ -219,7 +219,7 @@ def follow(run: ReplayedRun, plan: RunPath, taken: RunPath) -> None:
 
 
 def _next_act(
-    run: ReplayedRun, step: PathStep, sent: dict[int, tuple[int, ...]], tickets: dict[Any, Letter]
+    run: ReplayedRun, step: PathStep, sent: dict[int, tuple[int, ...]], tickets: dict[Any, Payload]
 ) -> Act | None:
     """What a step stands for in this run, if anything. Messages that must arrive before it are delivered."""
     world, process, event = run.world, step.process, step.event
@@ -230,31 +230,31 @@ def _next_act(
     if process in run.state.down:
         return None
     if event.sender == CLIENT:
-        return _client_act(run, process, event.letter, tickets)
+        return _client_act(run, process, event.payload, tickets)
     if is_timely(world.setup):
-        return _next_in_order(run, is_timeout=event.letter.kind == TIMER)
+        return _next_in_order(run, is_timeout=event.payload.kind == TIMER)
     message = _message(run, step, event, sent)
     return None if message is None else Act(process, message)
 
 
-def _client_act(run: ReplayedRun, server: int, letter: Letter, tickets: dict[Any, Letter]) -> Act | None:
+def _client_act(run: ReplayedRun, server: int, message: Payload, tickets: dict[Any, Payload]) -> Act | None:
     """The act for a client's planned message, or None if it is impossible now.
 
-    `tickets` has the request that each of the plan's tickets stands for in this run.
+    `tickets` has the request that each of the path's tickets stands for in this run.
     """
-    ticket = letter.values[0]
+    ticket = message.values[0]
     request = tickets.get(ticket)
-    if letter.kind == DONE:
-        request = request and Letter(DONE, request.values[:1])
+    if message.kind == DONE:
+        request = request and Payload(DONE, request.values[:1])
     elif request is None:
-        request = _renumbered(run, letter)
+        request = _renumbered(run, message)
     if request is None or server not in run.world.servers_for(run.world.history(run.state), request):
         return None
     tickets.setdefault(ticket, request)
     return Act(server, run.world.request(server, request))
 
 
-def _renumbered(run: ReplayedRun, request: Letter) -> Letter | None:
+def _renumbered(run: ReplayedRun, request: Payload) -> Payload | None:
     """The same operation, asked by the next client. Earlier clients may have been left out."""
     operation = next(row.index(request) for row in run.world.service.requests if request in row)
     return new_request(run, operation, allows_bursts(run.world.setup))
@@ -274,7 +274,7 @@ def _next_in_order(run: ReplayedRun, is_timeout: bool) -> Act | None:
 
 
 def _deliver_all(run: ReplayedRun) -> None:
-    for _ in range(MAX_LETTERS):
+    for _ in range(MAX_MESSAGES):
         if not run.network.in_flight:
             return
         run.deliver(run.network.in_flight.pop(0))
@@ -289,14 +289,14 @@ def _message(
     """
     world, message = run.world, run.world.envelope_number(envelope)
     if envelope.sender in world.traitors:
-        return message if world.can_write(run.state, envelope.letter) else None
-    if envelope.letter.kind == TIMER:
+        return message if world.can_write(run.state, envelope.payload) else None
+    if envelope.payload.kind == TIMER:
         return message if message in run.state.timers else None
     if step.origin and step.origin[0] in sent:
         alike = _alike(world, sent[step.origin[0]], envelope)
         if message not in alike and alike:
             message = alike[min(step.origin[1], len(alike) - 1)]
-    if world.enemy.asynchronous:
+    if world.faults.asynchronous:
         return message if message in run.network.sent and world.readable(run.state, (message,)) else None
     in_flight = tuple(run.network.in_flight)
     if message not in in_flight or in_flight.index(message) not in world.places(in_flight):
@@ -330,10 +330,10 @@ def allows_bursts(setup: Setup) -> bool:
     It never may if linearizability is checked, since that would take too long.
     """
     has_no_model = setup.service is not None and not setup.service.model
-    return has_no_model and setup.enemy.asynchronous
+    return has_no_model and setup.faults.asynchronous
 
 
-def new_request(run: ReplayedRun, operation: int, in_burst: bool = False) -> Letter | None:
+def new_request(run: ReplayedRun, operation: int, in_burst: bool = False) -> Payload | None:
     """The next client's request for the operation with this index, if there is room for another client."""
     history = run.world.history(run.state)
     options = run.world.new_requests(history)

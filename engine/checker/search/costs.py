@@ -5,13 +5,23 @@ from dataclasses import replace
 from itertools import chain, islice, pairwise
 from typing import Any, Final, NamedTuple
 
-from engine.checker.liveness.fault_free import MAX_LETTERS, PATIENCE, PATIENT_STEPS, calm_steps
-from engine.checker.liveness.typed_runs import calm_run, judged_run
+from engine.checker.liveness.fault_free import EXTENSION, MAX_EXTENDED_STEPS, MAX_MESSAGES, fault_free_steps
+from engine.checker.liveness.typed_runs import fault_free_run, judged_run
 from engine.checker.world.acts import act_of
 from engine.checker.world.state import Envelope, Move, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
-from engine.language.setup import CLIENT, CLIENT_EVENTS, REPLY, REQUEST, TIMER, Enemy, Letter, Orders, Setup
+from engine.language.setup import (
+    CLIENT,
+    CLIENT_EVENTS,
+    REPLY,
+    REQUEST,
+    TIMER,
+    FaultModel,
+    Handlers,
+    Payload,
+    Setup,
+)
 from engine.language.values import FrozenDict
 from engine.model.events import Send
 
@@ -76,11 +86,11 @@ class _HandlerCall(NamedTuple):
 
     hour: int
     event: str
-    letter: Letter | None
-    letters: list[tuple[Journey, Letter]]
-    outputs: list[Letter]
+    payload: Payload | None
+    messages: list[tuple[Journey, Payload]]
+    outputs: list[Payload]
     writers: list[str]
-    has_deed: bool
+    has_output: bool
 
 
 def scored_run(world: World) -> Trace:
@@ -89,33 +99,35 @@ def scored_run(world: World) -> Trace:
     If a service can lose a server, the one that replied last dies before the last request.
     """
     run = judged_run(world)
-    if run.failure or not (world.setup.service and world.enemy.deaths):
+    if run.failure or not (world.setup.service and world.faults.deaths):
         return run
     last = world.service.script[-1].values[0]
     at = sum(last not in world.history(each).requests for each in run.states) - 1
     victim = world.history(run.states[at]).replier
     death = Move("kill", world.servers[0] if victim is None else victim)
-    return calm_run(world, [*run.moves[:at], death], PATIENCE)
+    return fault_free_run(world, [*run.moves[:at], death], EXTENSION)
 
 
 def keeps_sending(run: Trace) -> bool:
     """Whether messages still go out long after the end of a fault-free run, if it is left to go on."""
-    states = _afterwards(run, 2 * MAX_LETTERS)
+    states = _afterwards(run, 2 * MAX_MESSAGES)
     if run.world.violation(states[-1]):
-        return bool(states[-1].road)  # A flood jams it.
-    return any(each.road for each in states[MAX_LETTERS + 2 :])
+        return bool(states[-1].in_flight)  # A flood jams it.
+    return any(each.in_flight for each in states[MAX_MESSAGES + 2 :])
 
 
 def sends_after_end(run: Trace) -> bool:
     """Whether a timer makes one process write to another after the end of a fault-free run."""
-    letters = (run.world.envelope(each) for state in _afterwards(run, MAX_LETTERS)[1:] for each in state.road)
+    letters = (
+        run.world.envelope(each) for state in _afterwards(run, MAX_MESSAGES)[1:] for each in state.in_flight
+    )
     return any(each.sender != each.receiver for each in letters)
 
 
 def _afterwards(run: Trace, steps: int) -> list[State]:
     """The last state of a fault-free run, and those that follow if it is left to go on, up to any violation."""
     states = []
-    for state, _ in islice(calm_steps(run.world, run.states[-1]), steps + 1):
+    for state, _ in islice(fault_free_steps(run.world, run.states[-1]), steps + 1):
         states.append(state)
         if run.world.violation(state):
             break
@@ -132,8 +144,8 @@ def cost_of(run: Trace) -> Cost | None:
     steps = list(_steps(run))
     if any(each.event == TIMER for each in steps):
         return None
-    letters = tuple(journey for each in steps for journey, _ in each.letters)
-    hours = max((each.hour for each in steps if each.has_deed), default=0)
+    letters = tuple(journey for each in steps for journey, _ in each.messages)
+    hours = max((each.hour for each in steps if each.has_output), default=0)
     return Cost(letters, hours, tuple(name for each in steps for name in each.writers))
 
 
@@ -149,14 +161,14 @@ def service_cost(run: Trace) -> ServiceCost | None:
     script, history = run.world.service.script, run.world.history(run.states[-1])
     if run.failure or run.ending != "quiet" or len(history.replies) < len(script):
         return None
-    by_request: dict[Letter | None, list[_HandlerCall]] = {None: []}
+    by_request: dict[Payload | None, list[_HandlerCall]] = {None: []}
     current = None
     for step in _steps(run):
         if step.event == REQUEST:
-            current = step.letter
+            current = step.payload
         by_request.setdefault(current, []).append(step)
     costs = [_request_cost(each, by_request[each]) for each in script]
-    after_death = costs.pop() if run.world.enemy.deaths else ServiceCost()
+    after_death = costs.pop() if run.world.faults.deaths else ServiceCost()
     costs = costs[len(costs) // 2 :]
     return ServiceCost(
         letters=max((each.letters for each in costs), key=len),
@@ -167,15 +179,15 @@ def service_cost(run: Trace) -> ServiceCost | None:
         failover=after_death.hours,
         failover_letters=len(after_death.letters),
         failover_size=after_death.size,
-        all_letters=tuple(journey for step in chain(*by_request.values()) for journey, _ in step.letters),
+        all_letters=tuple(journey for step in chain(*by_request.values()) for journey, _ in step.messages),
     )
 
 
-def _request_cost(request: Letter, steps: Sequence[_HandlerCall]) -> ServiceCost:
+def _request_cost(request: Payload, steps: Sequence[_HandlerCall]) -> ServiceCost:
     """The cost of one request, given the steps from its client's first try to that of the next client."""
     start, ticket = steps[0].hour, request.values[0]
     replied = (e.hour for e in steps for kind, values in e.outputs if kind == REPLY and values[0] == ticket)
-    sent = [letter for each in steps for letter in each.letters]
+    sent = [letter for each in steps for letter in each.messages]
     return ServiceCost(
         letters=tuple(journey._replace(hour=journey.hour - start) for journey, _ in sent),
         hours=min(replied) - start,
@@ -214,14 +226,14 @@ def _steps(run: Trace) -> Iterator[_HandlerCall]:
             clocks[process] = max(clocks[process], due[envelope].pop(0))
         now, name = clocks[process], machine.names[process]
         role, before = world.setup.roles[machine.role_ids[process]], world.variables(state)[process]
-        letters, outputs, writers, has_deed = [], [], [], False
+        letters, outputs, writers, has_output = [], [], [], False
         for line in lines:
             changed = {
                 n for n, old, new in zip(role.variables, before, line.variables, strict=True) if old != new
             }
             before = line.variables
-            if not changed.isdisjoint(role.deeds):
-                has_deed = True
+            if not changed.isdisjoint(role.outputs):
+                has_output = True
             elif changed & role.kept:
                 writers.append(name)
             for sent in (each for each in line.commands if isinstance(each, Send)):
@@ -233,7 +245,7 @@ def _steps(run: Trace) -> Iterator[_HandlerCall]:
                 if sent.receiver != process:
                     letters.append((Journey(name, machine.names[sent.receiver], arrival), sent.payload))
         yield _HandlerCall(
-            now, event, envelope.letter if envelope else None, letters, outputs, writers, has_deed
+            now, event, envelope.payload if envelope else None, letters, outputs, writers, has_output
         )
 
 
@@ -243,14 +255,14 @@ SILENT_HOURS: Final = "silent_hours"
 """The name of this measure in a level's code."""
 
 
-def silent_hours(setup: Setup, orders: Orders) -> int | None:
+def silent_hours(setup: Setup, handlers: Handlers) -> int | None:
     """The longest time to finish, in message delays, over each choice of one silent process.
 
     None if any such run does not finish.
     """
     worst = 0
     for name in (each for each in setup.cast if each not in setup.away):
-        hours = _hours(World(replace(setup, enemy=Enemy(traitors=(name,))), orders))
+        hours = _hours(World(replace(setup, faults=FaultModel(traitors=(name,))), handlers))
         if hours is None:
             return None
         worst = max(worst, hours)
@@ -264,7 +276,7 @@ def _hours(world: World) -> int | None:
     """
     state, now = world.initial(), 0
     arrivals, timeouts = list[int](), dict[int, int]()
-    for _ in range(PATIENT_STEPS):
+    for _ in range(MAX_EXTENDED_STEPS):
         if world.violation(state):
             return None
         if not (state.agenda or world.unmet(state)):
@@ -280,5 +292,7 @@ def _hours(world: World) -> int | None:
         if world.effects((process, state.locals[process], event, 0), None)[2]:
             timeouts[process] = now + TIMEOUT_HOURS
         state = world.after(state, move)
-        arrivals += (now + (world.envelope(each).receiver != process) for each in state.road[len(arrivals) :])
+        arrivals += (
+            now + (world.envelope(each).receiver != process) for each in state.in_flight[len(arrivals) :]
+        )
     return None

@@ -3,36 +3,36 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, replace
 
-from engine.checker.search.rounds.forgery import possible_letters
-from engine.language.setup import Enemy, Orders, Setup
+from engine.checker.search.rounds.forgery import possible_messages
+from engine.language.setup import FaultModel, Handlers, Setup
 
 
-def is_calm(setup: Setup) -> bool:
+def is_fault_free(setup: Setup) -> bool:
     """Whether there is only one run: nothing goes wrong, except that a traitor may stay silent.
 
     In rounds, the order of the messages varies even without faults.
     """
-    return not setup.rounds and replace(setup.enemy, victims=(), traitors=()) == Enemy()
+    return not setup.rounds and replace(setup.faults, victims=(), traitors=()) == FaultModel()
 
 
 def is_timely(setup: Setup) -> bool:
-    """Whether the enemy controls a service's clients, but not the order of messages and timeouts."""
-    return setup.enemy.clients and not (setup.enemy.asynchronous or setup.enemy.reliable)
+    """Whether the adversary controls a service's clients, but not the order of messages and timeouts."""
+    return setup.faults.clients and not (setup.faults.asynchronous or setup.faults.reliable)
 
 
 def has_bounds(setup: Setup) -> bool:
     """Whether a proof leaves out some runs: those with more attempts, or with the lies that are invented."""
-    return bool(setup.bounds or setup.enemy.traitors)
+    return bool(setup.bounds or setup.faults.traitors)
 
 
 def outgrows_proofs(setup: Setup) -> bool:
     """Whether it has runs that only the simulator tries: longer ones, or ones with other lies or inputs."""
-    return not is_calm(setup) and (has_bounds(setup) or bool(setup.simulation.inputs))
+    return not is_fault_free(setup) and (has_bounds(setup) or bool(setup.simulation.inputs))
 
 
 def includes(hard: Setup, easy: Setup) -> bool:
     """Whether every run of one fault model is a run of the other, within the same bounds."""
-    more, less = hard.enemy, easy.enemy
+    more, less = hard.faults, easy.faults
     has_crashes = not less.crashes or _crashes(more) == _crashes(less)
     has_deaths = set(less.deaths) <= set(more.deaths)
     if more.traitors or less.traitors or (less.outlasts and not more.outlasts):
@@ -50,12 +50,14 @@ def has_as_many_states(setup: Setup, other: Setup, ignoring_crashes: bool) -> bo
     Deaths add no states, since a dead process looks like a silent one until the faults stop.
     """
     if setup.rounds:
-        return len(setup.enemy.traitors) >= len(other.enemy.traitors)
-    return setup.bounds == other.bounds and (ignoring_crashes or _crashes(setup.enemy) == _crashes(other.enemy))
+        return len(setup.faults.traitors) >= len(other.faults.traitors)
+    return setup.bounds == other.bounds and (
+        ignoring_crashes or _crashes(setup.faults) == _crashes(other.faults)
+    )
 
 
-def _crashes(enemy: Enemy) -> tuple[object, ...]:
-    return (enemy.crashes, enemy.victims, enemy.restarts) if enemy.crashes else ()
+def _crashes(faults: FaultModel) -> tuple[object, ...]:
+    return (faults.crashes, faults.victims, faults.restarts) if faults.crashes else ()
 
 
 # Makes the setups for a level's edge cases: inputs with ties, repeats, zeros or empty values.
@@ -65,26 +67,26 @@ def _crashes(enemy: Enemy) -> tuple[object, ...]:
 
 @dataclass(frozen=True, eq=False)
 class EdgeSetup(Setup):
-    """A setup with the level's edge case number `case`. It has this `index` in `edge_setups(weather)`."""
+    """A setup with the level's edge case number `case`. It has this `index` in `edge_setups(group)`."""
 
-    weather: Sequence[Setup] = ()
+    group: Sequence[Setup] = ()
     index: int = 0
     case: int = 0
 
 
-def edge_setups(weather: Sequence[Setup]) -> list[EdgeSetup]:
+def edge_setups(group: Sequence[Setup]) -> list[EdgeSetup]:
     """Combine each edge case with each of a fault model's choices of traitors."""
     found = list[EdgeSetup]()
-    for number, case in enumerate(weather[0].simulation.edge_cases):
-        for usual in {each.enemy.traitors: each for each in weather}.values():
+    for number, case in enumerate(group[0].simulation.edge_cases):
+        for usual in {each.faults.traitors: each for each in group}.values():
             own = {each.name: getattr(usual, each.name) for each in fields(Setup)}
             own |= {"constants": case.constants, "service": case.service}
-            found.append(EdgeSetup(**own, weather=weather, index=len(found), case=number))
+            found.append(EdgeSetup(**own, group=group, index=len(found), case=number))
     return found
 
 
-def edge_weather(weather: Sequence[Setup], orders: Orders) -> list[EdgeSetup]:
+def edge_group(group: Sequence[Setup], handlers: Handlers) -> list[EdgeSetup]:
     """The `edge_setups`, with lies that are made of their own values. Raises `CodeError`."""
-    setups = edge_setups(weather)
-    forged = possible_letters(setups, orders) if setups and weather[0].forged else ()
+    setups = edge_setups(group)
+    forged = possible_messages(setups, handlers) if setups and group[0].forged else ()
     return [replace(each, forged=forged) for each in setups]

@@ -23,7 +23,7 @@ def largest_variable(world: World) -> str:
 def grew_without_crashing(world: World) -> bool:
     """Whether the variable that has had the most values belongs to a process that cannot crash."""
     count, process, _ = _most_varied(world)
-    return count > 1 and not (world.enemy.crashes and world.machine.names[process] in world.enemy.victims)
+    return count > 1 and not (world.faults.crashes and world.machine.names[process] in world.faults.victims)
 
 
 def _most_varied(world: World) -> tuple[int, int, str]:

@@ -11,10 +11,10 @@ from itertools import product
 from operator import or_
 from typing import Final
 
-from engine.checker.world.state import ON_ROAD, Envelope, Move, Numbering, State
+from engine.checker.world.state import TAKES_MESSAGE, Envelope, Move, Numbering, State
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code
-from engine.language.setup import ANY, SEALS, Enemy
+from engine.language.setup import ANY, SEALS, FaultModel
 
 _BITS: Final = 30
 """The width of a field. Memory runs out long before a search has numbered so many values."""
@@ -22,20 +22,20 @@ _MASK: Final = (1 << _BITS) - 1
 _COUNT_BITS: Final = 7
 """The least width of the field that counts an envelope's copies."""
 
-Road = tuple[int, ...]
+InFlight = tuple[int, ...]
 Node = int
 """A state packed into an integer, without the order of its messages in flight.
 
-Its fields are, from the lowest bits: the number of its control part (everything but `locals` and `road`), each
-of its `locals`, and, if the enemy reorders, how many copies of each envelope are in flight.
+Its fields are, from the lowest bits: the number of its control part (everything but `locals` and `in_flight`),
+each of its `locals`, and, if the adversary reorders, how many copies of each envelope are in flight.
 """
 Served = tuple[str, int]
 """Whose turn a step is, for fairness: the kind of its move, and the envelope or the process."""
 
 
 def served(state: State, move: Move) -> Served:
-    letters = {"deliver": state.road, "release": state.held}.get(move.kind)
-    return move.kind, letters[move.subject] if letters else move.subject
+    messages = {"deliver": state.in_flight, "release": state.held}.get(move.kind)
+    return move.kind, messages[move.subject] if messages else move.subject
 
 
 @dataclass(slots=True)
@@ -51,19 +51,19 @@ class Step:
         _restarts: whether it includes the next move too, in which the victim of its crash restarts.
     """
 
-    tricks: int
+    fault_count: int
     change: int
     silences: bool
     notable: bool
     move: Move
     served: Served
-    sent: Road
+    sent: InFlight
     _restarts: bool = False
 
 
 class Graph:
     def __init__(self, world: World) -> None:
-        self._world, self._reorders = world, world.enemy.reorders
+        self._world, self._reorders = world, world.faults.reorders
         self.postpones_crashes = crashes_can_wait(world)
         """Whether most crashes wait until all messages in flight are for one process."""
         self.takes_turns = take_turns(world)
@@ -71,11 +71,11 @@ class Graph:
         self._forgets_crashes = _crashes_leave_no_trace(world)
         self.runs_out_of_lies = False
         """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
-        # A step can add `road + 1` copies of a letter to a full road.
-        self._count_bits = max(_COUNT_BITS, (2 * world.setup.road + 1).bit_length())
+        # A step can add `capacity + 1` copies of a message to a full network.
+        self._count_bits = max(_COUNT_BITS, (2 * world.setup.capacity + 1).bit_length())
         self._count_mask = (1 << self._count_bits) - 1
         self._controls = Numbering[State]()
-        *self._shifts, self._road_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
+        *self._shifts, self._in_flight_shift = (_BITS * (1 + at) for at in range(world.machine.processes + 1))
         self._masks: dict[int, int] = {}
         """Envelope -> the part of a node on which its arrival depends."""
         self._offers: dict[tuple[int, Hashable], list[tuple[list[Move], int]]] = {}
@@ -94,51 +94,56 @@ class Graph:
         self._client_part = reduce(or_, map(self._mask, self._clients), _MASK)
         self._unit, self._refunds = cache(self._unit_of), cache(self._refunds_for)
         self._forgotten, self._anonymous = cache(self._without_finished), cache(self._anonymous_part)
-        self._sorting, self._by_channel = cache(self._sorting_of), cache(self._sorted_road)
+        self._sorting, self._by_channel = cache(self._sorting_of), cache(self._sorted_in_flight)
         self._shift_in_time = cache(self._shift_of)
         self._anonymous_parts = Numbering[Hashable]()
         self._representative, self._representatives = cache(self._first_like), dict[Hashable, Node]()
 
-    def node(self, state: State, road: Road) -> Node:
-        """Pack a state into an integer. The order of the timers never limits the enemy, so it is left out."""
+    def node(self, state: State, in_flight: InFlight) -> Node:
+        """Pack a state into an integer. The order of the timers limits no attack, so it is left out."""
         control = self._controls(State((), (), tuple(sorted(state.timers)), *state[3:]))
         fields = (local << shift for local, shift in zip(state.locals, self._shifts, strict=True))
-        return control + sum(fields) + sum(map(self._unit, road))
+        return control + sum(fields) + sum(map(self._unit, in_flight))
 
-    def state(self, node: Node, road: Road) -> State:
+    def state(self, node: Node, in_flight: InFlight) -> State:
         locals = tuple([node >> shift & _MASK for shift in self._shifts])
-        return State(locals, road, *self._controls.values[node & _MASK][2:])
+        return State(locals, in_flight, *self._controls.values[node & _MASK][2:])
 
-    def steps(self, node: Node, road: Road) -> list[tuple[int, tuple[Step, ...]]]:
+    def steps(self, node: Node, in_flight: InFlight) -> list[tuple[int, tuple[Step, ...]]]:
         """The steps from a state, in groups, each with the position of its message or else 0."""
         known, masks, found = self._steps, self._masks, []
-        postpone = self.postpones_crashes and len(set(map(masks.get, road))) > 1
-        turn = self.takes_turns and road and not self._controls.values[node & _MASK].agenda and masks[road[0]]
-        for at in self._world.places(road):
-            envelope = road[at]
-            if (at and road.index(envelope) < at) or (turn and masks[envelope] != turn):
-                continue  # An equal letter has the same steps, and another process's must wait.
+        postpone = self.postpones_crashes and len(set(map(masks.get, in_flight))) > 1
+        turn = (
+            self.takes_turns
+            and in_flight
+            and not self._controls.values[node & _MASK].agenda
+            and masks[in_flight[0]]
+        )
+        for at in self._world.places(in_flight):
+            envelope = in_flight[at]
+            if (at and in_flight.index(envelope) < at) or (turn and masks[envelope] != turn):
+                continue  # An equal message has the same steps, and another process's must wait.
             if (steps := known.get(cause := (node & masks[envelope], envelope, postpone))) is None:
-                steps = known[cause] = self._letter_steps(node, envelope, postpone)
+                steps = known[cause] = self._message_steps(node, envelope, postpone)
             found.append((at, steps))
-        traffic = self._world.traffic(road)
+        traffic = self._world.traffic(in_flight)
         if (offers := self._offers.get((node & _MASK, traffic))) is None:
-            offers = self._offers[node & _MASK, traffic] = self._other_moves(self.state(node, road))
+            offers = self._offers[node & _MASK, traffic] = self._other_moves(self.state(node, in_flight))
         for moves, mask in offers:
             if turn and mask != turn:
                 continue
             if (steps := known.get(other := (node & mask, traffic, moves[0]))) is None:
-                steps = known[other] = self._learn(node, self.state(node, road), moves)
+                steps = known[other] = self._learn(node, self.state(node, in_flight), moves)
             found.append((0, steps))
         return found
 
-    def _letter_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
+    def _message_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
         """The steps that deliver, drop or delay one message, with any crashes.
 
         With `postpone`, the only crashes are those between two messages that the receiver sends.
         """
         state = self.state(node, (envelope,))
-        steps = self._learn(node, state, self._world.letter_moves(state, 0))
+        steps = self._learn(node, state, self._world.message_moves(state, 0))
         if not postpone:
             return steps
         return tuple(each for each in steps if each.move.crash is None or each.sent not in ((), steps[0].sent))
@@ -159,7 +164,7 @@ class Graph:
         return self.node(self._world.forgetting(state, set(self._clients) - active), ())
 
     def refunds(self, node: Node) -> list[int]:
-        """What to add to a node to give the enemy back some of its delays, holds, lies and crashes."""
+        """What to add to a node to give the adversary back some of its delays, holds, lies and crashes."""
         return self._refunds(node & _MASK)
 
     def _refunds_for(self, control: int) -> list[int]:
@@ -173,38 +178,40 @@ class Graph:
         }
         return [other - control for other in others - {control}]
 
-    def key(self, node: Node, road: Road) -> Hashable:
+    def key(self, node: Node, in_flight: InFlight) -> Hashable:
         """A key that is equal for states that the search need not tell apart.
 
-        It leaves out the order of messages as far as the enemy can change it, which twin is which, and a time
-        that no code reads.
+        It leaves out the order of messages as far as the adversary can change it, which twin is which, and a
+        time that no code reads.
         """
         if self._world.setup.clock:
-            shift, road = self._shift_in_time(node & _MASK, road)
+            shift, in_flight = self._shift_in_time(node & _MASK, in_flight)
             node += shift
         node += self._sorting(node & _MASK)
         if not self._reorders:
-            road = self._by_channel(road) if self._world.enemy.channels else road
-            return (node, road) if road else self.without_finished_clients(node)
+            in_flight = self._by_channel(in_flight) if self._world.faults.channels else in_flight
+            return (node, in_flight) if in_flight else self.without_finished_clients(node)
         if not self._twins:
             return node
         part = node & self._twin_part
         return node - part + self._representative(part)
 
-    def _shift_of(self, control: int, road: Road) -> tuple[int, Road]:
-        """What to add to a node to shift it to time 0, and its road after that."""
-        shifted = self._world.timeless(state := self.state(control, road))
-        return self.node(shifted, shifted.road) - self.node(state, road), shifted.road
+    def _shift_of(self, control: int, in_flight: InFlight) -> tuple[int, InFlight]:
+        """What to add to a node to shift it to time 0, and its network after that."""
+        shifted = self._world.timeless(state := self.state(control, in_flight))
+        return self.node(shifted, shifted.in_flight) - self.node(state, in_flight), shifted.in_flight
 
-    def _sorted_road(self, road: Road) -> Road:
-        return tuple(sorted(road, key=None if self._reorders else lambda each: self._world.envelope(each)[:2]))
+    def _sorted_in_flight(self, in_flight: InFlight) -> InFlight:
+        return tuple(
+            sorted(in_flight, key=None if self._reorders else lambda each: self._world.envelope(each)[:2])
+        )
 
     def _sorting_of(self, control: int) -> int:
         """What to add to a node to sort the messages for the next round, if their order does not matter."""
-        if not (self._world.setup.whole and (self._reorders or self._world.enemy.channels)):
+        if not (self._world.setup.whole and (self._reorders or self._world.faults.channels)):
             return 0
         state = self._controls.values[control]
-        return self._controls(state._replace(later=self._sorted_road(state.later))) - control
+        return self._controls(state._replace(later=self._sorted_in_flight(state.later))) - control
 
     def _first_like(self, part: Node) -> Node:
         """The first part of a node that differs from this one only in which twin is which."""
@@ -219,9 +226,9 @@ class Graph:
             return -1 if process == twin else -2 if process in self._twins else process
 
         inbox = frozenset(
-            (sender, letter, copies)
-            for at, ((sender, _, letter), _) in enumerate(self._fields.values)
-            if (copies := (part >> (self._road_shift + self._count_bits * at)) & self._count_mask)
+            (sender, message, copies)
+            for at, ((sender, _, message), _) in enumerate(self._fields.values)
+            if (copies := (part >> (self._in_flight_shift + self._count_bits * at)) & self._count_mask)
         )
         control = state._replace(
             locals=(state.locals[twin],),
@@ -232,21 +239,21 @@ class Graph:
         )
         return self._anonymous_parts((control, inbox))
 
-    def road_after(self, road: Road, at: int, step: Step, after: Node) -> Road:
-        if step.move.kind in ON_ROAD:
-            road = road[:at] + road[at + 1 :]
+    def in_flight_after(self, in_flight: InFlight, at: int, step: Step, after: Node) -> InFlight:
+        if step.move.kind in TAKES_MESSAGE:
+            in_flight = in_flight[:at] + in_flight[at + 1 :]
         if step.silences:
             unread, _ = self._unread.get(after & _MASK) or self._find_unread(after)
-            road = tuple([each for each in road if each not in unread])
-        return road + step.sent
+            in_flight = tuple([each for each in in_flight if each not in unread])
+        return in_flight + step.sent
 
     def _unit_of(self, envelope: int) -> int:
         if not self._reorders:
             return 0
-        letter = self._world.envelope(envelope)
-        letter = letter._replace(sender=self._twins[0]) if letter.sender in self._twins else letter
-        field = self._fields((letter, self._world.traffic((envelope,))))
-        return 1 << self._road_shift + self._count_bits * field
+        message = self._world.envelope(envelope)
+        message = message._replace(sender=self._twins[0]) if message.sender in self._twins else message
+        field = self._fields((message, self._world.traffic((envelope,))))
+        return 1 << self._in_flight_shift + self._count_bits * field
 
     def _field(self, envelope: int) -> int:
         """The mask of an envelope's count."""
@@ -287,8 +294,8 @@ class Graph:
         The earlier one never has more faults. For example, a message that changes nothing need not be captured.
         """
         world, steps = self._world, dict[Hashable, Step]()
-        seen, before = world.as_goals_see(state), node % (1 << self._road_shift)
-        unchanged = state._replace(road=())
+        seen, before = world.as_goals_see(state), node % (1 << self._in_flight_shift)
+        unchanged = state._replace(in_flight=())
         for move in (*moves, *world.crashes(state, moves)):
             after = world.change(state, move)
             if move.kind == "lie" and after._replace(lies=state.lies, lied_to=state.lied_to) == unchanged:
@@ -296,13 +303,15 @@ class Graph:
             self.runs_out_of_lies |= after.lies == ANY
             woken = self._after_restart(after) if move.crash is not None and not state.agenda else None
             after = woken or after
-            sent = after.road[: world.setup.road + 1]  # This jams the road, and more could overflow a field.
+            sent = after.in_flight[
+                : world.setup.capacity + 1
+            ]  # This jams the network, and more could overflow a field.
             for envelope in sent:
                 if envelope not in self._masks:
                     self._meet(envelope)
-            taken = self._unit(state.road[0]) if move.kind in ON_ROAD else 0
+            taken = self._unit(state.in_flight[0]) if move.kind in TAKES_MESSAGE else 0
             step = Step(
-                world.tricks(state, move),
+                world.fault_count(state, move),
                 self.node(after, sent) - before - taken,
                 after.down != state.down or not after.deaf <= state.deaf,
                 move.crash is not None or world.as_goals_see(after) != seen,
@@ -320,7 +329,7 @@ class Graph:
         Skipping the state in between halves a search. It is None if that state matters.
         """
         world = self._world
-        if not (self._forgets_crashes and crashed.agenda and crashed.crashes == world.enemy.crashes):
+        if not (self._forgets_crashes and crashed.agenda and crashed.crashes == world.faults.crashes):
             return None
         woken = world.after(crashed, Move("event"))
         is_same = world.as_goals_see(woken) == world.as_goals_see(crashed) and woken.deaf == crashed.deaf
@@ -356,11 +365,11 @@ def twins(world: World) -> tuple[int, ...]:
 
     A network that keeps its order tells them apart, and so does fairness in a run that never ends.
     """
-    setup, enemy, machine = world.setup, world.enemy, world.machine
+    setup, faults, machine = world.setup, world.faults, world.machine
     if not _any_order_ends(world):
         return ()
     groups = (
-        [name for name, own in setup.cast.items() if own == role and (name in enemy.victims) == mortal]
+        [name for name, own in setup.cast.items() if own == role and (name in faults.victims) == mortal]
         for role in setup.roles
         for mortal in (True, False)
     )
@@ -373,15 +382,15 @@ def crashes_can_wait(world: World) -> bool:
 
     Until then, nobody can tell a dead process from a slow one (partial-order reduction).
     """
-    enemy = world.enemy
-    final = enemy.crashes == 1 and not enemy.restarts
-    return final and _any_order_ends(world) and not goals_read(world, enemy.victims, "crashes")
+    faults = world.faults
+    final = faults.crashes == 1 and not faults.restarts
+    return final and _any_order_ends(world) and not goals_read(world, faults.victims, "crashes")
 
 
 def _crashes_leave_no_trace(world: World) -> bool:
     """Whether a crash only changes its victim's variables and timer, so that no goal can tell it happened."""
     is_plain = world.setup.whole and not (world.setup.typed or _is_timed(world))
-    return is_plain and world.enemy.restarts and not goals_read(world, (), "crashes")
+    return is_plain and world.faults.restarts and not goals_read(world, (), "crashes")
 
 
 def take_turns(world: World) -> bool:
@@ -391,10 +400,10 @@ def take_turns(world: World) -> bool:
     exception is a seal, which traitors can use as soon as they have seen it.
     """
     setup = world.setup
-    if not (setup.whole and setup.rounds and (world.enemy.reorders or world.enemy.channels)):
+    if not (setup.whole and setup.rounds and (world.faults.reorders or world.faults.channels)):
         return False
     shares_seals = (
-        world.enemy.traitors and setup.sealed and any(SEALS in each for each in setup.letters.values())
+        world.faults.traitors and setup.sealed and any(SEALS in each for each in setup.messages.values())
     )
     watched = any(goal.when == "never" for goal in setup.goals)
     has_timers = any(code.calls("start_timer") for _, _, code in _lines(world))
@@ -406,16 +415,16 @@ def _is_timed(world: World) -> bool:
 
 
 def _any_order_ends(world: World) -> bool:
-    """Whether the enemy chooses freely among all messages, and every run ends."""
+    """Whether the adversary chooses freely among all messages, and every run ends."""
     free = _has_only(world, *_SAFE_IN_ANY_ORDER) and not _is_timed(world)
     free = free and (world.setup.whole or not world.setup.targets)
-    return world.enemy.reorders and free and not world.machine.may_loop()
+    return world.faults.reorders and free and not world.machine.may_loop()
 
 
 def _has_only(world: World, *powers: str) -> bool:
-    """Whether the enemy has no other powers than these."""
-    others = {each.name for each in fields(Enemy)}.difference(powers)
-    return all(getattr(world.enemy, each) == getattr(Enemy, each) for each in others)
+    """Whether the adversary has no other powers than these."""
+    others = {each.name for each in fields(FaultModel)}.difference(powers)
+    return all(getattr(world.faults, each) == getattr(FaultModel, each) for each in others)
 
 
 def goals_read(world: World, processes: Collection[str], *others: str) -> bool:
@@ -448,7 +457,7 @@ def _are_alike(world: World, group: list[str]) -> bool:
 
 def _lines(world: World) -> Iterator[tuple[str, str, Code]]:
     """The role, event and code of each line of the protocol."""
-    for block, lines in world.orders.blocks:
+    for block, lines in world.handlers.bodies:
         yield from ((block.role, block.event, world.setup.cards[card][setting]) for card, setting in lines)
 
 

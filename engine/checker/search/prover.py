@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final
 
-from engine.checker.liveness.typed_runs import calm_run
+from engine.checker.liveness.typed_runs import fault_free_run
 from engine.checker.replay.counterexample import (
     Counterexample,
     replayed_once,
@@ -26,7 +26,7 @@ from engine.checker.search.slicing import is_renaming, sliced, unsliced
 from engine.checker.world.acts import DEATH, Act, Event, act_of
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CARD_LIMITS, Code
-from engine.language.setup import TIMER, Orders, Setup
+from engine.language.setup import TIMER, Handlers, Setup
 from engine.oracle.question import SearchLimits
 
 NEARBY: Final = 30
@@ -66,8 +66,8 @@ class Prover:
     `states` is their total, and `saturated` has the counted outputs that have reached their limit.
     """
 
-    def __init__(self, orders: Orders, limits: SearchLimits) -> None:
-        self._orders, self._limits = orders, limits
+    def __init__(self, handlers: Handlers, limits: SearchLimits) -> None:
+        self._handlers, self._limits = handlers, limits
         self.states, self.saturated, self._collected = 0, set[str](), 0
         self._has_tried_lost_attempts = False
 
@@ -77,7 +77,7 @@ class Prover:
             return GaveUp()
         if setups[0].rounds:
             return self._in_rounds(setups, small=True)
-        if setups[0].enemy.reliable:
+        if setups[0].faults.reliable:
             return self._on_reliable_links(setups, SMALL_SEARCH)
         return GaveUp() if setups[0].bounds else self._for_each_input(setups, SMALL_SEARCH)
 
@@ -90,22 +90,22 @@ class Prover:
             return GaveUp()
         if setups[0].rounds:
             return self._in_rounds(setups, small=False)
-        if setups[0].enemy.reliable:
+        if setups[0].faults.reliable:
             return self._on_reliable_links(setups, self._limits.states)
-        if may_stop_early and has_endless_states(world := World(sliced(setups[0]), self._orders)):
+        if may_stop_early and has_endless_states(world := World(sliced(setups[0]), self._handlers)):
             # A search cannot end then, but it can still find a failure near the start.
             found = self._for_each_input(setups, WITHOUT_GRAPH)
             return GaveUp(largest_variable(world)) if isinstance(found, GaveUp) else found
         found = self._for_each_input(setups, None)
         if isinstance(found, Counterexample) or not setups[0].bounds or self._has_tried_lost_attempts:
             return found
-        self._has_tried_lost_attempts = True  # It checks only safety, and the hardest weather comes first.
+        self._has_tried_lost_attempts = True  # It checks only safety, and the hardest fault model comes first.
         return self._after_lost_attempts(setups[0]) or found
 
     def _in_rounds(self, setups: Sequence[Setup], small: bool) -> Finding:
         searched = list(map(sliced, setups))
         verdict = verdict_in_rounds(
-            searched, self._orders, self._limits_with_progress(self._limits.states), small
+            searched, self._handlers, self._limits_with_progress(self._limits.states), small
         )
         self.states += verdict.states
         self.saturated.update(verdict.saturated)
@@ -116,7 +116,7 @@ class Prover:
 
     def _on_reliable_links(self, setups: Sequence[Setup], states: int) -> Finding:
         for setup in setups:
-            search = ReliableSearch(simulated_world(setup, self._orders), self._limits_with_progress(states))
+            search = ReliableSearch(simulated_world(setup, self._handlers), self._limits_with_progress(states))
             try:
                 acts = search.attack()
             except LimitError:
@@ -138,7 +138,7 @@ class Prover:
             found, world = self._one_input(left.pop(0), plain_states)
             if not isinstance(found, Proved):
                 return found
-            left = [each for each in left if not is_renaming(world, World(sliced(each), self._orders))]
+            left = [each for each in left if not is_renaming(world, World(sliced(each), self._handlers))]
             del world
         return Proved()
 
@@ -175,10 +175,10 @@ class Prover:
         """A shorter failure for any input, if a small breadth-first search gets that far."""
         if not found.setup.provable:
             return found
-        if found.setup.rounds or found.setup.enemy.reliable:
+        if found.setup.rounds or found.setup.faults.reliable:
             simplest = self.small_search(setups)
             return simplest if isinstance(simplest, Counterexample) else found
-        run, _ = replayed_once(simulated_world(found.setup, self._orders), found.plan)
+        run, _ = replayed_once(simulated_world(found.setup, self._handlers), found.path)
         search, length = self._search(found.setup, self._limits.states), len(run.acts)
         with suppress(LimitError):
             length = search.length(
@@ -198,7 +198,7 @@ class Prover:
 
     def nearest(self, setups: Sequence[Setup]) -> Counterexample | None:
         """A short failure for any input, for want of a simulator. A proof gives up at its first hard input."""
-        if not setups[0].provable or setups[0].rounds or setups[0].enemy.reliable:
+        if not setups[0].provable or setups[0].rounds or setups[0].faults.reliable:
             return None
         for setup in setups:
             search, acts = self._search(setup, SHORTENING), None
@@ -212,15 +212,15 @@ class Prover:
 
     def _confirmed(self, setup: Setup, searched: World, acts: list[Act]) -> Counterexample | None:
         """Confirm a failure by replaying it. None if the work is only slow, or the run too long to count."""
-        world = simulated_world(setup, self._orders)
+        world = simulated_world(setup, self._handlers)
         with suppress(AbandonedRunError):
-            plan = with_deaths(world, path_of_acts(world, unsliced(acts, searched, world)))
-            return None if plan is None else Counterexample(setup, plan)
+            path = with_deaths(world, path_of_acts(world, unsliced(acts, searched, world)))
+            return None if path is None else Counterexample(setup, path)
         return None
 
     def _search(self, setup: Setup, states: int) -> ExactSearch:
         self.free_memory()
-        return ExactSearch(World(setup, self._orders), self._limits_with_progress(states), 0)
+        return ExactSearch(World(setup, self._handlers), self._limits_with_progress(states), 0)
 
     def free_memory(self) -> None:
         """Collect the garbage of earlier searches, if they were large.
@@ -239,7 +239,7 @@ class Prover:
 
     def _count(self, search: ExactSearch | ReliableSearch) -> None:
         self.states += search.visited
-        self.saturated |= search.world.saturated_deeds
+        self.saturated |= search.world.saturated_outputs
 
 
 def _with_small_limits(setup: Setup) -> Setup:
@@ -274,9 +274,9 @@ def has_endless_states(world: World) -> bool:
 
     It repeats each message and timeout that a fault-free run offers.
     """
-    steps, calm = Steps(world, world.setup.bounds), calm_run(world)
+    steps, fault_free = Steps(world, world.setup.bounds), fault_free_run(world)
     locals = list(steps.initial)
-    for state, move in zip(calm.states, calm.moves, strict=False):
+    for state, move in zip(fault_free.states, fault_free.moves, strict=False):
         process, event, _ = act_of(world, state, move)
         locals[process] = steps.step(locals[process], event, None).after
         events: list[Event] = [event, TIMER] if isinstance(event, int) else [TIMER]

@@ -6,13 +6,13 @@ from typing import Final
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.goals import JAM
-from engine.checker.world.state import ON_ROAD, Move
+from engine.checker.world.state import TAKES_MESSAGE, Move
 from engine.checker.world.trace import Trace, numbered_move, possible_moves
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
 
 RUNS: Final = 16
-TRICKS: Final = 12
+FAULTS: Final = 12
 MAX_STEPS: Final = 120
 """The number of runs, and the most faults and steps in each."""
 
@@ -39,19 +39,19 @@ def _random_moves(world: World, rng: Random) -> Iterator[Move]:
     It tends to repeat its last fault, to find the limit of any counter.
     """
     state, eagerness, habit = world.initial(), rng.choice((0.2, 0.5, 0.9)), rng.random()
-    last, left = None, TRICKS
-    # Some tricks hide what others would find. For example, a dead process never runs out of retries.
+    last, left = None, FAULTS
+    # Some faults hide what others would find. For example, a dead process never runs out of retries.
     unused = rng.sample(("crash", "capture", "hold"), rng.randint(0, 3))
     for _ in range(MAX_STEPS):
         moves = world.moves(state)
         if world.violation(state) or not moves:
             return
-        tricks = [each for each in moves if world.tricks(state, each) and _kind(each) not in unused]
-        free = [each for each in moves if not world.tricks(state, each)]
-        if left and tricks and (not free or rng.random() < eagerness):
-            again = [each for each in tricks if numbered_move(world, state, each) == last]
-            kind = rng.choice(sorted(set(map(_kind, tricks))))
-            alike = [each for each in tricks if _kind(each) == kind]
+        faults = [each for each in moves if world.fault_count(state, each) and _kind(each) not in unused]
+        free = [each for each in moves if not world.fault_count(state, each)]
+        if left and faults and (not free or rng.random() < eagerness):
+            again = [each for each in faults if numbered_move(world, state, each) == last]
+            kind = rng.choice(sorted(set(map(_kind, faults))))
+            alike = [each for each in faults if _kind(each) == kind]
             move = rng.choice(again if again and rng.random() < habit else alike)
             last, left = numbered_move(world, state, move), left - 1
         elif free:
@@ -62,16 +62,16 @@ def _random_moves(world: World, rng: Random) -> Iterator[Move]:
         state = world.after(state, move)
 
 
-def _kind(trick: Move) -> str:
-    return trick.kind if trick.crash is None else "crash"
+def _kind(fault: Move) -> str:
+    return fault.kind if fault.crash is None else "crash"
 
 
-def _shrunk(world: World, plan: list[Move]) -> Trace:
-    """Shorten a failing plan: leave out each step that it does not need, or else that step's fault."""
-    for at in reversed(range(len(plan))):
-        plain = Move("deliver" if plan[at].kind in ON_ROAD else plan[at].kind, plan[at].subject)
-        for shorter in (plan[:at], plan[:at] + plan[at + 1 :], [*plan[:at], plain, *plan[at + 1 :]]):
-            if shorter != plan and _fails(play(world, possible_moves(world, shorter))):
-                plan = shorter
+def _shrunk(world: World, path: list[Move]) -> Trace:
+    """Shorten a failing path: leave out each step that it does not need, or else that step's fault."""
+    for at in reversed(range(len(path))):
+        plain = Move("deliver" if path[at].kind in TAKES_MESSAGE else path[at].kind, path[at].subject)
+        for shorter in (path[:at], path[:at] + path[at + 1 :], [*path[:at], plain, *path[at + 1 :]]):
+            if shorter != path and _fails(play(world, possible_moves(world, shorter))):
+                path = shorter
                 break
-    return play(world, possible_moves(world, plan))
+    return play(world, possible_moves(world, path))

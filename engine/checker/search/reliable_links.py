@@ -6,8 +6,8 @@ No message is lost or repeated, so the network is part of the state: a multiset,
 from collections.abc import Hashable
 from typing import Final
 
-from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS
-from engine.checker.liveness.typed_runs import calm_run_from
+from engine.checker.liveness.fault_free import MAX_MESSAGES, MAX_TIMEOUTS
+from engine.checker.liveness.typed_runs import fault_free_run_from
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.world.acts import Act, act_of
 from engine.checker.world.state import Move, State
@@ -42,15 +42,19 @@ class ReliableSearch:
         return acts[::-1] if failing else None
 
     def _key(self, state: State) -> Hashable:
-        envelope, in_any_order = self.world.envelope, self.world.enemy.reorders
-        road = sorted(state.road) if in_any_order else sorted(state.road, key=lambda each: envelope(each)[:2])
-        return state.locals, tuple(road), frozenset(state.timers), state.agenda, state.down
+        envelope, in_any_order = self.world.envelope, self.world.faults.reorders
+        in_flight = (
+            sorted(state.in_flight)
+            if in_any_order
+            else sorted(state.in_flight, key=lambda each: envelope(each)[:2])
+        )
+        return state.locals, tuple(in_flight), frozenset(state.timers), state.agenda, state.down
 
     def _violation(self) -> State | None:
         for count, state in enumerate(self._states):  # The list grows.
             if self.world.violation(state):
                 return state
-            if self._limits.should_stop(count) or count > MAX_STATES or len(state.road) > MAX_BACKLOG:
+            if self._limits.should_stop(count) or count > MAX_STATES or len(state.in_flight) > MAX_BACKLOG:
                 raise LimitError
             for move in self.world.moves(state):
                 after = self.world.after(state, move)
@@ -70,11 +74,13 @@ class ReliableSearch:
         for state in self._states[::-1]:
             if self._limits.stopped:
                 raise LimitError
-            following = self.world.after(state, Move("deliver")) if state.road and not state.agenda else state
+            following = (
+                self.world.after(state, Move("deliver")) if state.in_flight and not state.agenda else state
+            )
             is_known = self._key(following) in finishing
             if (
                 not is_known
-                and calm_run_from(self.world, state, MAX_TIMEOUTS, MAX_LETTERS, in_turn=True).failure
+                and fault_free_run_from(self.world, state, MAX_TIMEOUTS, MAX_MESSAGES, in_turn=True).failure
             ):
                 return state
             finishing.add(self._key(state))

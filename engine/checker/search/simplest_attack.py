@@ -1,8 +1,8 @@
 """Searches every run of a protocol of cards for the simplest one that fails.
 
 The simplest run has the fewest faults, and then the fewest steps and overtakings. Besides breaking a "never"
-goal, a run fails if it leaves work undone after the enemy's last fault: by falling quiet, or by going round for
-ever although every message arrives and every timer runs out (weak fairness).
+goal, a run fails if it leaves work undone after the adversary's last fault: by falling quiet, or by going round
+for ever although every message arrives and every timer runs out (weak fairness).
 """
 
 from collections import defaultdict
@@ -12,8 +12,8 @@ from typing import Final
 
 from engine.checker.liveness.fault_free import is_idle, play
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted, largest_variable
-from engine.checker.search.graph import Graph, Node, Road, Served, Step, served
-from engine.checker.world.state import ON_ROAD, Move, State
+from engine.checker.search.graph import Graph, InFlight, Node, Served, Step, served
+from engine.checker.world.state import TAKES_MESSAGE, Move, State
 from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
@@ -21,9 +21,9 @@ from engine.oracle.question import SearchLimits
 Key = Hashable
 """What identifies a state in the search. See `Graph.key`."""
 Edges = dict[Key, list[tuple[Served, Key]]]
-_Route = tuple[int, Node, Road, Key, Step | None, int]
+_Route = tuple[int, Node, InFlight, Key, Step | None, int]
 """A rank and its state, the key of the state before, the step from there, and its message's position."""
-_TRICK: Final = 1 << 40
+_FAULT: Final = 1 << 40
 _STEP: Final = 1 << 20
 """The weights of a fault and of a step in a rank. A message that overtakes another weighs 1."""
 _STATE_BITS: Final = 1024
@@ -50,15 +50,15 @@ class SimplestSearch:
     def run(self) -> Trace | None:
         """The simplest failing run. None means that the protocol is correct, unless `stopped` is set."""
         world, routes, limits, layer = self._world, self._routes, self._limits, 0
-        if (calm := play(world)).failure:
-            return calm
+        if (fault_free := play(world)).failure:
+            return fault_free
         start = self._graph.node(world.initial(), ())
         self._reach(self._graph.key(start, ()), (0, start, (), start, None, 0))
         while self._ranks:
             rank = heappop(self._ranks)
-            if rank // _TRICK > layer and (livelock := self._livelock()):
+            if rank // _FAULT > layer and (livelock := self._livelock()):
                 return livelock
-            layer = rank // _TRICK
+            layer = rank // _FAULT
             for key in self._queue.pop(rank):
                 if (route := routes[key])[0] < rank or self._is_subsumed(route):
                     continue
@@ -76,11 +76,11 @@ class SimplestSearch:
         return self._livelock()
 
     def _is_subsumed(self, route: _Route) -> bool:
-        """Whether the enemy can reach the same state as simply, but with more of its powers left."""
-        graph, (rank, node, road, _, _, _) = self._graph, route
+        """Whether the adversary can reach the same state as simply, but with more of its powers left."""
+        graph, (rank, node, in_flight, _, _, _) = self._graph, route
         for refund in graph.refunds(node):
             richer = node + refund
-            known = self._routes.get(richer if graph._nodes_are_keys else graph.key(richer, road))
+            known = self._routes.get(richer if graph._nodes_are_keys else graph.key(richer, in_flight))
             if known and known[0] <= rank:
                 return True
         return False
@@ -95,33 +95,35 @@ class SimplestSearch:
 
     def _visit(self, key: Key, route: _Route) -> list[Move] | None:
         """Queue the successors of a state. If it fails instead, return any moves that show that."""
-        world, graph, routes, reorders = self._world, self._graph, self._routes, self._world.enemy.reorders
-        rank, node, road, _, last, _ = route
+        world, graph, routes, reorders = self._world, self._graph, self._routes, self._world.faults.reorders
+        rank, node, in_flight, _, last, _ = route
         is_timed = world.setup.rounds or world.setup.clock
-        may_fail = not last or last.notable or is_timed or len(road) > world.setup.road
-        if may_fail and world.violation(graph.state(node, road)):
+        may_fail = not last or last.notable or is_timed or len(in_flight) > world.setup.capacity
+        if may_fail and world.violation(graph.state(node, in_flight)):
             return []
-        if not road:
+        if not in_flight:
             node = graph.without_finished_clients(node)
         edges = []
-        for at, steps in graph.steps(node, road):
+        for at, steps in graph.steps(node, in_flight):
             for step in steps:
                 after = graph.silenced(node + step.change) if step.silences else node + step.change
-                later = () if reorders else graph.road_after(road, at, step, after)
+                later = () if reorders else graph.in_flight_after(in_flight, at, step, after)
                 there = after if graph._nodes_are_keys else graph.key(after, later)
                 cost = rank + _STEP * (2 if step._restarts else 1) + (at > 0)
-                if step.tricks:
-                    cost += step.tricks * _TRICK
-                elif not road and rank < _TRICK and is_idle(world, graph.state(node, road), step.move):
+                if step.fault_count:
+                    cost += step.fault_count * _FAULT
+                elif (
+                    not in_flight and rank < _FAULT and is_idle(world, graph.state(node, in_flight), step.move)
+                ):
                     return [step.move]
                 else:
                     edges.append((step.served, there))
                 if (known := routes.get(there)) is None or cost < known[0]:
-                    later = later or graph.road_after(road, at, step, after)
+                    later = later or graph.in_flight_after(in_flight, at, step, after)
                     self._reach(there, (cost, after, later, key, step, at))
         if self._may_loop:
             self._edges[key] = edges
-        return [] if not edges and world.unmet(graph.state(node, road)) else None
+        return [] if not edges and world.unmet(graph.state(node, in_flight)) else None
 
     def _state(self, key: Key) -> State:
         return self._graph.state(*self._routes[key][1:3])
@@ -151,21 +153,21 @@ class SimplestSearch:
 
     def _always_waiting(self, states: Sequence[State]) -> set[Served]:
         """What must get its turn in a fair cycle. Some things need a network that is empty at times."""
-        calm = any(not each.road for each in states)
+        fault_free = any(not each.in_flight for each in states)
 
         def waiting(state: State) -> Iterator[Served]:
-            enemy = self._world.enemy
-            yield from (("deliver", each) for each in state.road if enemy.reorders or enemy.channels)
+            faults = self._world.faults
+            yield from (("deliver", each) for each in state.in_flight if faults.reorders or faults.channels)
             for kind, items in (("timeout", state.timers), ("release", state.held), ("wake", state.asleep[:1])):
-                yield from ((kind, each) for each in items if calm)
+                yield from ((kind, each) for each in items if fault_free)
 
         return set.intersection(*(set(waiting(each)) for each in states))
 
     def _lasso(self, start: Key, cycle: Edges, undone: Key) -> Trace:
-        """A run into a fair cycle. If a fault-free run escapes from it, the enemy goes round it once."""
+        """A run into a fair cycle. If a fault-free run escapes from it, the adversary goes round it once."""
         world, moves = self._world, self._path(start)
-        if (calm := play(world, moves)).failure:
-            return calm
+        if (fault_free := play(world, moves)).failure:
+            return fault_free
         turns = {turn: (key, turn, there) for key in cycle for turn, there in cycle[key]}
         walk, here = _route(cycle, start, undone), undone
         for key, turn, there in turns.values():
@@ -241,11 +243,11 @@ def tidied(trace: Trace) -> Trace:
 
     state, moves = trace.states[0], list[Move]()
     while due := [each for each in world.moves(state) if is_due(state, each)]:
-        moves.append(move := min(due, key=lambda m: (m.kind == "bell", m.kind not in ON_ROAD, m.subject)))
+        moves.append(move := min(due, key=lambda m: (m.kind == "bell", m.kind not in TAKES_MESSAGE, m.subject)))
         del plans[world.actor(state, move)][0]
         state = world.after(state, move)
     tidy = play(world, moves)
-    return tidy if tidy.failure == trace.failure and tidy.tricks <= trace.tricks else trace
+    return tidy if tidy.failure == trace.failure and tidy.fault_count <= trace.fault_count else trace
 
 
 def _plans(trace: Trace) -> _Plans:
@@ -257,10 +259,10 @@ def _plans(trace: Trace) -> _Plans:
     lines = dict[int | None, int]()
     for state, move in zip(trace.states, trace.moves, strict=False):
         reaction = trace.world.reaction(state, move)
-        plan = plans[actor := reaction and reaction.process]
-        if move.crash == 0 and plan:
-            plan[-1] = plan[-1][0], plan[-1][1]._replace(crash=lines[actor])
+        path = plans[actor := reaction and reaction.process]
+        if move.crash == 0 and path:
+            path[-1] = path[-1][0], path[-1][1]._replace(crash=lines[actor])
         else:
-            plan.append((state.round, numbered_move(trace.world, state, move)))
+            path.append((state.round, numbered_move(trace.world, state, move)))
             lines[actor] = len(reaction.lines) if reaction else 0
     return plans

@@ -111,7 +111,7 @@ def is_renaming(searched: World, other: World) -> bool:
     swaps = {
         word: to for name, value in own.constants.items() for word, to in _swaps(value, theirs.constants[name])
     }
-    is_plain = swaps.keys().isdisjoint((*own.cast, *own.letters)) and sorted(swaps) == sorted(swaps.values())
+    is_plain = swaps.keys().isdisjoint((*own.cast, *own.messages)) and sorted(swaps) == sorted(swaps.values())
     renaming = _Renaming(swaps)
     if not is_plain or {name: renaming.of(value) for name, value in own.constants.items()} != theirs.constants:
         return False

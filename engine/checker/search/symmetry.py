@@ -15,7 +15,7 @@ from operator import or_
 from typing import Any, Final, NamedTuple
 
 from engine.language.parse.syntax import Code
-from engine.language.setup import SEALS, Orders, Setup
+from engine.language.setup import SEALS, Handlers, Setup
 
 _DEEPEST: Final = 4
 
@@ -46,22 +46,22 @@ class _Value(NamedTuple):
 _PLAIN, _NAME = _Value(), _Value(frozenset([0]))
 
 
-def is_mirror_image(one: Setup, other: Setup, orders: Orders) -> bool:
-    """Whether the orders fail in one of two situations of a fault model exactly if they fail in the other."""
-    enemy, pair = one.enemy, {*one.enemy.traitors} ^ {*other.enemy.traitors}
+def is_mirror_image(one: Setup, other: Setup, handlers: Handlers) -> bool:
+    """Whether a protocol fails in one of two situations of a fault model exactly if it fails in the other."""
+    faults, pair = one.faults, {*one.faults.traitors} ^ {*other.faults.traitors}
     is_same = (
         len(pair) == 2
         and (one.cast, one.constants, one.goals) == (other.cast, other.constants, other.goals)
-        and replace(enemy, traitors=other.enemy.traitors) == other.enemy
-        and len({(one.cast[each], each in enemy.victims) for each in pair}) == 1
+        and replace(faults, traitors=other.faults.traitors) == other.faults
+        and len({(one.cast[each], each in faults.victims) for each in pair}) == 1
         and one.whole
     )
-    # Otherwise the order in which a line sends its letters, or in which the processes start, would matter.
-    is_unordered = enemy.reorders and not (enemy.cuts or enemy.asynchronous or one.rounds or one.clock)
+    # Otherwise the order in which a line sends its messages, or in which the processes start, would matter.
+    is_unordered = faults.reorders and not (faults.cuts or faults.asynchronous or one.rounds or one.clock)
     if not (is_same and is_unordered) or one.latecomers or one.typed:
         return False
     try:
-        _Inference(one, pair).check(orders)
+        _Inference(one, pair).check(handlers)
     except _Asymmetric:
         return False
     return True
@@ -73,7 +73,7 @@ def _require(condition: object) -> None:
 
 
 class _Inference:
-    """Variables and the fields of letters share one table, by name. It grows until nothing changes."""
+    """Variables and the fields of messages share one table, by name. It grows until nothing changes."""
 
     def __init__(self, setup: Setup, pair: set[str]) -> None:
         self._setup, self._pair = setup, pair
@@ -82,19 +82,19 @@ class _Inference:
         names = dict.fromkeys(("me", "sender", "receiver", "name"), _NAME)
         self._table = defaultdict(_Value, groups | given | names)
 
-    def check(self, orders: Orders) -> None:
+    def check(self, handlers: Handlers) -> None:
         before = None
         while before != self._table:
             before = dict(self._table)
-            for code, target, is_each in self._codes(orders):
+            for code, target, is_each in self._codes(handlers):
                 for node in code.body:
                     value = self._of(node, {})
                     self._table[target] |= value.item if is_each else value
 
-    def _codes(self, orders: Orders) -> Iterator[tuple[Code, str, bool]]:
+    def _codes(self, handlers: Handlers) -> Iterator[tuple[Code, str, bool]]:
         """All code that can run, the name that gets its value, and whether that gets each of its items."""
         setup = self._setup
-        lines = (line for _, own in orders.blocks for line in own)
+        lines = (line for _, own in handlers.bodies for line in own)
         yield from ((setup.cards[each.card][each.setting], "", False) for each in lines)
         yield from ((each, "", False) for each in (*setup.targets.values(), *(e.fails for e in setup.goals)))
         yield from ((goal.each, "it", True) for goal in setup.goals if goal.each)

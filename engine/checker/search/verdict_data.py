@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any, Final, get_args
 
 from engine.checker.liveness.typed_runs import FewClients, with_clients
-from engine.checker.search.fault_models import EdgeSetup, edge_weather
+from engine.checker.search.fault_models import EdgeSetup, edge_group
 from engine.checker.search.verdicts import Reach, Verdict
 from engine.checker.world.state import Failure, Move
 from engine.checker.world.trace import IDLE, Ending, Trace
@@ -13,7 +13,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import Seal
-from engine.language.setup import Letter, Narrow, Orders, Setup
+from engine.language.setup import Handlers, Narrow, Payload, Setup
 from engine.language.values import FrozenDict, items_of, unboxed
 from engine.oracle.question import Result
 
@@ -54,7 +54,7 @@ def to_data(verdict: Verdict, setups: Sequence[Setup]) -> dict[str, Any]:
     return data
 
 
-def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | None:
+def from_data(data: Any, setups: Sequence[Setup], handlers: Handlers) -> Verdict | None:
     """The verdict, with its attack replayed. None if the data is damaged, or the attack does not work."""
     try:
         holds = data["holds"]
@@ -73,7 +73,7 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
         if not set(verdict.results) <= set(get_args(Result)):
             return None
         if holds is False:
-            return replace(verdict, attack=_replayed(data["attack"], setups, orders))
+            return replace(verdict, attack=_replayed(data["attack"], setups, handlers))
         if holds is None and "error" in data:
             message, line, origin = data["error"]
             return replace(verdict, error=CodeError(message, int(line), tuple(origin)))
@@ -84,24 +84,24 @@ def from_data(data: Any, setups: Sequence[Setup], orders: Orders) -> Verdict | N
 
 def _place_of(world: World, setups: Sequence[Setup]) -> dict[str, Any]:
     """Identify a world by its index. For an edge case, that is an index within a range of the setups."""
-    if isinstance(setup := world.setup, EdgeSetup) and setup.weather[0] in setups:
-        first = setups.index(setup.weather[0])
-        return {"edge": [first, first + len(setup.weather), setup.index, setup.keeps_ignored]}
+    if isinstance(setup := world.setup, EdgeSetup) and setup.group[0] in setups:
+        first = setups.index(setup.group[0])
+        return {"edge": [first, first + len(setup.group), setup.index, setup.keeps_ignored]}
     if isinstance(setup, FewClients) and setup.usual and setup.service:
         return {"script": [setups.index(setup.usual), len(setup.service.script)]}
     return {"world": _worlds(setups).index((setup, world.focus))}
 
 
-def _world_at(place: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> World:
+def _world_at(place: Mapping[str, Any], setups: Sequence[Setup], handlers: Handlers) -> World:
     if "edge" in place:
         start, stop, index, keeps_ignored = place["edge"]
-        edge = edge_weather(setups[start:stop], orders)[index]
-        return World(edge.keeping_ignored if keeps_ignored else edge, orders)
+        edge = edge_group(setups[start:stop], handlers)[index]
+        return World(edge.keeping_ignored if keeps_ignored else edge, handlers)
     if "script" in place:
         index, clients = place["script"]
-        return World(with_clients(setups[index], clients), orders)
+        return World(with_clients(setups[index], clients), handlers)
     setup, focus = _worlds(setups)[place["world"]]
-    return World(setup, orders, focus)
+    return World(setup, handlers, focus)
 
 
 def _worlds(setups: Sequence[Setup]) -> list[tuple[Setup, Narrow | None]]:
@@ -139,20 +139,20 @@ def _value(data: Any) -> Any:
     return data
 
 
-def _checked(lie: Letter, world: World) -> Letter:
+def _checked(lie: Payload, world: World) -> Payload:
     machine = world.machine
-    if not isinstance(machine, TypedMachine) or len(lie.values) != len(world.setup.letters[lie.kind]):
+    if not isinstance(machine, TypedMachine) or len(lie.values) != len(world.setup.messages[lie.kind]):
         raise ValueError("no such letter")
-    return Letter(lie.kind, machine.stored(lie.values))
+    return Payload(lie.kind, machine.stored(lie.values))
 
 
-def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], orders: Orders) -> Trace:
+def _replayed(attack: Mapping[str, Any], setups: Sequence[Setup], handlers: Handlers) -> Trace:
     """Rebuild a saved attack's trace by replaying exactly its moves.
 
     `trace.play` would continue after the last move, and so extend a loop or leave it.
     """
-    whole = _world_at(attack, setups, orders)
-    lies = (Letter(kind, _value(values)) for kind, values in attack.get("invented", ()))
+    whole = _world_at(attack, setups, handlers)
+    lies = (Payload(kind, _value(values)) for kind, values in attack.get("invented", ()))
     whole.invented = tuple(_checked(each, whole) for each in lies)
     world = whole.narrow if attack["narrow"] else whole
     states, moves = [world.initial()], list[Move]()

@@ -17,7 +17,7 @@ from engine.checker.search.symmetry import is_mirror_image
 from engine.checker.world.trace import Trace, numbered_move, possible_moves
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Narrow, Orders, Setup
+from engine.language.setup import Handlers, Narrow, Setup
 from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 
 # How far the simulator's runs have got.
@@ -93,14 +93,14 @@ def gc_paused() -> Iterator[None]:
 
 
 @gc_paused()
-def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
+def verdict(setups: Sequence[Setup], handlers: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
     """Judge a protocol of cards in all these setups. The attack is the first that is found, in this order:
 
-    1. Each narrow enemy looks for a simple run.
-    2. Each whole enemy tries every run, or every one within its bounds, unless it mirrors an earlier one.
+    1. Each narrow adversary looks for a simple run.
+    2. Each whole adversary tries every run, or every one within its bounds, unless it mirrors an earlier one.
     3. Those with bounds try long random runs beyond them.
     """
-    searches = _Searches(setups, orders, replace(limits, states=limits.states * STATE_FACTOR))
+    searches = _Searches(setups, handlers, replace(limits, states=limits.states * STATE_FACTOR))
     try:
         attack = searches.first_attack()
     except CodeError as error:
@@ -111,15 +111,15 @@ def verdict(setups: Sequence[Setup], orders: Orders, limits: SearchLimits = DEFA
 
 
 @gc_paused()
-def _search_alone(setups: Sequence[Setup], orders: Orders, states: int, job: int) -> int | None:
+def _search_alone(setups: Sequence[Setup], handlers: Handlers, states: int, job: int) -> int | None:
     """In a helper: the states of a search that finds nothing; None if it finds an attack, or is cut short."""
-    searches = _Searches(setups, orders, SearchLimits(states))
+    searches = _Searches(setups, handlers, SearchLimits(states))
     return None if searches.jobs[job]() or searches.stopped else searches.states
 
 
 def _largest(setups: Sequence[Setup]) -> int:
     """The index of the setup that is likely to have the most states: its loyal have the most variables."""
-    loyal = ([e.roles[role] for name, role in e.cast.items() if name not in e.enemy.traitors] for e in setups)
+    loyal = ([e.roles[role] for name, role in e.cast.items() if name not in e.faults.traitors] for e in setups)
     sizes = [sum(len(role.variables) for role in roles) for roles in loyal]
     return sizes.index(max(sizes))
 
@@ -127,8 +127,8 @@ def _largest(setups: Sequence[Setup]) -> int:
 class _Searches:
     """Adds up the searches for one verdict. They share its limits."""
 
-    def __init__(self, setups: Sequence[Setup], orders: Orders, limits: SearchLimits) -> None:
-        self._setups, self._orders, self._limits = setups, orders, limits
+    def __init__(self, setups: Sequence[Setup], handlers: Handlers, limits: SearchLimits) -> None:
+        self._setups, self._handlers, self._limits = setups, handlers, limits
         self.states, self.stopped, self.grew = 0, False, ""
         self.jobs: list[Callable[[], Trace | None]] = [
             *(partial(self._narrow_attack, setup, narrow) for setup in setups for narrow in setup.narrow),
@@ -149,7 +149,7 @@ class _Searches:
     def _with_help(self, jobs: Sequence[int]) -> Trace | None:
         """A job in which a helper finds something is repeated here, since a run belongs to its process."""
         limits = self._limits
-        work = partial(_search_alone, self._setups, self._orders, limits.states)
+        work = partial(_search_alone, self._setups, self._handlers, limits.states)
         # The longest search goes first, or else the other helpers would finish long before it.
         longest = sum(len(each.narrow) for each in self._setups) + _largest(self._setups)
         with closing(Helpers(work, sorted(jobs, key=lambda each: each != longest), limits.helpers)) as helpers:
@@ -165,20 +165,20 @@ class _Searches:
         return None
 
     def _narrow_attack(self, setup: Setup, narrow: Narrow) -> Trace | None:
-        return self.attack(World(setup, self._orders, narrow))
+        return self.attack(World(setup, self._handlers, narrow))
 
     def _unless_mirrored(self, at: int) -> Trace | None:
         """An attack in the mirror image of an earlier setup would have been found there."""
         setup = self._setups[at]
-        is_mirrored = any(is_mirror_image(each, setup, self._orders) for each in self._setups[:at])
+        is_mirrored = any(is_mirror_image(each, setup, self._handlers) for each in self._setups[:at])
         return None if is_mirrored else self.any_attack(setup)
 
     def _random_attack(self, setup: Setup) -> Trace | None:
-        return None if self.stopped else random_attack(World(setup, self._orders), self._limits)
+        return None if self.stopped else random_attack(World(setup, self._handlers), self._limits)
 
     def attack(self, world: World) -> Trace | None:
-        """An attack by the narrow part of a world's enemy, if it has one."""
-        kind = AsynchronousSearch if world.narrow.enemy.asynchronous else SimplestSearch
+        """An attack by the narrow part of a world's adversary, if it has one."""
+        kind = AsynchronousSearch if world.narrow.faults.asynchronous else SimplestSearch
         search = (TallySearch if only_tallies(world.narrow) else kind)(world.narrow, self._limits, self.states)
         try:
             found = search.run()
@@ -192,7 +192,7 @@ class _Searches:
 
         Ignored messages leave the network. If a process could read them later after all, it searches again.
         """
-        found = self.attack(world := World(setup, self._orders, setup.searched))
+        found = self.attack(world := World(setup, self._handlers, setup.searched))
         if not found and setup.whole and world.narrow.stopped_ignoring:
             return self.any_attack(setup.keeping_ignored)
         return found

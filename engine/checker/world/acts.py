@@ -17,7 +17,7 @@ Event = int | str
 """The number of an envelope, or the name of any other event."""
 
 DEATH: Final = "death"
-"""The event that stops a process for good, by the enemy's `deaths`."""
+"""The event that stops a process for good, by the adversary's `deaths`."""
 BELL: Final = "bell"
 """The event that ends a round for everybody."""
 PARTITION: Final = "partition"
@@ -43,9 +43,9 @@ class Act(NamedTuple):
 
 def act_of(world: World, state: State, move: Move) -> Act:
     """The act of a move. A move that drops, delays or duplicates a message gives that message's act."""
-    if letters := world.letters_for(state, move):
-        letter = letters[move.subject]
-        return Act(world.envelope(letter).receiver, letter)
+    if messages := world.messages_for(state, move):
+        message = messages[move.subject]
+        return Act(world.envelope(message).receiver, message)
     if move.kind == "event":
         return Act(*state.agenda[0])
     if move.kind == "wake":
@@ -98,8 +98,8 @@ class Replay:
             due = list({act.process: act for act in reversed(candidates)}.values())
             if self._now.agenda:
                 self._perform(next(act for act in due if act[:2] == self._now.agenda[0]), Move("event"))
-            elif self._now.road:
-                self._use_road(due)
+            elif self._now.in_flight:
+                self._move_message(due)
             else:
                 act = self._left[0]
                 move = move_for(self._world, self._now, act)
@@ -110,28 +110,30 @@ class Replay:
         self._left.remove(act)
         self._make(move._replace(crash=act.crash))
 
-    def _use_road(self, due: Sequence[Act]) -> None:
+    def _move_message(self, due: Sequence[Act]) -> None:
         """Makes one move with a message in flight.
 
         The oldest is dropped if no act needs it. Otherwise the first that is due is delivered, or the oldest is
         delayed. A message that is needed again is duplicated first.
         """
-        road, wanted = self._now.road, {act.event: act for act in due}
-        at = next((at for at, letter in enumerate(road) if letter in wanted), 0)
-        if self._shortage(road[0]) < 0:
+        in_flight, wanted = self._now.in_flight, {act.event: act for act in due}
+        at = next((at for at, message in enumerate(in_flight) if message in wanted), 0)
+        if self._shortage(in_flight[0]) < 0:
             self._make(Move("capture"))
-        elif self._shortage(road[at]) > 0:
+        elif self._shortage(in_flight[at]) > 0:
             self._make(Move("copy", at))
-        elif road[at] in wanted:
-            self._perform(wanted[road[at]], Move("deliver", at))
+        elif in_flight[at] in wanted:
+            self._perform(wanted[in_flight[at]], Move("deliver", at))
         else:
             self._make(Move("hold"))
 
-    def _shortage(self, letter: int) -> int:
+    def _shortage(self, message: int) -> int:
         """How many more copies of a message the remaining acts need than there are."""
-        return sum(act.event == letter for act in self._left) - (*self._now.road, *self._now.held).count(letter)
+        return sum(act.event == message for act in self._left) - (*self._now.in_flight, *self._now.held).count(
+            message
+        )
 
-    def continue_calmly(self, acts: Sequence[Act]) -> None:
+    def continue_without_faults(self, acts: Sequence[Act]) -> None:
         """Make the moves for acts in which each message arrives once, up to any violation."""
         for act in acts:
             if self._world.violation(self._now):
@@ -141,12 +143,12 @@ class Replay:
     def _arrival(self, act: Act) -> Move:
         """The move that delivers an act's message. On reliable links, that need not be the oldest one."""
         world, now = self._world, self._now
-        if not world.enemy.reliable:
+        if not world.faults.reliable:
             return Move("deliver", 0, act.crash)
-        if act.event in now.road:
-            return Move("deliver", now.road.index(act.event))
+        if act.event in now.in_flight:
+            return Move("deliver", now.in_flight.index(act.event))
         return Move("lie", world.lies(now).index(act.event))
 
     def lose_the_rest(self) -> None:
-        while self._now.road:
+        while self._now.in_flight:
             self._make(Move("capture"))

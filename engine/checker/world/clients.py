@@ -11,14 +11,14 @@ from typing import NamedTuple
 
 from engine.checker.world.history import Entry, History
 from engine.checker.world.state import Envelope, Move, State
-from engine.language.run.machine import OrdersMachine
+from engine.language.run.machine import CardMachine
 from engine.language.setup import (
     CANCEL,
     CLIENT,
     DONE,
     TIMER,
-    Enemy,
-    Letter,
+    FaultModel,
+    Payload,
     Service,
     Setup,
 )
@@ -27,7 +27,7 @@ from engine.language.setup import (
 class _Outputs(NamedTuple):
     """What a handler has sent: messages; (timer, whether it now runs) pairs; and replies and other outputs."""
 
-    letters: tuple[int, ...]
+    messages: tuple[int, ...]
     timers: tuple[tuple[int, bool], ...]
     entries: tuple[Entry, ...]
 
@@ -52,8 +52,8 @@ class Clients(ABC):
     """
 
     setup: Setup
-    enemy: Enemy
-    machine: OrdersMachine
+    faults: FaultModel
+    machine: CardMachine
 
     @abstractmethod
     def envelope(self, number: int) -> Envelope: ...
@@ -85,13 +85,13 @@ class Clients(ABC):
 
     # Requests.
 
-    def request(self, server: int, letter: Letter) -> int:
-        return self.envelope_number(Envelope(CLIENT, server, letter))
+    def request(self, server: int, message: Payload) -> int:
+        return self.envelope_number(Envelope(CLIENT, server, message))
 
-    def new_requests(self, history: History) -> tuple[Letter, ...]:
+    def new_requests(self, history: History) -> tuple[Payload, ...]:
         """What the next client may ask: any operation, or else the next in the script of a fault-free run."""
         number, service = len(history.requests), self.service
-        if self.enemy.clients:
+        if self.faults.clients:
             return service.requests[number] if number < len(service.requests) else ()
         return service.script[number : number + 1]
 
@@ -103,24 +103,24 @@ class Clients(ABC):
         return self._requests(self.history(state), state.down)
 
     def _possible_requests(self, history: History, down: frozenset[int]) -> tuple[int, ...]:
-        letters = (*history.requests.values(), *self.new_requests(history), *history.holding)
-        pairs = ((server, each) for each in letters for server in self.servers_for(history, each))
+        messages = (*history.requests.values(), *self.new_requests(history), *history.holding)
+        pairs = ((server, each) for each in messages for server in self.servers_for(history, each))
         return tuple(self.request(server, each) for server, each in pairs if server not in down)
 
-    def servers_for(self, history: History, letter: Letter) -> Sequence[int]:
+    def servers_for(self, history: History, message: Payload) -> Sequence[int]:
         """The servers to which a client can send this request or `DONE`, crashed ones included."""
-        ticket, service = letter.values[0], self.service
+        ticket, service = message.values[0], self.service
         if service.asks == "anywhere":
             return self.servers
-        if letter.kind == DONE:
-            return [history.servers[ticket]] if letter in history.holding else []
+        if message.kind == DONE:
+            return [history.servers[ticket]] if message in history.holding else []
         if ticket in history.servers:
             return [] if service.asks == "once" else [history.servers[ticket]]
-        if not self.enemy.clients:
+        if not self.faults.clients:
             return [service.script_at[len(history.requests) % len(service.script_at)]]
         return [each for each in self.servers if each not in history.busy]
 
-    def calm_service_move(self, state: State) -> Move | None:
+    def fault_free_service_move(self, state: State) -> Move | None:
         """The next move in a fault-free run of a service, once no message is in flight.
 
         A client that has its reply is done. Each waiting client asks each living server that it can, beginning
@@ -133,10 +133,10 @@ class Clients(ABC):
         if departure := self.departure(state):
             return departure
         requests = []
-        for letter in history.waiting or (() if self.enemy.clients else self.new_requests(history)):
-            alive = set(self.servers_for(history, letter)) - state.down
+        for message in history.waiting or (() if self.faults.clients else self.new_requests(history)):
+            alive = set(self.servers_for(history, message)) - state.down
             servers = sorted(alive, key=lambda each: (each != history.replier, each))
-            requests += [self.request(server, letter) for server in servers]
+            requests += [self.request(server, message) for server in servers]
         untried = [each for each in requests if each not in state.asked]
         if state.timers and not untried:
             return Move("timeout")
@@ -145,15 +145,15 @@ class Clients(ABC):
     def departure(self, state: State) -> Move | None:
         """The move in which a client that has its reply is done, if there is one."""
         history = self.history(state)
-        for letter in history.holding:
-            if (server := history.servers[letter.values[0]]) not in state.down:
-                return Move("request", self.requests(state).index(self.request(server, letter)))
+        for message in history.holding:
+            if (server := history.servers[message.values[0]]) not in state.down:
+                return Move("request", self.requests(state).index(self.request(server, message)))
         return None
 
     def _is_stranded(self, state: State) -> bool:
         """Whether the partition lasts, because a client is waiting behind it."""
         history, cut_off = self.history(state), state.cut_off - state.down
-        return self.enemy.outlasts and any(
+        return self.faults.outlasts and any(
             history.servers[each.values[0]] in cut_off for each in history.waiting
         )
 
@@ -162,12 +162,12 @@ class Clients(ABC):
     def served(self, before: State, move: Move, event: int | str, after: State, process: int) -> State:
         """Updates a service's history and timers in the state `after` a handler.
 
-        `after.road` has all that the handler has sent. In the result, it has only the messages.
+        `after.in_flight` has all that the handler has sent. In the result, it has only the messages.
         """
-        letters, changes, entries = self._outputs(after.road)
+        messages, changes, entries = self._outputs(after.in_flight)
         history, timers, asked = self.history(before), before.timers, before.asked
         if move.kind == "request" and isinstance(event, int):
-            history = history.after(Entry(process, self.envelope(event).letter))
+            history = history.after(Entry(process, self.envelope(event).payload))
             asked = (event,) if event in asked else (*asked, event)
         elif move.kind == "timeout":
             changes, asked = ((before.timers[move.subject], False), *changes), ()
@@ -177,7 +177,7 @@ class Clients(ABC):
             timers = self.without_timers_of(process, timers)
         for entry in entries:
             history = history.after(entry)
-        return after._replace(road=letters, timers=timers, history=history, asked=asked)
+        return after._replace(in_flight=messages, timers=timers, history=history, asked=asked)
 
     def without_timers_of(self, process: int, timers: tuple[int, ...]) -> tuple[int, ...]:
         return tuple(each for each in timers if self.owner_of(each) != process)
@@ -187,14 +187,14 @@ class Clients(ABC):
         return self.envelope(timer).receiver if self.setup.service else timer
 
     def _sorted_outputs(self, sent: tuple[int, ...]) -> _Outputs:
-        letters, timers, entries = [], [], []
+        messages, timers, entries = [], [], []
         for number in sent:
-            sender, receiver, letter = envelope = self.envelope(number)
+            sender, receiver, message = envelope = self.envelope(number)
             if receiver == CLIENT:
-                entries.append(Entry(sender, letter))
-            elif letter.kind in (TIMER, CANCEL):
-                timer = self.envelope_number(envelope._replace(letter=Letter(TIMER, letter.values)))
-                timers.append((timer, letter.kind == TIMER))
+                entries.append(Entry(sender, message))
+            elif message.kind in (TIMER, CANCEL):
+                timer = self.envelope_number(envelope._replace(payload=Payload(TIMER, message.values)))
+                timers.append((timer, message.kind == TIMER))
             else:
-                letters.append(number)
-        return _Outputs(tuple(letters), tuple(timers), tuple(entries))
+                messages.append(number)
+        return _Outputs(tuple(messages), tuple(timers), tuple(entries))

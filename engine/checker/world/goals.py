@@ -14,7 +14,16 @@ from engine.language.parse.syntax import CodeError
 from engine.language.program import calls_in
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import CRASHES, DEED_LOG, ERROR, HISTORY_NAMES, Orders, Role, Setup, level_variables
+from engine.language.setup import (
+    CRASHES,
+    ERROR,
+    HISTORY_NAMES,
+    OUTPUT_LOG,
+    Handlers,
+    Role,
+    Setup,
+    level_variables,
+)
 
 JAM: Final = "jam"
 """The failure in which more messages are in flight than the network can hold."""
@@ -38,8 +47,8 @@ def _listed(calls: list[str]) -> str:
 class Goals(Reactions, Clients):
     """The part of `World` that finds failures. States that look the same to the goals are checked once."""
 
-    def __init__(self, setup: Setup, orders: Orders, whole: Reactions | None) -> None:
-        super().__init__(setup, orders, whole)
+    def __init__(self, setup: Setup, handlers: Handlers, whole: Reactions | None) -> None:
+        super().__init__(setup, handlers, whole)
         self.judged: dict[tuple[str, tuple[int, ...], frozenset[int], int, int], Failure | None] = {}
         """The results of `failure_of` so far."""
         self._judged_histories: dict[tuple[Hashable, History], Failure | None] = {}
@@ -47,10 +56,10 @@ class Goals(Reactions, Clients):
         self.visible_part, self.visible_places = cache(self._visible_part), cache(self._visible_places)
         self._all_visible = cache(self._visible_parts)
         codes = [code for goal in setup.goals for code in (goal.fails, goal.each) if code]
-        self._read_by_goals = frozenset([ERROR, DEED_LOG]).union(*(code.attributes for code in codes))
+        self._read_by_goals = frozenset([ERROR, OUTPUT_LOG]).union(*(code.attributes for code in codes))
         self._reads_crashes = any(CRASHES in code.reads for code in codes)
         self._names_read = frozenset[str]().union(*(code.reads for code in codes))
-        self.saturated_deeds = set[str]()
+        self.saturated_outputs = set[str]()
         """The outputs whose count has reached its limit while no goal was broken.
 
         A later call may be missed.
@@ -71,7 +80,9 @@ class Goals(Reactions, Clients):
             failure = self._judged("never", state)
         if not failure and len(state.timers) > MAX_TIMERS:
             return Failure(TIMER_FLOOD)
-        return failure or (Failure(JAM) if len(state.road) + len(state.later) > self.setup.road else None)
+        return failure or (
+            Failure(JAM) if len(state.in_flight) + len(state.later) > self.setup.capacity else None
+        )
 
     @cached_property
     def _has_local_goals(self) -> bool:
@@ -100,11 +111,11 @@ class Goals(Reactions, Clients):
         """
         machine, values = self.machine, self.values_of(local)
         assert isinstance(machine, TypedMachine)
-        if machine.has_failed(process, values) or machine.saturated_deeds(process, values):
+        if machine.has_failed(process, values) or machine.saturated_outputs(process, values):
             return False
         name, before = machine.names[process], machine.meter.used
         view = {**self.setup.constants, **{f"{role}s": () for role in self.setup.roles}}
-        if name not in self.setup.enemy.traitors:
+        if name not in self.setup.faults.traitors:
             view[f"{self.setup.cast[name]}s"] = (machine.record(process, values),)
         try:
             goals = (goal for goal in self.setup.goals if goal.when == "never")
@@ -150,7 +161,7 @@ class Goals(Reactions, Clients):
         if failure := self._first_failure(when, state):
             return failure
         if when == "never":
-            self.saturated_deeds.update(self._saturated_in(state))
+            self.saturated_outputs.update(self._saturated_in(state))
         return None
 
     def _service_failure(self, when: str, state: State, history: History) -> Failure | None:
@@ -199,12 +210,12 @@ class Goals(Reactions, Clients):
     def _situation(self) -> Hashable:
         """All that the goals depend on besides a state."""
         setup = self.setup
-        return setup.goals, setup.enemy.traitors, *setup.cast.items(), *setup.constants.items()
+        return setup.goals, setup.faults.traitors, *setup.cast.items(), *setup.constants.items()
 
     def _saturated_in(self, state: State) -> Iterator[str]:
         if isinstance(self.machine, TypedMachine):
             for process, values in enumerate(self.variables(state)):
-                yield from self._read_by_goals.intersection(self.machine.saturated_deeds(process, values))
+                yield from self._read_by_goals.intersection(self.machine.saturated_outputs(process, values))
 
     def _views(self, when: str, state: State) -> Iterator[dict[str, Any]]:
         """Yields the `view` of each moment at which the goals must be checked.
@@ -224,9 +235,9 @@ class Goals(Reactions, Clients):
         except CodeError as error:
             if not self.setup.typed:
                 raise
-            raise self.with_deeds(error, view) from None
+            raise self.with_outputs(error, view) from None
 
-    def with_deeds(self, error: CodeError, view: dict[str, Any]) -> CodeError:
+    def with_outputs(self, error: CodeError, view: dict[str, Any]) -> CodeError:
         """Adds the outputs so far to the message of an error in a goal, which could not handle them.
 
         A service has its outputs in its history, so its error is returned unchanged.
@@ -289,7 +300,8 @@ class Goals(Reactions, Clients):
 # Reconstructs the moments of a run in rounds, so that "never" goals see each of them.
 #
 # The search for traitors explores each process alone, and combines them only after the last round (at dawn). So
-# each process logs the order of its outputs, in `DEED_LOG`. Within a round the processes act at the same time,
+# each process logs the order of its outputs, in `OUTPUT_LOG`. Within a round the processes act at the same
+# time,
 # since no message arrives before the next. At the start and at dawn they take turns.
 
 MAX_MOMENTS: Final = 5_000
@@ -322,12 +334,12 @@ def moments(setup: Setup, states: Sequence[Variables]) -> Iterator[Sequence[Vari
 def _history(role: Role, last: Variables, stage: int) -> list[Variables]:
     """A process's variables before a stage, and after each of its outputs in that stage."""
     values = dict(zip(role.variables, last, strict=True))
-    log = values[DEED_LOG]
+    log = values[OUTPUT_LOG]
     before = sum(when < stage for when, _ in log)
     after = sum(when <= stage for when, _ in log)
     history = []
     for length in range(before, after + 1):
-        done = [deed for _, deed in log[:length]]
-        deeds = {deed: values[deed][: done.count(deed)] for deed in role.deeds}
-        history.append(tuple({**values, **deeds}.values()))
+        done = [output for _, output in log[:length]]
+        outputs = {output: values[output][: done.count(output)] for output in role.outputs}
+        history.append(tuple({**values, **outputs}.values()))
     return history

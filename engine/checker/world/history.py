@@ -4,7 +4,7 @@ from functools import cache, cached_property
 from typing import Any, NamedTuple
 
 from engine.checker.world.linearizability import Operation, conflict, is_linearizable
-from engine.language.setup import DONE, REPLY, REQUEST, Letter, Setup
+from engine.language.setup import DONE, REPLY, REQUEST, Payload, Setup
 from engine.language.values import Record, unboxed
 
 
@@ -31,7 +31,7 @@ class History:
         self._service, self._next = self._records.service, dict[Entry, History]()
         self.entries: tuple[Entry, ...] = ()
         self.events: tuple[Record, ...] = ()
-        self.requests: dict[Any, Letter] = {}
+        self.requests: dict[Any, Payload] = {}
         self.request_records: dict[Any, Record] = {}
         self.replies: dict[Any, tuple[tuple[Any, ...], ...]] = {}
         self.servers: dict[Any, int] = {}
@@ -43,32 +43,32 @@ class History:
 
         A request, a reply or an uncounted output that only repeats an earlier one adds nothing.
         """
-        kind, values = entry.letter
+        kind, values = entry.payload
         if kind == REQUEST:
             is_old = values[0] in self.requests
         elif kind == REPLY:
             is_old = values[1:] in self.replies.get(values[0], ())
         else:
-            is_old = self._repeats_deed(entry)
+            is_old = self._repeats_output(entry)
         if is_old:
             return self
         return self._next.get(entry) or self._next.setdefault(entry, self.longer(entry))
 
     def longer(self, entry: Entry) -> History:
         """A new history with this entry, even if it only repeats an earlier one."""
-        new, records, (process, letter) = object.__new__(History), self._records, entry
+        new, records, (process, message) = object.__new__(History), self._records, entry
         event = records.event(len(self.entries), entry)
         new._records, new._service, new._next = records, self._service, {}
         new.entries, new.events = (*self.entries, entry), (*self.events, event)
         new.requests, new.request_records, new.replies = self.requests, self.request_records, self.replies
         new.servers, new.done, new.replier = self.servers, self.done, self.replier
-        if letter.kind not in (REQUEST, REPLY, DONE):
+        if message.kind not in (REQUEST, REPLY, DONE):
             return new
-        ticket = letter.values[0]
-        if letter.kind == REQUEST:
-            new.requests, new.servers = self.requests | {ticket: letter}, self.servers | {ticket: process}
-        elif letter.kind == REPLY:
-            new.replies = self.replies | {ticket: (*self.replies.get(ticket, ()), letter.values[1:])}
+        ticket = message.values[0]
+        if message.kind == REQUEST:
+            new.requests, new.servers = self.requests | {ticket: message}, self.servers | {ticket: process}
+        elif message.kind == REPLY:
+            new.replies = self.replies | {ticket: (*self.replies.get(ticket, ()), message.values[1:])}
             new.replier = process
         else:
             new.done = self.done | {ticket}
@@ -77,13 +77,13 @@ class History:
             new.request_records = self.request_records | {ticket: record}
         return new
 
-    def _repeats_deed(self, entry: Entry) -> bool:
+    def _repeats_output(self, entry: Entry) -> bool:
         """Whether an entry is an uncounted output that equals the latest output of its process."""
-        if entry.letter.kind == DONE or entry.letter.kind in self._service.counted:
+        if entry.payload.kind == DONE or entry.payload.kind in self._service.counted:
             return False
-        for process, letter in reversed(self.entries):
-            if process == entry.process and letter.kind not in (REQUEST, REPLY, DONE):
-                return bool(letter == entry.letter)
+        for process, message in reversed(self.entries):
+            if process == entry.process and message.kind not in (REQUEST, REPLY, DONE):
+                return bool(message == entry.payload)
         return False
 
     def names(self, wanted: frozenset[str]) -> dict[str, Any]:
@@ -109,15 +109,15 @@ class History:
         start = len(self.entries)
         while start and self.entries[start - 1].process == self.entries[-1].process:
             start -= 1
-            if self.entries[start].letter.kind in (REQUEST, DONE):
+            if self.entries[start].payload.kind in (REQUEST, DONE):
                 break
         return start
 
     @cached_property
-    def holding(self) -> list[Letter]:
+    def holding(self) -> list[Payload]:
         """The `DONE` message of each client that has its reply, and still holds the resource."""
         tickets = (each for each in self.replies if each in self.requests and each not in self.done)
-        return [Letter(DONE, (each,)) for each in tickets] if self._service.holds else []
+        return [Payload(DONE, (each,)) for each in tickets] if self._service.holds else []
 
     @cached_property
     def busy(self) -> set[int]:
@@ -125,7 +125,7 @@ class History:
         return {at for ticket, at in self.servers.items() if self._service.holds and ticket not in self.done}
 
     @cached_property
-    def waiting(self) -> list[Letter]:
+    def waiting(self) -> list[Payload]:
         """The requests without a reply."""
         return [request for ticket, request in self.requests.items() if ticket not in self.replies]
 
@@ -141,13 +141,13 @@ class History:
         A read that is asked again may see a later state, so each further reply to one is an operation too.
         """
         found, rereads = dict[Any, Operation](), list[Operation]()
-        for time, (_, letter) in enumerate(self.entries):
-            if letter.kind == REQUEST:
-                found[letter.values[0]] = Operation(letter, time)
-            elif letter.kind == REPLY and (own := found.get(letter.values[0])):
-                answered = own._replace(answered=time, reply=unboxed(letter.values[1:]))
+        for time, (_, message) in enumerate(self.entries):
+            if message.kind == REQUEST:
+                found[message.values[0]] = Operation(message, time)
+            elif message.kind == REPLY and (own := found.get(message.values[0])):
+                answered = own._replace(answered=time, reply=unboxed(message.values[1:]))
                 if own.answered is None:
-                    found[letter.values[0]] = answered
+                    found[message.values[0]] = answered
                 elif self._service.is_read(own.request):
                     rereads.append(answered)
         return *found.values(), *rereads
@@ -174,7 +174,7 @@ class Entry(NamedTuple):
     """
 
     process: int
-    letter: Letter
+    payload: Payload
 
 
 class HistoryRecords:
@@ -190,7 +190,7 @@ class HistoryRecords:
 
     def _event(self, time: int, entry: Entry) -> Record:
         """The record of an entry, as goals read it in `history`."""
-        name, (kind, values) = self._names[entry.process], entry.letter
+        name, (kind, values) = self._names[entry.process], entry.payload
         fields = dict(zip(self._fields(name, kind), unboxed(values), strict=True))
         return Record(kind, {"time": time, **fields, "kind": kind, "process": name})
 
@@ -201,7 +201,7 @@ class HistoryRecords:
             return self.service.reply
         if kind == DONE:
             return self.service.request[:1]
-        return self._setup.roles[self._setup.cast[process]].deeds[kind].fields
+        return self._setup.roles[self._setup.cast[process]].outputs[kind].fields
 
     def _request(self, known: Record | None, event: Record) -> Record:
         """The record of a request, as goals read it in `requests`, after one more event with its ticket."""

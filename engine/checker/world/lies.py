@@ -10,9 +10,9 @@ from typing import Any, Final
 from engine.checker.world.state import Envelope
 from engine.language.parse.syntax import CodeError
 from engine.language.run.interpreter import evaluate, items_of
-from engine.language.run.machine import OrdersMachine
+from engine.language.run.machine import CardMachine
 from engine.language.seals import can_make, seals_in
-from engine.language.setup import SEALS, Block, Letter, Setup
+from engine.language.setup import SEALS, HandlerId, Payload, Setup
 
 MAX_LIES: Final = 500
 """The most messages that the traitors may have to choose from."""
@@ -22,73 +22,73 @@ Chain = tuple[str, ...]
 
 
 def possible_lies(
-    machine: OrdersMachine,
-    seen: frozenset[Letter],
+    machine: CardMachine,
+    seen: frozenset[Payload],
     down: frozenset[int],
     round_: int,
-    invented: tuple[Letter, ...] = (),
+    invented: tuple[Payload, ...] = (),
 ) -> list[Envelope]:
     """All messages that the traitors can send to a living, loyal process that has a handler for them.
 
     `seen`, `down` and `round_` are as in `State`. `invented` adds to `Setup.forged`.
     """
     setup, plain, odd, stamped = machine.setup, list[Envelope](), list[Envelope](), list[Envelope]()
-    traitors = tuple(map(machine.names.index, setup.enemy.traitors))
+    traitors = tuple(map(machine.names.index, setup.faults.traitors))
     receivers = [p for p in range(machine.processes) if p not in (*traitors, *down)]
     typed = writable(setup, (*setup.forged, *invented), seen, round_)
     for traitor in traitors:
         role, own = machine.role_ids[traitor], machine.names[traitor]
-        for letter in typed:
-            readers = [p for p in receivers if machine.orders[Block(machine.role_ids[p], letter.kind)]]
-            plain += (Envelope(traitor, to, letter) for to in readers)
+        for payload in typed:
+            readers = [p for p in receivers if machine.handlers[HandlerId(machine.role_ids[p], payload.kind)]]
+            plain += (Envelope(traitor, to, payload) for to in readers)
         for kind in setup.roles[role].lies:
-            readers = [p for p in receivers if machine.orders[Block(machine.role_ids[p], kind)]]
+            readers = [p for p in receivers if machine.handlers[HandlerId(machine.role_ids[p], kind)]]
             for content in _contents(machine, role, kind, seen) if readers else ():
                 chains = _chains(setup, kind, content, own, seen)
                 usual = _odd_chains(setup, chains, round_)
                 others = _stamped_chains(setup, chains, own, round_).difference(chains, usual)
                 for found, seals in ((plain, chains), (odd, usual), (stamped, sorted(others))):
                     for chain in seals:
-                        values = (chain if name == SEALS else content[name] for name in setup.letters[kind])
-                        letter = Letter(kind, tuple(values))
-                        found += (Envelope(traitor, to, letter) for to in readers)
+                        values = (chain if name == SEALS else content[name] for name in setup.messages[kind])
+                        payload = Payload(kind, tuple(values))
+                        found += (Envelope(traitor, to, payload) for to in readers)
                 if len(plain) + len(odd) > MAX_LIES:
                     message = f"the traitors have over {MAX_LIES} lies to choose from: give them fewer"
                     raise CodeError(message, origin=("roles", role, "lies"))
     return plain + odd + stamped  # A saved game names a lie by its index.
 
 
-def overheard(letter: Letter, round_: int) -> Iterator[Letter]:
+def overheard(message: Payload, round_: int) -> Iterator[Payload]:
     """The signatures that a traitor learns from a typed protocol's message, as items of `State.seen`.
 
     `round_` is the round in which the message arrives.
     """
-    return (Letter(SEALS, (round_, seal)) for seal in seals_in(letter.values))
+    return (Payload(SEALS, (round_, seal)) for seal in seals_in(message.values))
 
 
-def writable(setup: Setup, letters: Sequence[Letter], seen: frozenset[Letter], round_: int) -> Sequence[Letter]:
+def writable(
+    setup: Setup, messages: Sequence[Payload], seen: frozenset[Payload], round_: int
+) -> Sequence[Payload]:
     """Filters a typed protocol's messages down to those whose signatures the traitors can all make or copy."""
     if not setup.has_seals:
-        return letters
+        return messages
     known = {seal for _, (arrival, seal) in seen if arrival <= round_}
-    return [each for each in letters if can_make(each.values, setup.enemy.traitors, known)]
+    return [each for each in messages if can_make(each.values, setup.faults.traitors, known)]
 
 
-def _contents(
-    machine: OrdersMachine, role: str, kind: str, seen: frozenset[Letter]
-) -> Iterator[dict[str, Any]]:
+def _contents(machine: CardMachine, role: str, kind: str, seen: frozenset[Payload]) -> Iterator[dict[str, Any]]:
     """Yields each combination of field values that a traitor can put in this kind of message.
 
     They come from `Role.lies`. With `Setup.whole`, it can also copy those of any message in `seen`.
     """
-    setup, fields = machine.setup, machine.setup.letters[kind]
+    setup, fields = machine.setup, machine.setup.messages[kind]
     names = [name for name in fields if name != SEALS]
     codes = (setup.roles[role].lies[kind][name] for name in names)
     choices = (items_of(evaluate(code, setup.constants, machine.meter)) for code in codes)
     copies = frozenset(
-        tuple(value for name, value in zip(fields, letter.values, strict=True) if name != SEALS)
-        for letter in seen
-        if letter.kind == kind and setup.whole
+        tuple(value for name, value in zip(fields, message.values, strict=True) if name != SEALS)
+        for message in seen
+        if message.kind == kind and setup.whole
     )
     for values in product(*(each if isinstance(each, tuple) else (each,) for each in choices)):
         copies -= {values}
@@ -96,21 +96,23 @@ def _contents(
     yield from (dict(zip(names, values, strict=True)) for values in items_of(copies))
 
 
-def _chains(setup: Setup, kind: str, content: dict[str, Any], own: str, seen: frozenset[Letter]) -> list[Chain]:
+def _chains(
+    setup: Setup, kind: str, content: dict[str, Any], own: str, seen: frozenset[Payload]
+) -> list[Chain]:
     """The signature chains that the traitor `own` can put on this content.
 
     Traitors can add their signatures to any prefix of a chain that they have seen on it.
     """
-    if not setup.sealed or SEALS not in setup.letters[kind]:
+    if not setup.sealed or SEALS not in setup.messages[kind]:
         return [()]
     known: set[Chain] = {()}
-    for letter in seen:
-        values = dict(zip(setup.letters[letter.kind], letter.values, strict=True))
+    for message in seen:
+        values = dict(zip(setup.messages[message.kind], message.values, strict=True))
         if isinstance(chain := values.pop(SEALS), tuple) and values == content:
             known |= {chain[:end] for end in range(len(chain) + 1) if own not in chain[:end]}
     sealed: set[Chain] = set()
     for chain in known:
-        others = [name for name in setup.enemy.traitors if name not in (*chain, own)]
+        others = [name for name in setup.faults.traitors if name not in (*chain, own)]
         sealed |= {(*chain, *more, own) for n in range(len(others) + 1) for more in permutations(others, n)}
     return list(items_of(frozenset(sealed)))
 
@@ -128,7 +130,7 @@ def _odd_chains(setup: Setup, chains: list[Chain], round_: int) -> list[Chain]:
 
 def _stamped_chains(setup: Setup, chains: list[Chain], own: str, round_: int) -> set[Chain]:
     """With `Setup.whole`, every way to fill a chain up to the round's number with the traitors' signatures."""
-    traitors, found = setup.enemy.traitors, set[Chain]()
+    traitors, found = setup.faults.traitors, set[Chain]()
     for start in {each[:-1] for each in chains if each and setup.whole}:
         for length in range(1, round_ - len(start) + 1):
             found |= {start + more for more in product(traitors, repeat=length)}

@@ -60,7 +60,7 @@ def step_of(world: World, state: State, move: Move) -> PathStep:
         move.crash,
         move=move.kind,
         round=state.round if world.setup.rounds else None,
-        is_fault=bool(world.tricks(state, move)),
+        is_fault=bool(world.fault_count(state, move)),
     )
 
 

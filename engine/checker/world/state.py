@@ -5,7 +5,7 @@ from typing import Any, Final, Literal, NamedTuple, Self
 
 from engine.checker.world.history import History
 from engine.language.run.machine import LineResult
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from engine.model.events import Send
 
 Kind = Literal[
@@ -13,14 +13,14 @@ Kind = Literal[
     "request", "partition", "heal",
 ]  # fmt: skip
 """The kinds of `Move`, in the order in which a fault-free run prefers them."""
-ON_ROAD: Final = ("deliver", "capture", "hold")
-"""The kinds of moves that take a message out of `State.road`."""
+TAKES_MESSAGE: Final = ("deliver", "capture", "hold")
+"""The kinds of moves that take a message out of `State.in_flight`."""
 
 
 class Envelope(NamedTuple):
     sender: int
     receiver: int
-    letter: Letter
+    payload: Payload
 
 
 class State(NamedTuple):
@@ -28,19 +28,20 @@ class State(NamedTuple):
 
     Attributes:
         locals: each process's variables.
-        road: the messages that can arrive now, oldest first.
+        in_flight: the messages that can arrive now, oldest first.
         timers: the processes whose timers are running, oldest first. In a service, their envelopes.
         agenda: the (process, event) pairs that come before anything else, such as the starts.
-        captures, delays, holds, crashes, lies: how many the enemy has used. Unlimited captures are not counted.
+        captures, delays, holds, crashes, lies: how many the adversary has used. Unlimited captures are not
+            counted.
         down: the processes that have crashed for good.
         round: from 1, if there are rounds. It is one more than their number once dawn is due. If there
             is a clock instead, this is the time.
         later: the messages for the next round. With a clock, the timers that are not due yet.
         seen: the messages that the traitors have received, and can copy.
-        held: the messages that the enemy holds back, oldest first.
+        held: the messages that the adversary holds back, oldest first.
         asleep: the latecomers who have not started yet.
         deaf: the (process, kind of message) pairs that are ignored.
-        lied_to: the processes that have had their one lie, if the enemy has no `repeats`. If it has no
+        lied_to: the processes that have had their one lie, if the adversary has no `repeats`. If it has no
             `duplicates`, also `~number` for each envelope that it has sent.
         history: that of a service.
         asked: the requests that have arrived since a timer last ran out.
@@ -48,7 +49,7 @@ class State(NamedTuple):
     """
 
     locals: tuple[int, ...]
-    road: tuple[int, ...] = ()
+    in_flight: tuple[int, ...] = ()
     timers: tuple[int, ...] = ()
     agenda: tuple[tuple[int, str], ...] = ()
     captures: int = 0
@@ -59,7 +60,7 @@ class State(NamedTuple):
     down: frozenset[int] = frozenset()
     round: int = 0
     later: tuple[int, ...] = ()
-    seen: frozenset[Letter] = frozenset()
+    seen: frozenset[Payload] = frozenset()
     held: tuple[int, ...] = ()
     asleep: tuple[int, ...] = ()
     deaf: frozenset[tuple[int, str]] = frozenset()
@@ -68,35 +69,35 @@ class State(NamedTuple):
     asked: tuple[int, ...] = ()
     cut_off: frozenset[int] = frozenset()
 
-    def with_road(self, road: tuple[int, ...]) -> State:
+    def with_in_flight(self, in_flight: tuple[int, ...]) -> State:
         """A copy with other messages in flight. This is several times as fast as `_replace`."""
-        return tuple.__new__(State, (self.locals, road, *self[2:]))
+        return tuple.__new__(State, (self.locals, in_flight, *self[2:]))
 
 
 class Cut(int):
     """A crash point in the middle of a broadcast.
 
-    Its value is the number of lines that run. `letters` is the number of messages that the last of them sends.
+    Its value is the number of lines that run. `messages` is the number of messages that the last of them sends.
     """
 
-    letters: int
+    messages: int
 
-    def __new__(cls, lines: int, letters: int) -> Self:
+    def __new__(cls, lines: int, messages: int) -> Self:
         cut = super().__new__(cls, lines)
-        cut.letters = letters
+        cut.messages = messages
         return cut
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, Cut) and (int(self), self.letters) == (int(other), other.letters)
+        return isinstance(other, Cut) and (int(self), self.messages) == (int(other), other.messages)
 
     def __ne__(self, other: object) -> bool:
         return not self == other
 
     def __hash__(self) -> int:
-        return hash((int(self), self.letters))
+        return hash((int(self), self.messages))
 
     def __repr__(self) -> str:
-        return f"letter {self.letters} of {int(self)}"
+        return f"letter {self.messages} of {int(self)}"
 
 
 class Move(NamedTuple):
@@ -106,9 +107,9 @@ class Move(NamedTuple):
         kind: "event" runs the first item of the agenda, "wake" starts a latecomer, "release" delivers a
             held message, "copy" holds back a copy of a message, "kill" stops a process for good, and "bell"
             ends a round or lets time pass. "partition" cuts a process off, and "heal" ends that for all.
-        subject: a position in `road` or in `held`, a process, or an index into `World.lies` or
+        subject: a position in `in_flight` or in `held`, a process, or an index into `World.lies` or
             `World.requests`. For a timeout in a service, a position in `timers`.
-        crash: the process crashes after this many lines of its block, or at a `Cut`; None if it does not.
+        crash: the process crashes after this many lines of its handler, or at a `Cut`; None if it does not.
     """
 
     kind: Kind
@@ -140,13 +141,13 @@ class Reaction(NamedTuple):
         """The part that happens before a crash, as in `Move`."""
         lines = self.lines[:crash]
         if isinstance(crash, Cut):
-            lines = (*lines[:-1], lines[-1]._replace(commands=lines[-1].commands[: crash.letters]))
+            lines = (*lines[:-1], lines[-1]._replace(commands=lines[-1].commands[: crash.messages]))
         return self._replace(lines=lines)
 
     def cuts(self) -> list[Cut]:
         """The crash points between two messages that one line sends."""
         sends = (sum(isinstance(each, Send) for each in line.commands) for line in self.lines)
-        return [Cut(line, letters) for line, count in enumerate(sends, 1) for letters in range(1, count)]
+        return [Cut(line, messages) for line, count in enumerate(sends, 1) for messages in range(1, count)]
 
 
 class Numbering[T: Hashable]:

@@ -28,8 +28,8 @@ class Trace:
     failure: Failure | None
 
     @property
-    def tricks(self) -> int:
-        return sum(map(self.world.tricks, self.states, self.moves, strict=False))
+    def fault_count(self) -> int:
+        return sum(map(self.world.fault_count, self.states, self.moves, strict=False))
 
 
 # Inside a search, a move can name its message by the envelope's number, instead of by its position. Such a
@@ -37,8 +37,8 @@ class Trace:
 
 
 def numbered_move(world: World, state: State, move: Move) -> Move:
-    letters = world.letters_for(state, move)
-    return move._replace(subject=letters[move.subject]) if letters else move
+    messages = world.messages_for(state, move)
+    return move._replace(subject=messages[move.subject]) if messages else move
 
 
 def possible_moves(world: World, numbered: Iterable[Move]) -> list[Move]:

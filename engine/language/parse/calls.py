@@ -30,13 +30,13 @@ class CallChecker(ExpressionChecker):
     """Checks calls, and inlines a helper's body at each call of it. Its methods raise `CodeError`."""
 
     def _call(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
-        if name in ("send", "print", *self._words.deeds, *self._words.commands):
+        if name in ("send", "print", *self._words.outputs, *self._words.commands):
             refuse(call, f"{name}() has no result: call it on a line of its own")
         if self._is_value(name, scope):
             refuse(call, f"“{name}” is a value, not a function: remove the brackets, or rename the variable")
         if helper := self._outline.helpers.get(name):
             return self._invoke(call, helper, scope)
-        if name in self._words.letters:
+        if name in self._words.messages:
             refuse(call, f"a letter is not a function: write send(TO, {name}, values…)")
         if name == "isinstance":
             if len(call.args) != 2 or call.keywords:
@@ -48,7 +48,7 @@ class CallChecker(ExpressionChecker):
             self._refuse_other_reply(call, name)
             if name in (START, TIMER):
                 refuse(call, f"“on {name}()” cannot be called: move its lines into a def, and call that")
-            known = (*self._outline.helpers, *self._words.deeds, *self._words.commands, "send")
+            known = (*self._outline.helpers, *self._words.outputs, *self._words.commands, "send")
             refuse_name(
                 call,
                 "function",

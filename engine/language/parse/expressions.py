@@ -19,7 +19,7 @@ from engine.language.parse.outline import Outline
 from engine.language.parse.portable import is_printable
 from engine.language.parse.syntax import MAX_DEPTH, MAX_NUMBER, MAX_SIZE, PLAIN, Invoke, refuse, refuse_unknown
 from engine.language.parse.views import as_in_python
-from engine.language.setup import REPLY, Deed
+from engine.language.setup import REPLY, Output
 
 MAX_NODES: Final = 20_000
 """The most nodes in one role's code, after its helper functions have been copied in."""
@@ -32,16 +32,16 @@ class Words:
     Attributes:
         names: those that it may read.
         variables: those that it may also assign to.
-        letters: kind -> its fields.
-        commands: the calls without arguments, other than deeds.
+        messages: kind -> its fields.
+        commands: the calls without arguments, other than outputs.
         timer_values: what `start_timer` may be given, in order. `cancel_timer` takes the name, if that is one.
     """
 
     role: str
     names: Collection[str]
     variables: Collection[str]
-    letters: Mapping[str, tuple[str, ...]]
-    deeds: Mapping[str, Deed]
+    messages: Mapping[str, tuple[str, ...]]
+    outputs: Mapping[str, Output]
     commands: Collection[str]
     timer_values: tuple[str, ...] = ()
     has_seal: bool = False
@@ -193,9 +193,9 @@ class ExpressionChecker(ABC):
             inner, value = self._inside(node, name, scope), self._outline.constants[name]
             value = self._plain_value(value, inner, {*self._words.variables, *scope.given}, message)
             return ast.NamedExpr(ast.Name(name), value)  # An error can then name it.
-        if name in self._words.letters:
+        if name in self._words.messages:
             return ast.Constant(name)
-        if name in self._words.deeds:
+        if name in self._words.outputs:
             refuse(node, f"a deed cannot be read back: set a variable of your own when you call {name}()")
         if name in self._outline.helpers:
             refuse(node, f"to call it, add brackets: {name}()")
@@ -211,8 +211,8 @@ class ExpressionChecker(ABC):
         return refuse_name(node, "name", name, (*self._names, *scope.given, *scope.locals), remedy, ())
 
     def _refuse_other_reply(self, node: ast.AST, name: str) -> None:
-        if self._words.timer_values and REPLY in self._words.deeds:  # Only a service has such timers.
-            remedy = f"to answer a client, write reply({', '.join(self._words.deeds[REPLY].fields)})"
+        if self._words.timer_values and REPLY in self._words.outputs:  # Only a service has such timers.
+            remedy = f"to answer a client, write reply({', '.join(self._words.outputs[REPLY].fields)})"
             if name == "sender":
                 refuse(node, f"only a letter's handler has a sender, and a request has none: {remedy}")
             if name in advice.REPLY_NAMES:

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 from engine.language.parse import advice, portable
 from engine.language.parse.advice import straightened
 from engine.language.parse.syntax import CodeError, IndentError, parse_python, refuse
-from engine.language.setup import CLIENT_EVENTS, REQUEST, RESTART, START, TIMER, Block
+from engine.language.setup import CLIENT_EVENTS, REQUEST, RESTART, START, TIMER, HandlerId
 
 MAX_CHARACTERS: Final = 20_000
 STORES: Final = ("disk", "memory")
@@ -49,7 +49,7 @@ class Declaration(NamedTuple):
 @dataclass
 class Outline:
     variables: list[Declaration] = field(default_factory=list)
-    handlers: dict[Block, Handler] = field(default_factory=dict)
+    handlers: dict[HandlerId, Handler] = field(default_factory=dict)
     helpers: dict[str, ast.FunctionDef] = field(default_factory=dict)
     constants: dict[str, ast.expr] = field(default_factory=dict)
 
@@ -199,9 +199,9 @@ def _add_section(
             )
         if not name.isidentifier() or keyword.iskeyword(name) or fields.count(name) > 1:
             refuse(node, f"give each value of the letter a name of its own, as in: on {event}(rank, value)")
-    if first := outline.handlers.get(Block(role, event)):
+    if first := outline.handlers.get(HandlerId(role, event)):
         refuse(node, f"line {first.line} has the same heading: join the two")
-    outline.handlers[Block(role, event)] = Handler(node.lineno, fields, body)
+    outline.handlers[HandlerId(role, event)] = Handler(node.lineno, fields, body)
 
 
 def _declared(body: Iterable[ast.stmt], otherwise: str) -> Iterator[tuple[str, ast.expr]]:

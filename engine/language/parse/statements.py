@@ -80,7 +80,7 @@ class Checker(CallChecker):
 
     @property
     def _commands(self) -> tuple[str, ...]:
-        return "send", "print", *self._words.deeds, *self._words.commands
+        return "send", "print", *self._words.outputs, *self._words.commands
 
     def _statement(self, node: ast.stmt, scope: Scope) -> ast.stmt:
         match node:
@@ -152,7 +152,7 @@ class Checker(CallChecker):
         match node:
             case ast.Name(name) if name in scope.locals or name not in self._words.variables:
                 words = self._words
-                taken = (*self._names, *scope.given, *self._outline.constants, *words.deeds, *words.letters)
+                taken = (*self._names, *scope.given, *self._outline.constants, *words.outputs, *words.messages)
                 if name in taken and name not in scope.locals:
                     refuse(node, f"“{name}” cannot be changed: use a variable of your own")
                 scope.locals.add(name)
@@ -179,8 +179,8 @@ class Checker(CallChecker):
         match node:
             case ast.Call(ast.Name("send")):
                 return self._send(node, scope)
-            case ast.Call(ast.Name(name)) if name in words.deeds:
-                fields = words.deeds[name].fields
+            case ast.Call(ast.Name(name)) if name in words.outputs:
+                fields = words.outputs[name].fields
                 return Action(name, self._arguments(node, f"{name}({', '.join(fields)})", fields, scope))
             case ast.Call(ast.Name("start_timer" | "cancel_timer" as name)) if words.timer_values:
                 return self._timer(node, name, scope)
@@ -245,15 +245,15 @@ class Checker(CallChecker):
         return type(self)(self._outline, self._words)._value(node, scope)
 
     def _send(self, call: ast.Call, scope: Scope) -> Action:
-        letters, role = self._words.letters, self._words.role
-        if len(call.args) < 2 or _written_name(call.args[0]) in letters:
+        messages, role = self._words.messages, self._words.role
+        if len(call.args) < 2 or _written_name(call.args[0]) in messages:
             refuse(call, "name the receiver first, and then the letter, as in send(sender, HELLO, value)")
         to, kind, *values = call.args
-        if _written_name(kind) in self._words.names and values and _written_name(values[0]) in letters:
+        if _written_name(kind) in self._words.names and values and _written_name(values[0]) in messages:
             refuse(call, "put several receivers in a list, as in send([Anna, Bruno], HELLO)")
-        letter = at(call, ast.Call(kind, values, call.keywords))
+        message = at(call, ast.Call(kind, values, call.keywords))
         if isinstance(kind, ast.Call) and _written_name(kind.func).isupper() and not values + call.keywords:
-            letter, kind = kind, kind.func
+            message, kind = kind, kind.func
         name, known = _written_name(kind), (*scope.locals, *scope.given, *self._names, *self._outline.constants)
         is_computed = not name or (isinstance(kind, ast.Name) and name in known)
         if isinstance(kind, ast.Tuple | ast.List | ast.Dict) or not (is_computed or name.isupper()):
@@ -263,14 +263,14 @@ class Checker(CallChecker):
             )
         if is_computed:
             arguments = self._items((kind, *values, *call.keywords), scope)
-        elif name not in letters:
-            heading = f"“{role}, on {name}({', '.join('abcdefgh'[: len(letter.args)])}):”"
-            close = get_close_matches(name[:60], sorted(letters), 1, 0.7)
+        elif name not in messages:
+            heading = f"“{role}, on {name}({', '.join('abcdefgh'[: len(message.args)])}):”"
+            close = get_close_matches(name[:60], sorted(messages), 1, 0.7)
             remedy = f"write {close[0]}, or add a heading" if close else "add a heading for its receiver,"
             refuse(call, f"nobody reads the letter {name}: {remedy} such as {heading}")
         else:
-            form = f"send(TO, {', '.join((name, *letters[name]))}), to match its heading"
-            arguments = [ast.Constant(name), *self._arguments(letter, form, letters[name], scope)]
+            form = f"send(TO, {', '.join((name, *messages[name]))}), to match its heading"
+            arguments = [ast.Constant(name), *self._arguments(message, form, messages[name], scope)]
         return Action("send", [self._value(to, scope), *arguments])
 
 

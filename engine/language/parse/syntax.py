@@ -202,7 +202,7 @@ class Vocabulary:
         names: those that it may read.
         variables: those that it may also assign to.
         attributes: those that may follow a dot.
-        letters: kind -> fields, for `send`.
+        messages: kind -> fields, for `send`.
         declare: how to add a variable, for error messages; "" if that is not possible.
         limits: those of the code when it runs.
         functions: those that it may call, as in `FUNCTIONS`.
@@ -211,7 +211,7 @@ class Vocabulary:
     names: Collection[str]
     variables: Collection[str] = ()
     attributes: Collection[str] = ()
-    letters: Mapping[str, Collection[str]] = field(default_factory=dict)
+    messages: Mapping[str, Collection[str]] = field(default_factory=dict)
     declare: str = ""
     limits: CodeLimits = CARD_LIMITS
     functions: Mapping[str, tuple[int, int]] = field(default_factory=FUNCTIONS.copy)
@@ -347,11 +347,11 @@ class _Checker:
     def _send(self, call: ast.Call, depth: int) -> None:
         match call.args:
             case [receivers, ast.Name(kind)]:
-                if kind not in self._words.letters:
-                    refuse_unknown(call, "letter", kind, self._words.letters)
+                if kind not in self._words.messages:
+                    refuse_unknown(call, "letter", kind, self._words.messages)
             case _:
                 refuse(call, "write send(RECEIVER, LETTER, field=value), with the letter's name unquoted")
-        fields = self._words.letters[kind]
+        fields = self._words.messages[kind]
         if sorted(str(each.arg) for each in call.keywords) != sorted(fields):
             example = "".join(f", {name}=..." for name in fields)
             refuse(call, f"give each field of {kind} once: write send(RECEIVER, {kind}{example})")

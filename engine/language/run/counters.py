@@ -1,7 +1,7 @@
 """Decides how far a typed protocol's repeated outputs and crashes are counted.
 
-The enemy can cause either any number of times, so exact counts would give a search endless states. Each count
-stops at a limit that comes from the level. Where that could hide a failure, the verdict says so.
+The adversary can cause either any number of times, so exact counts would give a search endless states. Each
+count stops at a limit that comes from the level. Where that could hide a failure, the verdict says so.
 """
 
 import ast
@@ -41,8 +41,8 @@ def repeat_limit(setup: Setup) -> int:
 
 def crash_limit(setup: Setup) -> CrashLimit:
     """How many crashes of one process are counted."""
-    if setup.enemy.crashes != ANY:
-        return CrashLimit(setup.enemy.crashes, is_exact=True)
+    if setup.faults.crashes != ANY:
+        return CrashLimit(setup.faults.crashes, is_exact=True)
     needs = list[int | None]()
     for goal in setup.goals:
         needs += _needed_counts(goal.fails.body[0], is_test=True)

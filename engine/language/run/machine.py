@@ -1,7 +1,7 @@
-"""Runs the handlers ("blocks") of a protocol that is made of cards, and evaluates its goals.
+"""Runs the handlers of a protocol that is made of cards, and evaluates its goals.
 
 `World` calls `run_block`, which has a result for each line, because a crash can follow any of them. `step` runs
-a whole block, as in any other `Machine`.
+a whole handler, as in any other `Machine`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.language.parse.syntax import Code, CodeError
 from engine.language.run.interpreter import Meter, Record, evaluate, execute, items_of, text_of
-from engine.language.setup import DAWN, RESTART, SEALS, START, TIMER, Block, Goal, Letter, Orders, Setup
+from engine.language.setup import DAWN, RESTART, SEALS, START, TIMER, Goal, HandlerId, Handlers, Payload, Setup
 from engine.model.configuration import Configuration
 from engine.model.events import (
     CancelTimer,
@@ -39,7 +39,7 @@ Variables = tuple[Any, ...]
 
 
 class LineResult(NamedTuple):
-    """The variables after a line, the commands that it gave, and whether it stopped its block."""
+    """The variables after a line, the commands that it gave, and whether it stopped its handler."""
 
     variables: Variables
     commands: tuple[Command, ...]
@@ -51,7 +51,7 @@ def outcome_of(lines: Sequence[LineResult], before: Variables) -> tuple[Variable
     return lines[-1].variables if lines else before, [command for line in lines for command in line.commands]
 
 
-class OrdersMachine(Machine):
+class CardMachine(Machine):
     """A protocol made of cards, as a state machine that runs a handler for each event.
 
     A process has one timer.
@@ -61,9 +61,9 @@ class OrdersMachine(Machine):
     timing = Timing.ASYNC
     verdicts = ()
 
-    def __init__(self, setup: Setup, orders: Orders) -> None:
-        self.setup, self.orders = setup, orders
-        self.meter = Meter(MAX_TOTAL_WORK * (ASYNCHRONOUS_FACTOR if setup.enemy.asynchronous else 1))
+    def __init__(self, setup: Setup, handlers: Handlers) -> None:
+        self.setup, self.handlers = setup, handlers
+        self.meter = Meter(MAX_TOTAL_WORK * (ASYNCHRONOUS_FACTOR if setup.faults.asynchronous else 1))
         self.names, self.role_ids = tuple(setup.cast), tuple(setup.cast.values())
         self.processes, self.rounds = len(self.names), setup.rounds
         self._roles = [setup.roles[role] for role in self.role_ids]
@@ -89,21 +89,21 @@ class OrdersMachine(Machine):
         names = {**self.setup.constants, **dict(zip(role.variables, state, strict=True))}
         return frozenset(kind for kind, code in role.ignores.items() if evaluate(code, names, self.meter))
 
-    def run_block(
+    def run_handler(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[LineResult, ...]:
         """Runs a process's handler for an event, and returns the result of each line that runs.
 
         `given` has the round, and a message's sender and fields.
         """
-        if observer := self.orders.observer:
+        if observer := self.handlers.observer:
             observer(self.setup, process, state, event, given)
         if event in self._roles[process].ignores and event in self.ignored(process, state):
             return ()
         variables, results = self._roles[process].variables, []
         names = {**self.setup.constants, **given, "me": self.names[process]}
         names.update(zip(variables, state, strict=True))
-        for line in self.orders[Block(self.role_ids[process], event)]:
+        for line in self.handlers[HandlerId(self.role_ids[process], event)]:
             code = self.setup.cards[line.card][line.setting]
             self.meter.used += len(variables)  # Each line's result has a copy of them.
             changed, commands, stopped = self._line(process, code, tuple(map(names.get, code.names)))
@@ -117,7 +117,7 @@ class OrdersMachine(Machine):
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[Variables, Sequence[Command]]:
         """Runs a whole handler, and returns the new variables and the commands that it gave."""
-        return outcome_of(self.run_block(process, state, event, given), state)
+        return outcome_of(self.run_handler(process, state, event, given), state)
 
     def _run_line(
         self, process: int, code: Code, values: tuple[Any, ...]
@@ -133,9 +133,9 @@ class OrdersMachine(Machine):
                 message = f"there is no “{text_of(unknown[0])}” to send to: use a name from “cast”"
                 raise CodeError(message, origin=code.origin)
             content = {**fields} if self.setup.sealed else {**fields, SEALS: ()}
-            letter = Letter(kind, tuple(content[name] for name in self.setup.letters[kind]))
+            payload = Payload(kind, tuple(content[name] for name in self.setup.messages[kind]))
             numbers = map(self.names.index, receivers)
-            commands += (Send(to, letter) for to in numbers if to != process or self.setup.loopback)
+            commands += (Send(to, payload) for to in numbers if to != process or self.setup.loopback)
         if effects.timer is not None:
             commands.append(RestartTimer(TIMER) if effects.timer else CancelTimer(TIMER))
         return names, tuple(commands), effects.stopped
@@ -148,12 +148,12 @@ class OrdersMachine(Machine):
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[int, ...] | None:
         """The indexes of the variables that make a process ignore an event; None if any line runs."""
-        return None if self.run_block(process, state, event, given) else self.used_by(process, event)
+        return None if self.run_handler(process, state, event, given) else self.used_by(process, event)
 
     def may_loop(self) -> bool:
         """Whether some event can lead to itself, through messages or timers. If not, every run ends."""
         causes = TopologicalSorter[str]()
-        for block, lines in self.orders.blocks:
+        for block, lines in self.handlers.bodies:
             for code in (self.setup.cards[card][setting] for card, setting in lines):
                 for _, kind in code.sends:
                     causes.add(kind, block.event)
@@ -165,8 +165,8 @@ class OrdersMachine(Machine):
             return True
         return False
 
-    def fields_of(self, sender: int, letter: Letter) -> dict[str, Any]:
-        fields = zip(self.setup.letters[letter.kind], letter.values, strict=True)
+    def fields_of(self, sender: int, message: Payload) -> dict[str, Any]:
+        fields = zip(self.setup.messages[message.kind], message.values, strict=True)
         return dict(fields, sender=self.names[sender])
 
     def step(self, process: int, state: Any, event: Event) -> tuple[Variables, tuple[Command, ...]]:
@@ -174,7 +174,7 @@ class OrdersMachine(Machine):
         if isinstance(event, Restart):
             state = self.after_crash(process, state)
         for block, given in self._blocks(event):
-            for result in self.run_block(process, state, block, given):
+            for result in self.run_handler(process, state, block, given):
                 state = result.variables
                 commands += result.commands
         return state, tuple(commands)
@@ -196,7 +196,7 @@ class OrdersMachine(Machine):
 
     def view(self, states: Sequence[Variables], down: Sequence[int], crashes: int) -> dict[str, Any]:
         """The names that a goal can read: each process, the loyal ones of each role, and the constants."""
-        traitors = self.setup.enemy.traitors
+        traitors = self.setup.faults.traitors
         people = [
             Record(name, dict(zip(role.variables, state, strict=True), name=name, alive=at not in down))
             for at, (name, role, state) in enumerate(zip(self.names, self._roles, states, strict=True))
@@ -240,10 +240,10 @@ class OrdersMachine(Machine):
 
     # Display.
 
-    def words(self, payload: Letter) -> str:
+    def words(self, payload: Payload) -> str:
         """A message as short text, with the initials of any signers, as in "NOTE attack (CP)"."""
         parts = [payload.kind]
-        for name, value in zip(self.setup.letters[payload.kind], payload.values, strict=True):
+        for name, value in zip(self.setup.messages[payload.kind], payload.values, strict=True):
             if name == SEALS and value and isinstance(value, tuple):
                 parts.append(f"({''.join(text_of(each)[:1] for each in value)})")
             elif value not in (None, "", ()):
@@ -254,9 +254,9 @@ class OrdersMachine(Machine):
         return tuple(zip(self._roles[process].variables, map(text_of, state), strict=True))
 
 
-class OrdersInRounds(OrdersMachine):
+class CardMachineInRounds(CardMachine):
     timing = Timing.ROUNDS
 
 
-def machine_of(setup: Setup, orders: Orders) -> OrdersMachine:
-    return (OrdersInRounds if setup.rounds else OrdersMachine)(setup, orders)
+def machine_of(setup: Setup, handlers: Handlers) -> CardMachine:
+    return (CardMachineInRounds if setup.rounds else CardMachine)(setup, handlers)

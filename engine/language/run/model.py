@@ -8,7 +8,7 @@ from typing import Any, Final
 from engine.language.parse.syntax import CodeError
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import CLIENT, ERROR, REQUEST, Letter, Model
+from engine.language.setup import CLIENT, ERROR, REQUEST, Model, Payload
 from engine.language.values import unboxed
 from engine.model.events import Send
 
@@ -24,7 +24,7 @@ def model_of(machine: TypedMachine, process: int) -> Model:
     names = list(machine.setup.roles[machine.role_ids[process]].variables)
 
     @lru_cache(maxsize=CACHED_OPERATIONS)
-    def apply(state: Variables, request: Letter) -> tuple[Variables, Any]:
+    def apply(state: Variables, request: Payload) -> tuple[Variables, Any]:
         after, commands = machine.outcome(process, state, REQUEST, machine.fields_of(CLIENT, request))
         if error := after[names.index(ERROR)]:
             raise CodeError(error[1], error[0], _ORIGIN)
@@ -45,7 +45,7 @@ class ModelFunction:
 
     machine: TypedMachine
     process: int
-    _apply: Callable[[Any, Letter], tuple[Any, Any]]
+    _apply: Callable[[Any, Payload], tuple[Any, Any]]
 
-    def __call__(self, state: Any, request: Letter) -> tuple[Any, Any]:
+    def __call__(self, state: Any, request: Payload) -> tuple[Any, Any]:
         return self._apply(state, request)

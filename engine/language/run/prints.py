@@ -26,7 +26,7 @@ MAX_CHARACTERS: Final = 300
 """The most lines of output of one handler, and the most characters of one `print`."""
 
 
-class Output(NamedTuple):
+class Printed(NamedTuple):
     """A line of output. `at` is the index of its `print` among all the statements of `TypedMachine.effects`."""
 
     at: int
@@ -36,7 +36,7 @@ class Output(NamedTuple):
 
 def printed(
     machine: TypedMachine, process: int, state: Variables, event: str, given: Mapping[str, Any]
-) -> list[Output]:
+) -> list[Printed]:
     """What a handler prints if no crash interrupts it. The texts have only printable characters."""
     code, names = machine.scope(process, state, event, given)
     if code is None or not any(hasattr(node, "print") for node in code.nodes):
@@ -46,7 +46,7 @@ def printed(
         run_statements(frame)
     log = frame.log[: len(machine.effects(process, state, event, given)[0])]  # A wrong `send` ends it earlier.
     own = [(at, each) for at, each in enumerate(log) if not each.command]
-    found = [Output(at, each.line, text) for at, each in own for text in each.arguments]
+    found = [Printed(at, each.line, text) for at, each in own for text in each.arguments]
     if len(found) > MAX_LINES:
         found[MAX_LINES:] = [found[MAX_LINES]._replace(text="(more output is left out)")]
     return found

@@ -19,20 +19,20 @@ from engine.language.run.interpreter import (
     run_handler,
     run_statements,
 )
-from engine.language.run.machine import LineResult, OrdersMachine, Variables
+from engine.language.run.machine import CardMachine, LineResult, Variables
 from engine.language.setup import (
     CLIENT,
     CRASHES,
     DAWN,
-    DEED_LOG,
     DONE,
     ERROR,
+    OUTPUT_LOG,
     REQUEST,
     START,
     TIMER,
-    Block,
-    Letter,
-    Orders,
+    HandlerId,
+    Handlers,
+    Payload,
     Setup,
     level_variables,
 )
@@ -114,20 +114,20 @@ def _picker(keys: Sequence[Any]) -> Callable[[Any], tuple[Any, ...]]:
     return lambda values: (values[keys[0]],) if keys else ()
 
 
-class TypedMachine(OrdersMachine):
+class TypedMachine(CardMachine):
     """Runs the handlers of a protocol that the player has typed, and caches their results.
 
     A runtime error is saved in the variable `ERROR`, so that a run can show it.
     """
 
-    def __init__(self, setup: Setup, orders: Orders) -> None:
-        super().__init__(setup, orders)
+    def __init__(self, setup: Setup, handlers: Handlers) -> None:
+        super().__init__(setup, handlers)
         self.meter.limit = MAX_TOTAL_WORK
         self._places = [{name: at for at, name in enumerate(role.variables)} for role in self._roles]
         self._recorded = [role.variables.keys() - role.unrecorded for role in self._roles]
         self._handler, self._run = cache(self._handler_of), lru_cache(CACHED_RUNS)(self._run_of)
         self._commands = cache(self._sends)
-        self._keys = {kind: tuple(map(self._key_of, fields)) for kind, fields in setup.letters.items()}
+        self._keys = {kind: tuple(map(self._key_of, fields)) for kind, fields in setup.messages.items()}
         if setup.service:
             self._keys |= {REQUEST: tuple(map(self._key_of, setup.service.request)), TIMER: ("name",)}
             self._keys[DONE] = self._keys[REQUEST][:1]
@@ -210,7 +210,7 @@ class TypedMachine(OrdersMachine):
         name, variables = self.names[process], self._roles[process].variables
         return Record(name, dict(zip(variables, self._loaded(state), strict=True), name=name))
 
-    def run_block(
+    def run_handler(
         self, process: int, state: Variables, event: str, given: Mapping[str, Any]
     ) -> tuple[LineResult, ...]:
         results, places = [], self._places[process]
@@ -229,7 +229,7 @@ class TypedMachine(OrdersMachine):
         """Runs a whole handler, and returns the new variables and the commands that it gave.
 
         This fast path skips the caches and the result of each line. Errors and boxed Booleans are left to
-        `run_block`.
+        `run_handler`.
         """
         handler, places = self._handler(process, event), self._places[process]
         if handler.code is None or state[places[ERROR]] or self.boxes_booleans:
@@ -274,7 +274,7 @@ class TypedMachine(OrdersMachine):
     def _run_in(self, process: int, state: Variables, event: str, given: Mapping[str, Any]) -> _Run:
         handler = self._handler(process, event)
         run = self._run(process, event, handler.pick_variables(state), handler.pick_given(given))
-        if self.setup.drops_bad_lies and given.get("sender") in self.setup.enemy.traitors:
+        if self.setup.drops_bad_lies and given.get("sender") in self.setup.faults.traitors:
             has_error = any(ERROR in each.assigned for each in run.changes.values())
             return _NO_RUN._replace(touched=run.touched) if has_error else run
         return run
@@ -290,19 +290,19 @@ class TypedMachine(OrdersMachine):
             [at for at, n in zip(handler.places, handler.variables, strict=True) if n in touched or n == ERROR]
         )
 
-    def fields_of(self, sender: int, letter: Letter) -> dict[str, Any]:
-        return dict(zip(self._keys[letter.kind], letter.values, strict=True), sender=self.names[sender])
+    def fields_of(self, sender: int, message: Payload) -> dict[str, Any]:
+        return dict(zip(self._keys[message.kind], message.values, strict=True), sender=self.names[sender])
 
     def used_by(self, process: int, event: str) -> tuple[int, ...]:
         return self._handler(process, event).places
 
     def _handler_of(self, process: int, event: str) -> _Handler:
-        code = next(iter(self.setup.cards.get(str(Block(self.role_ids[process], event)), ())), None)
+        code = next(iter(self.setup.cards.get(str(HandlerId(self.role_ids[process], event)), ())), None)
         reads = code.reads if code else frozenset()
-        deeds = {each.name for each in code.nodes if isinstance(each, Action)} if code else ()
-        needed = {ERROR, *deeds, *reads}
-        if self.rounds and not needed.isdisjoint(self._roles[process].deeds):
-            needed |= {DEED_LOG, "round"}
+        outputs = {each.name for each in code.nodes if isinstance(each, Action)} if code else ()
+        needed = {ERROR, *outputs, *reads}
+        if self.rounds and not needed.isdisjoint(self._roles[process].outputs):
+            needed |= {OUTPUT_LOG, "round"}
         used = {name: at for name, at in self._places[process].items() if name in needed}
         others = tuple(name for name in ("sender", "round") if name in needed)
         fields = [f".{name}" for name in (code.origin[2:] if code else ())]
@@ -365,19 +365,19 @@ class TypedMachine(OrdersMachine):
             if self.setup.links:
                 self._check_links(process, sends, line)
             return _new_tuple(Effect, (line, {}, sends))
-        deed = self._roles[process].deeds.get(command)
+        output = self._roles[process].outputs.get(command)
         if self.setup.service and command != "stop":
             commands = (self._service_command(line, command, self.stored(arguments)),)
             return _new_tuple(Effect, (line, {}, commands))
-        if command in _TIMER_COMMANDS or deed is None:
+        if command in _TIMER_COMMANDS or output is None:
             return _new_tuple(Effect, (line, {}, _TIMER_COMMANDS.get(command, ())))
         done = arguments[0] if len(arguments) == 1 else arguments
-        if self._loaded(now[command]).count(done) >= (self._repeat_limit if deed.counted else 1):
+        if self._loaded(now[command]).count(done) >= (self._repeat_limit if output.counted else 1):
             return Effect(line, {})
         recorded = {command: (*now[command], self.stored(done))}
-        if DEED_LOG in now:
+        if OUTPUT_LOG in now:
             stage = {START: 0, DAWN: self.rounds + 1}.get(event, now.get("round", 0))
-            recorded[DEED_LOG] = (*now[DEED_LOG], (stage, command))
+            recorded[OUTPUT_LOG] = (*now[OUTPUT_LOG], (stage, command))
         now.update(recorded)
         return Effect(line, recorded)
 
@@ -395,7 +395,7 @@ class TypedMachine(OrdersMachine):
         An output is sent to `CLIENT`, so it goes to the history, and is recorded nowhere else.
         """
         if command not in _TIMER_COMMANDS:
-            return Send(CLIENT, _new_tuple(Letter, (command, arguments)))
+            return Send(CLIENT, _new_tuple(Payload, (command, arguments)))
         name, length = arguments
         if length is not None and (type(length) is not int or length < 1):
             raise CodeError(f"a timer cannot have the length {brief(length)}: give a whole number from 1", line)
@@ -403,22 +403,22 @@ class TypedMachine(OrdersMachine):
             return CancelTimer(name)
         return RestartTimer(name) if length is None else TimerOfLength(name, length)
 
-    def saturated_deeds(self, process: int, state: Variables) -> list[str]:
+    def saturated_outputs(self, process: int, state: Variables) -> list[str]:
         """The counted outputs that have reached their limit, so that a further call might not be recorded."""
-        counted = (name for name, deed in self._roles[process].deeds.items() if deed.counted)
+        counted = (name for name, output in self._roles[process].outputs.items() if output.counted)
         calls = {name: Counter(self._loaded(state[self._places[process][name]])) for name in counted}
         return [name for name, counts in calls.items() if self._repeat_limit in counts.values()]
 
     def _sends(self, line: int, to: Any, kind: Any = None, *values: Any) -> tuple[Command, ...]:
-        if kind not in self.setup.letters:
+        if kind not in self.setup.messages:
             raise CodeError(f"nobody reads the letter {brief(kind)}: send one that has a heading", line)
-        if len(values) != len(fields := self.setup.letters[kind]):
+        if len(values) != len(fields := self.setup.messages[kind]):
             raise CodeError(f"write send(TO, {', '.join((kind, *fields))}), to match its heading", line)
-        letter, commands = _new_tuple(Letter, (kind, values)), []
+        message, commands = _new_tuple(Payload, (kind, values)), []
         for receiver in items_of(to) if isinstance(to, (tuple, frozenset, dict)) else (to,):
             if receiver not in self.names:
                 raise CodeError(f"nobody is called {brief(receiver)}: send to {', '.join(self.names)}", line)
-            commands.append(Send(self.names.index(receiver), letter))
+            commands.append(Send(self.names.index(receiver), message))
         return tuple(commands)
 
     def has_failed(self, process: int, state: Variables) -> bool:
@@ -432,5 +432,5 @@ class TypedMachine(OrdersMachine):
     def may_loop(self) -> bool:
         return not self.setup.rounds
 
-    def words(self, payload: Letter) -> str:
+    def words(self, payload: Payload) -> str:
         return " ".join((payload.kind, *field_texts(*payload)))

@@ -109,15 +109,15 @@ class Board:
         key = vote.round, vote.phase
         self.cast[key] = add_counts(self.cast.get(key, NONE), VALUES.index(vote.value))
 
-    def stale(self, letter: InTransit) -> bool:
+    def stale(self, message: InTransit) -> bool:
         """Whether a message arrives too late to have any effect."""
-        state = self.states[letter.receiver]
-        return state.phase == DONE or (letter.vote.round, letter.vote.phase) < (state.round, state.phase)
+        state = self.states[message.receiver]
+        return state.phase == DONE or (message.vote.round, message.vote.phase) < (state.round, state.phase)
 
-    def deliver(self, letter: InTransit) -> None:
-        self.road.pop(letter, None)
-        receiver, sender, vote = letter
-        if not self.stale(letter):
+    def deliver(self, message: InTransit) -> None:
+        self.road.pop(message, None)
+        receiver, sender, vote = message
+        if not self.stale(message):
             self._step(receiver, Receive(Message(0, sender, receiver, vote, 0)))
 
     def toss(self, order: Order) -> None:

@@ -86,13 +86,13 @@ def _from_graph(rules: Rules, model: Model, configuration: Configuration) -> Val
             continue
         assert isinstance(event, Delivery)
         message = event.messages[0]
-        letter, vote = InTransit(message.receiver, message.sender, message.payload), message.payload
-        if board.stale(letter):
+        payload, vote = InTransit(message.receiver, message.sender, message.payload), message.payload
+        if board.stale(payload):
             per_option.append(now)
             continue
         # It does not matter who cast a vote, because nobody votes twice.
         kind = message.receiver, (vote.round, vote.phase, vote.value)
         if kind not in found:
-            found[kind] = _after(rules, board, letter)
+            found[kind] = _after(rules, board, payload)
         per_option.append(found[kind])
     return Valences(now, tuple(per_option), 1 + len(found))

@@ -2,8 +2,8 @@
 
 A pick is an index, which is meaningful only at its own choice. Removing a lie changes the later messages and
 their order. So a `Deviation` identifies a pick by its subject and content instead, such as R2's relay of C's
-order to R3 in round 2, or that the message "accept ATTACK at 1" from P1 is the next to reach A2. A deed that is
-not enabled when its turn comes is skipped.
+order to R3 in round 2, or that the message "accept ATTACK at 1" from P1 is the next to reach A2. A deviation
+that is not enabled when its turn comes is skipped.
 """
 
 from collections import Counter
@@ -31,11 +31,12 @@ class Deviation:
 
     Attributes:
         about: the key of its choice, with the occurrence number of that choice.
-        what: the name of the option or event. Each capture among several identical messages is a separate deed.
+        what: the name of the option or event. Each capture among several identical messages is a separate
+            deviation.
         kind: event (a pick of the scheduler in an asynchronous run), utterance, amount (one of several
             identical messages) or answer.
         after: how many picks the scheduler had made before it.
-        fixed: whether it belongs to an owner whose deeds are never removed.
+        fixed: whether it belongs to an owner whose deviations are never removed.
     """
 
     about: Hashable
@@ -50,13 +51,13 @@ class RecordedRun:
     """A run, its deviations from honest behaviour (`Deviation`), and the journal entries that they caused.
 
     Attributes:
-        deeds: the deviations in order, without the honest picks at the end of a schedule.
+        deviations: the deviations in order, without the honest picks at the end of a schedule.
         causes: journal index -> the choice that caused the entry.
         others: the dishonest choices of other agents, and the coin tosses.
     """
 
     run: Run[Configuration]
-    deeds: tuple[Deviation, ...] = ()
+    deviations: tuple[Deviation, ...] = ()
     causes: dict[int, Hashable] = field(default_factory=dict)
     others: dict[Hashable, Choice] = field(default_factory=dict)
 
@@ -109,8 +110,8 @@ class DeviationRecorder:
     """Records a run's deviations (`Deviation`) and replays them on a model.
 
     Args:
-        mine: selects the choices whose deeds can be removed.
-        fixed: selects the choices whose deeds are replayed unchanged. The cast makes all other choices.
+        mine: selects the choices whose deviations can be removed.
+        fixed: selects the choices whose deviations are replayed unchanged. The cast makes all other choices.
         tick: called at every pick; it may raise an exception to stop.
         most: the maximum number of picks in a run.
     """
@@ -129,7 +130,7 @@ class DeviationRecorder:
 
     def replay(
         self,
-        deeds: Iterable[Deviation],
+        deviations: Iterable[Deviation],
         lost: Hashable = None,
         instead: Mapping[Hashable, int] | None = None,
     ) -> RecordedRun:
@@ -140,13 +141,13 @@ class DeviationRecorder:
                 network must be able to capture it.
             instead: overrides for other owners' choices: key -> option.
         """
-        return self._walk(_Replayer(self, tuple(deeds), lost, instead or {}).decide)
+        return self._walk(_Replayer(self, tuple(deviations), lost, instead or {}).decide)
 
     def _walk(self, decide: Decide) -> RecordedRun:
         run: Run[Configuration] = Run(self.model)
         played = RecordedRun(run)
         occurrences: Counter[Hashable] = Counter()
-        deeds: list[tuple[Deviation, bool]] = []
+        deviations: list[tuple[Deviation, bool]] = []
         unmatched: list[Hashable] = []
         coins: list[Hashable] = []
         while (choice := run.pending) is not None:
@@ -159,7 +160,7 @@ class DeviationRecorder:
             pick = decide(run, choice, choice_id)
             honest = pick == choice.honest
             found = self._deviations(run.now, choice, choice_id, pick)
-            deeds += [(deed, honest) for deed in found]
+            deviations += [(deviation, honest) for deviation in found]
             if not self.mine(choice) and (not honest or choice.owner == "nature"):
                 played.others[choice_id] = choice
             if choice.subject.kind == "coin":
@@ -179,7 +180,7 @@ class DeviationRecorder:
                     played.causes[index] = coins.pop(0)
             if not run.now.picked:
                 unmatched.clear()
-        played.deeds = _without_tail(deeds)
+        played.deviations = _without_tail(deviations)
         return played
 
     def _deviations(
@@ -215,15 +216,17 @@ class _Replayer:
     def __init__(
         self,
         stage: DeviationRecorder,
-        deeds: tuple[Deviation, ...],
+        deviations: tuple[Deviation, ...],
         lost: Hashable,
         instead: Mapping[Hashable, int],
     ) -> None:
         self._stage, self._lost, self._instead = stage, lost, instead
-        self._answers = {deed.about: deed.what for deed in deeds if deed.kind == "answer"}
-        self._amounts = Counter(deed.about for deed in deeds if deed.kind == "amount")
-        self._line = [deed for deed in deeds if deed.kind in ("event", "utterance")]
-        self._scheduled = any(deed.kind == "event" for deed in deeds)
+        self._answers = {
+            deviation.about: deviation.what for deviation in deviations if deviation.kind == "answer"
+        }
+        self._amounts = Counter(deviation.about for deviation in deviations if deviation.kind == "amount")
+        self._line = [deviation for deviation in deviations if deviation.kind in ("event", "utterance")]
+        self._scheduled = any(deviation.kind == "event" for deviation in deviations)
         self._due: list[Deviation] = []
         self._next = 0
 
@@ -264,40 +267,40 @@ class _Replayer:
     def _event(self, now: Configuration, choice: Choice) -> int:
         names = [event_key(self._stage.model, happening) for happening in now.agenda[0]]
         while self._next < len(self._line):
-            deed = self._line[self._next]
+            deviation = self._line[self._next]
             self._next += 1
-            if deed.kind == "utterance":
-                self._due.append(deed)
-            elif deed.what in names:
-                return names.index(deed.what)
+            if deviation.kind == "utterance":
+                self._due.append(deviation)
+            elif deviation.what in names:
+                return names.index(deviation.what)
         return choice.honest
 
     def _due_injection(self, now: Configuration, choice: Choice) -> int:
         """The injection due before the next event, or, if another agent schedules, by the current step."""
         while self._next < len(self._line):
-            deed = self._line[self._next]
-            if deed.kind == "event" or (not self._scheduled and deed.after > now.steps):
+            deviation = self._line[self._next]
+            if deviation.kind == "event" or (not self._scheduled and deviation.after > now.steps):
                 break
-            self._due.append(deed)
+            self._due.append(deviation)
             self._next += 1
-        for deed in self._due:
-            key: Any = deed.about
+        for deviation in self._due:
+            key: Any = deviation.about
             if key[0][1] == choice.subject.process:
-                index = choice.index(str(deed.what))
+                index = choice.index(str(deviation.what))
                 if index is not None:
-                    self._due.remove(deed)
+                    self._due.remove(deviation)
                     return index
         return choice.honest
 
 
-def _without_tail(deeds: Sequence[tuple[Deviation, bool]]) -> tuple[Deviation, ...]:
+def _without_tail(deviations: Sequence[tuple[Deviation, bool]]) -> tuple[Deviation, ...]:
     """Drop the honest picks at the end of the schedule, which happen anyway."""
     kept: list[Deviation] = []
     tail = True
-    for deed, honest in reversed(deeds):
-        if tail and deed.kind == "event" and honest:
+    for deviation, honest in reversed(deviations):
+        if tail and deviation.kind == "event" and honest:
             continue
-        if deed.kind in ("event", "utterance"):
+        if deviation.kind in ("event", "utterance"):
             tail = False
-        kept.append(deed)
+        kept.append(deviation)
     return tuple(reversed(kept))

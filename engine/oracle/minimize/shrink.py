@@ -1,12 +1,12 @@
 """Minimise a game by delta debugging, and mark the events that its outcome depends on.
 
-A *deed* is a player's deviation from honest behaviour: a lie, a capture or a crash. In an asynchronous run
-every scheduler pick is also a deed, up to the point from which the schedule is the default one. Removing a deed
-means picking the honest option there. A removed delivery happens at its default time.
+A *deviation* is a player's departure from honest behaviour: a lie, a capture or a crash. In an asynchronous run
+every scheduler pick is also a deviation, up to the point from which the schedule is the default one. Removing a
+deviation means picking the honest option there. A removed delivery happens at its default time.
 
-Deeds are removed in halves, quarters and so on down to single ones, starting from the end, until no single one
-can be removed (ddmin: Zeller, Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing Input"). The result
-is 1-minimal: it needs each of its deeds, but a cheaper game may exist.
+Deviations are removed in halves, quarters and so on down to single ones, starting from the end, until no single
+one can be removed (ddmin: Zeller, Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing Input"). The
+result is 1-minimal: it needs each of its deviations, but a cheaper game may exist.
 """
 
 from collections import Counter
@@ -45,21 +45,21 @@ class MinimizedRun:
 
     Attributes:
         run: the minimised run, finished.
-        deeds: the player's remaining deeds; removing any one changes the outcome.
+        deviations: the player's remaining deviations; removing any one changes the outcome.
         minimal: whether that is certain. If not, a limit was reached, and `run` is the shortest found so far.
         complete: whether every message was tested too. If not, `matters` and `marks` may miss some entries.
         marks: for each entry of the journal of `run`, whether it matters.
         matters: for each entry of the original journal, whether it is also in `run` and matters there.
 
     An entry matters if
-    - one of `deeds` caused it, or it is the sending or the arrival of the message in question;
+    - one of `deviations` caused it, or it is the sending or the arrival of the message in question;
     - it is the sending or the arrival of a message that the outcome depends on;
     - another traitor or a coin caused it, and the honest pick or another result changes the outcome;
     - it belongs to a minimal set of decisions that shows the outcome.
     """
 
     run: Run[Configuration]
-    deeds: tuple[Deviation, ...]
+    deviations: tuple[Deviation, ...]
     minimal: bool
     complete: bool
     marks: tuple[bool, ...]
@@ -77,7 +77,7 @@ def shortest(
 
     Args:
         outcome: the outcome to preserve, evaluated on final configurations.
-        owners: whose deeds can be removed; a role ("traitor") covers everyone with that role.
+        owners: whose deviations can be removed; a role ("traitor") covers everyone with that role.
         cast: the agents of the other owners. Coins and stateful agents repeat their original picks.
         limits: the limit on the total number of picks.
 
@@ -118,9 +118,9 @@ class _Minimizer:
         except SearchLimitExceeded, TooManyPicks:
             unmarked = (False,) * len(self.run.journal)
             return MinimizedRun(self.run, (), False, False, unmarked, unmarked)
-        deeds_left, minimal = self._reduce(stage, whole)
+        deviations_left, minimal = self._reduce(stage, whole)
         self.limits, spent = SearchLimits(), self.limits
-        final = self._stage(self.model).replay(deeds_left)
+        final = self._stage(self.model).replay(deviations_left)
         self.limits = spent
         marks = _marks(final)
         complete = minimal
@@ -130,11 +130,11 @@ class _Minimizer:
         except SearchLimitExceeded, TooManyPicks:
             complete = False
         self._mark_decisions(final.run, marks)
-        deeds = tuple(deed for deed in deeds_left if not deed.fixed)
+        deviations = tuple(deviation for deviation in deviations_left if not deviation.fixed)
         matters = _original_marks(self.model, self.run.journal, final.run.journal, marks)
-        return MinimizedRun(final.run, deeds, minimal, complete, tuple(marks), matters)
+        return MinimizedRun(final.run, deviations, minimal, complete, tuple(marks), matters)
 
-    # Whose deeds can be removed.
+    # Whose deviations can be removed.
 
     def _stage(self, model: Model) -> DeviationRecorder:
         most = 4 * len(self.run.picks) + EXTRA_PICKS
@@ -154,61 +154,63 @@ class _Minimizer:
         if self.limits.should_stop(self.picks):
             raise SearchLimitExceeded
 
-    # Removing deeds.
+    # Removing deviations.
 
     def _all_deviations(self, stage: DeviationRecorder) -> tuple[Deviation, ...]:
         """All deviations in the original run, including the cast's if it would now choose differently."""
-        deeds = stage.record(self.run.picks).deeds
-        if stage.replay(deeds).run.picks != self.run.picks:
+        deviations = stage.record(self.run.picks).deviations
+        if stage.replay(deviations).run.picks != self.run.picks:
             self.all_recorded = True
-            deeds = stage.record(self.run.picks).deeds
-        self.coins = tuple(deed for deed in deeds if deed.fixed and deed.kind == "answer")
-        return deeds
+            deviations = stage.record(self.run.picks).deviations
+        self.coins = tuple(
+            deviation for deviation in deviations if deviation.fixed and deviation.kind == "answer"
+        )
+        return deviations
 
     def _reduce(
-        self, stage: DeviationRecorder, deeds_left: tuple[Deviation, ...]
+        self, stage: DeviationRecorder, deviations_left: tuple[Deviation, ...]
     ) -> tuple[tuple[Deviation, ...], bool]:
         """A 1-minimal list of deviations, and whether minimality was confirmed within the limits."""
         try:
             while True:
-                before = deeds_left
+                before = deviations_left
                 for shorter in self._reductions(stage, before):
-                    deeds_left = shorter
-                if deeds_left == before:
-                    return deeds_left, True
+                    deviations_left = shorter
+                if deviations_left == before:
+                    return deviations_left, True
         except SearchLimitExceeded:
-            return deeds_left, False
+            return deviations_left, False
 
     def _reductions(
-        self, stage: DeviationRecorder, deeds_left: tuple[Deviation, ...]
+        self, stage: DeviationRecorder, deviations_left: tuple[Deviation, ...]
     ) -> Iterator[tuple[Deviation, ...]]:
-        """Yield each reduction found in one pass: halves first, single deeds last, always from the end."""
-        size = max(1, _removable(deeds_left) // 2)
+        """Yield each reduction found in one pass: halves first, single deviations last, always from the end."""
+        size = max(1, _removable(deviations_left) // 2)
         while size:
-            end = _removable(deeds_left)
+            end = _removable(deviations_left)
             while end > 0:
                 begin = max(0, end - size)
-                shorter = self._if_outcome_holds(stage, _without(deeds_left, begin, end))
-                if shorter is not None and _removable(shorter) < _removable(deeds_left):
-                    deeds_left = shorter
-                    yield deeds_left
-                    begin = min(begin, _removable(deeds_left))
+                shorter = self._if_outcome_holds(stage, _without(deviations_left, begin, end))
+                if shorter is not None and _removable(shorter) < _removable(deviations_left):
+                    deviations_left = shorter
+                    yield deviations_left
+                    begin = min(begin, _removable(deviations_left))
                 end = begin
             size //= 2
 
     def _if_outcome_holds(
-        self, stage: DeviationRecorder, deeds: Sequence[Deviation]
+        self, stage: DeviationRecorder, deviations: Sequence[Deviation]
     ) -> tuple[Deviation, ...] | None:
         """Replay these deviations. Return those that took effect, or None if the outcome changes."""
         try:
-            played = stage.replay(deeds)
+            played = stage.replay(deviations)
         except TooManyPicks:
             return None
         if not self.outcome(played.run.now):
             return None
         # A coin that was not tossed here may be tossed again once something else is removed.
-        tossed = {deed.about for deed in played.deeds}
-        return (*played.deeds, *(coin for coin in self.coins if coin.about not in tossed))
+        tossed = {deviation.about for deviation in played.deviations}
+        return (*played.deviations, *(coin for coin in self.coins if coin.about not in tossed))
 
     # What else matters.
 
@@ -221,7 +223,7 @@ class _Minimizer:
                 continue
             answers = range(len(choice.options)) if choice.owner == "nature" else (choice.honest,)
             for pick in answers:
-                if not self._outcome_holds(stage, final.deeds, None, {choice_id: pick}):
+                if not self._outcome_holds(stage, final.deviations, None, {choice_id: pick}):
                     _mark_with_messages(final.run.journal, marks, indices)
                     break
 
@@ -243,14 +245,18 @@ class _Minimizer:
             number = 1 if rounds else asked[which]
             if entry.kind == "captured" or marks[index]:
                 continue
-            if not self._outcome_holds(stage, final.deeds, (which, number), {}):
+            if not self._outcome_holds(stage, final.deviations, (which, number), {}):
                 _mark_with_messages(journal, marks, [index])
 
     def _outcome_holds(
-        self, stage: DeviationRecorder, deeds: Sequence[Deviation], lost: Hashable, instead: dict[Hashable, int]
+        self,
+        stage: DeviationRecorder,
+        deviations: Sequence[Deviation],
+        lost: Hashable,
+        instead: dict[Hashable, int],
     ) -> bool:
         try:
-            return self.outcome(stage.replay(deeds, lost, instead).run.now)
+            return self.outcome(stage.replay(deviations, lost, instead).run.now)
         except TooManyPicks:
             return False
 
@@ -267,24 +273,26 @@ class _Minimizer:
                 marks[index] = True
 
 
-def _removable(deeds_left: Sequence[Deviation]) -> int:
-    return sum(not deed.fixed for deed in deeds_left)
+def _removable(deviations_left: Sequence[Deviation]) -> int:
+    return sum(not deviation.fixed for deviation in deviations_left)
 
 
-def _without(deeds_left: Sequence[Deviation], begin: int, end: int) -> tuple[Deviation, ...]:
+def _without(deviations_left: Sequence[Deviation], begin: int, end: int) -> tuple[Deviation, ...]:
     """Drop the removable deviations numbered `begin` to `end` - 1."""
-    removable = [index for index, deed in enumerate(deeds_left) if not deed.fixed]
+    removable = [index for index, deviation in enumerate(deviations_left) if not deviation.fixed]
     removed = set(removable[begin:end])
-    return tuple(deed for index, deed in enumerate(deeds_left) if index not in removed)
+    return tuple(deviation for index, deviation in enumerate(deviations_left) if index not in removed)
 
 
 def _marks(final: RecordedRun) -> list[bool]:
     """Mark the entries that the remaining deviations caused."""
     journal = final.run.journal
     marks = [False] * len(journal)
-    mine = {deed.about for deed in final.deeds if not deed.fixed or _seat(deed)}
+    mine = {deviation.about for deviation in final.deviations if not deviation.fixed or _seat(deviation)}
     _mark_with_messages(journal, marks, [index for index, cause in final.causes.items() if cause in mine])
-    arrivals = Counter(deed.what for deed in final.deeds if deed.kind == "event" and not deed.fixed)
+    arrivals = Counter(
+        deviation.what for deviation in final.deviations if deviation.kind == "event" and not deviation.fixed
+    )
     model = final.run.protocol
     for index, entry in enumerate(journal):
         if entry.kind == "delivered" and arrivals:
@@ -295,8 +303,8 @@ def _marks(final: RecordedRun) -> list[bool]:
     return marks
 
 
-def _seat(deed: Deviation) -> bool:
-    key: Any = deed.about
+def _seat(deviation: Deviation) -> bool:
+    key: Any = deviation.about
     return bool(key[0][0] == "seat")
 
 

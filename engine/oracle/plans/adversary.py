@@ -26,7 +26,7 @@ from engine.util.fast_dataclasses import replace
 
 
 @dataclass(frozen=True, slots=True)
-class Enemy:
+class Adversary:
     """An adversary's capabilities, and the conditions that must hold despite them.
 
     Attributes:
@@ -96,7 +96,7 @@ class Enemy:
         return used.pop() if len(used) == 1 else None
 
 
-def conditions_of(enemy: Enemy, machine: Machine) -> tuple[Property, ...]:
+def conditions_of(adversary: Adversary, machine: Machine) -> tuple[Property, ...]:
     """The conditions that must hold, in the protocol's order.
 
     `consistency` is agreement and validity together, so it is only included if it is asked for by name.
@@ -105,8 +105,8 @@ def conditions_of(enemy: Enemy, machine: Machine) -> tuple[Property, ...]:
         KeyError: the protocol has no such property.
     """
     promised = {promise.name: promise for promise in machine.properties()}
-    if enemy.conditions:
-        return tuple(promised[name] for name in enemy.conditions)
+    if adversary.conditions:
+        return tuple(promised[name] for name in adversary.conditions)
     return tuple(p for p in promised.values() if p.kind == "always" and p.name != "consistency")
 
 
@@ -118,40 +118,40 @@ class Case:
     inputs: tuple[Order | None, ...]
     cuts: tuple[Cut, ...] = ()
 
-    def model(self, plan: Plan, enemy: Enemy) -> Model:
-        return plan.model(self.inputs, faults_of(plan, enemy, self.seats, self.cuts))
+    def model(self, plan: Plan, adversary: Adversary) -> Model:
+        return plan.model(self.inputs, faults_of(plan, adversary, self.seats, self.cuts))
 
 
-def faults_of(plan: Plan, enemy: Enemy, seats: tuple[int, ...], cuts: tuple[Cut, ...] = ()) -> Faults:
+def faults_of(plan: Plan, adversary: Adversary, seats: tuple[int, ...], cuts: tuple[Cut, ...] = ()) -> Faults:
     """The faults of a plan with these traitors and link failures."""
     roads = replace(
         plan.roads,
         cuts=(*plan.roads.cuts, *cuts),
-        delays=enemy.delays,
-        rewrites=enemy.rewrites,
-        replays=enemy.replays,
+        delays=adversary.delays,
+        rewrites=adversary.rewrites,
+        replays=adversary.replays,
     )
     return Faults(
         seats,
-        captures=enemy.captures,
-        crashes=enemy.crashes,
-        restarts=enemy.restarts,
-        fair=enemy.fair,
+        captures=adversary.captures,
+        crashes=adversary.crashes,
+        restarts=adversary.restarts,
+        fair=adversary.fair,
         roads=roads,
-        fifo=enemy.fifo,
+        fifo=adversary.fifo,
     )
 
 
-def placements(plan: Plan, enemy: Enemy) -> Iterator[tuple[int, ...]]:
+def placements(plan: Plan, adversary: Adversary) -> Iterator[tuple[int, ...]]:
     """The possible traitor sets up to symmetry, smallest first; ValueError if `enemy.seats` is invalid."""
     kinds = symmetry_keys(plan)
     everybody = range(len(kinds))
-    if enemy.seats is not None:
-        if not set(enemy.seats) <= set(everybody):
+    if adversary.seats is not None:
+        if not set(adversary.seats) <= set(everybody):
             raise ValueError(f"the seats are numbered from 0 to {len(kinds) - 1}")
-        yield tuple(sorted(enemy.seats))
+        yield tuple(sorted(adversary.seats))
         return
-    sizes = [enemy.traitors] if enemy.drawn else range(min(enemy.traitors, len(kinds)) + 1)
+    sizes = [adversary.traitors] if adversary.drawn else range(min(adversary.traitors, len(kinds)) + 1)
     for size in sizes:
         seen: set[Hashable] = set()
         for seats in combinations(everybody, size):
@@ -186,29 +186,29 @@ def symmetry_keys(plan: Plan) -> tuple[Hashable, ...]:
     return tuple(everybody)
 
 
-def inputs(plan: Plan, enemy: Enemy, seats: tuple[int, ...] = ()) -> Iterator[tuple[Order | None, ...]]:
+def inputs(plan: Plan, adversary: Adversary, seats: tuple[int, ...] = ()) -> Iterator[tuple[Order | None, ...]]:
     """All possible input vectors, up to symmetry."""
     kind = PROTOCOLS[plan.protocol].inputs
     if kind == "none":
         yield inputs_for(plan, None)
     elif kind == "order":
-        yield from (inputs_for(plan, order) for order in enemy.orders)
+        yield from (inputs_for(plan, order) for order in adversary.orders)
     else:
         nobody = inputs_for(plan, None)
         wishes = plan.machine.processes if plan.machine.input_count is None else plan.machine.input_count
         kinds = [(kind, p in seats) for p, kind in enumerate(symmetry_keys(plan))]
         seen: set[Hashable] = set()
-        for orders in product(enemy.orders, repeat=wishes):
+        for orders in product(adversary.orders, repeat=wishes):
             key = tuple(sorted(map(repr, zip(kinds, orders, strict=False))))
-            if enemy.falls or key not in seen:
+            if adversary.falls or key not in seen:
                 seen.add(key)
                 yield (*orders, *nobody[wishes:])
 
 
-def link_failures(plan: Plan, enemy: Enemy) -> Iterator[tuple[Cut, ...]]:
+def link_failures(plan: Plan, adversary: Adversary) -> Iterator[tuple[Cut, ...]]:
     """All schedules of link failures, fewest failures first, starting with none."""
     rounds = range(1, plan.machine.rounds + 1)
-    for size in range(enemy.falls + 1):
+    for size in range(adversary.falls + 1):
         for roads in combinations(roads_of(plan), size):
             for times in product(rounds, repeat=size):
                 yield tuple(Cut(a, b, since) for (a, b), since in zip(roads, times, strict=True))
@@ -235,7 +235,9 @@ class BehaviourCounts:
     broken: int
 
 
-def behaviour_counts(plan: Plan, enemy: Enemy, limits: SearchLimits = DEFAULT_LIMITS) -> BehaviourCounts | None:
+def behaviour_counts(
+    plan: Plan, adversary: Adversary, limits: SearchLimits = DEFAULT_LIMITS
+) -> BehaviourCounts | None:
     """Count the traitors' behaviours over all their seats and orders; None if a limit was reached.
 
     Raises:
@@ -245,10 +247,10 @@ def behaviour_counts(plan: Plan, enemy: Enemy, limits: SearchLimits = DEFAULT_LI
     if len(plan.machine.stolen) > MAX_STOLEN:
         raise ValueError(f"at most {MAX_STOLEN} seals can be stolen when counting all behaviours")
     total = broken = states = 0
-    conditions = conditions_of(enemy, plan.machine)
-    for seats in placements(plan, enemy):
-        for initial in inputs(plan, enemy, seats):
-            model = Case(seats, initial).model(plan, enemy)
+    conditions = conditions_of(adversary, plan.machine)
+    for seats in placements(plan, adversary):
+        for initial in inputs(plan, adversary, seats):
+            model = Case(seats, initial).model(plan, adversary)
             # Behaviours that lead to equal configurations have equal outcomes, so they are counted together.
             rounds: dict[Configuration, int] = {model.initial(): 1}
             while rounds:

@@ -19,7 +19,7 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.transitions import Faults, Model
-from engine.oracle.plans.adversary import Case, Enemy, class_size, inputs, link_failures, placements
+from engine.oracle.plans.adversary import Adversary, Case, class_size, inputs, link_failures, placements
 from engine.oracle.plans.attacks import Attack, CaseResult, SearchBudget, attack, attack_phase_king, proof
 from engine.oracle.plans.narrow_roads import describe_congestion, flipping_attack, without_capacity_limit
 from engine.oracle.plans.plan import Plan, Price, bill, inputs_for
@@ -58,13 +58,13 @@ class Risk:
     odds: Odds | None
     label: str
 
-    def within(self, enemy: Enemy) -> bool:
+    def within(self, adversary: Adversary) -> bool:
         """Whether the probabilities meet this adversary's `risk` and `success` thresholds."""
-        success = self.odds is None or self.odds.both >= enemy.success
-        return self.disaster <= enemy.risk and success
+        success = self.odds is None or self.odds.both >= adversary.success
+        return self.disaster <= adversary.risk and success
 
 
-def risk(plan: Plan, enemy: Enemy) -> Risk | None:
+def risk(plan: Plan, adversary: Adversary) -> Risk | None:
     """The exact odds of a plan; None if nothing is random or the odds are not known.
 
     Two generals: each message is lost with probability `enemy.loss`, independently. Longest chain: the attacker
@@ -73,16 +73,16 @@ def risk(plan: Plan, enemy: Enemy) -> Risk | None:
     """
     machine = plan.machine
     if isinstance(machine, LongestChain):
-        label, formula = FORMULAS[enemy.formula]
+        label, formula = FORMULAS[adversary.formula]
         return Risk(Fraction(formula(percent(machine.share), machine.confirmations)), None, label)
-    if enemy.loss is None:
+    if adversary.loss is None:
         return None
     if isinstance(machine, Messengers):
-        odds = odds_of(machine, enemy.loss)
+        odds = odds_of(machine, adversary.loss)
         return Risk(odds.alone, odds, "exact, over all possible losses")
     if isinstance(machine, InformationLevels) and machine.rounds <= MAX_ENUMERATED_ROUNDS:
         model = plan.model(inputs_for(plan, ATTACK), Faults(captures=None, roads=plan.roads))
-        odds = Odds.of(exact_odds(model, enemy.loss))
+        odds = Odds.of(exact_odds(model, adversary.loss))
         return Risk(odds.alone, odds, "exact, over all keys and losses")
     return None
 
@@ -133,10 +133,10 @@ class PlanComparison:
 MAX_CACHED_RESULTS: Final = 256
 """The maximum number of cached results. The cache is cleared when it is full."""
 
-_CACHE: dict[tuple[Plan, Enemy], Assessment] = {}
+_CACHE: dict[tuple[Plan, Adversary], Assessment] = {}
 
 
-def assess(plan: Plan, enemy: Enemy, limits: SearchLimits = DEFAULT_LIMITS) -> Assessment:
+def assess(plan: Plan, adversary: Adversary, limits: SearchLimits = DEFAULT_LIMITS) -> Assessment:
     """Whether a plan withstands an adversary, and if not, the cheapest attack. Results are cached.
 
     `limits` is the limit for all cases together.
@@ -146,20 +146,20 @@ def assess(plan: Plan, enemy: Enemy, limits: SearchLimits = DEFAULT_LIMITS) -> A
         TooLarge: the plan would send too many messages.
         ValueError: its parameters are inconsistent.
     """
-    known = _CACHE.get((plan, enemy))
+    known = _CACHE.get((plan, adversary))
     if known is not None:
         return known
-    found = _assess(plan, enemy, limits)
+    found = _assess(plan, adversary, limits)
     if found.verdict != "unknown" and (found.attack is None or found.attack.least):
         if len(_CACHE) >= MAX_CACHED_RESULTS:
             _CACHE.clear()
-        _CACHE[plan, enemy] = found
+        _CACHE[plan, adversary] = found
     return found
 
 
 def cheapest(
     plans: Iterable[Plan],
-    enemy: Enemy,
+    adversary: Adversary,
     price: Price,
     limits: SearchLimits = DEFAULT_LIMITS,
     purse: int | Fraction | None = None,
@@ -170,7 +170,7 @@ def cheapest(
     """
     entries = []
     for plan in plans:
-        assessment = assess(plan, enemy, limits)
+        assessment = assess(plan, adversary, limits)
         entries.append(Entry(assessment, price.total(assessment.costs)))
     payable = [entry for entry in entries if purse is None or entry.price <= purse]
     holding = [entry for entry in payable if entry.assessment.verdict == "holds"]
@@ -193,28 +193,28 @@ def attack_hint(found: Assessment) -> str | None:
     return next((step.text for step in lines.steps if not step.holds), None)
 
 
-def _assess(plan: Plan, enemy: Enemy, limits: SearchLimits) -> Assessment:
+def _assess(plan: Plan, adversary: Adversary, limits: SearchLimits) -> Assessment:
     costs = bill(plan)
-    chance = risk(plan, enemy)
+    chance = risk(plan, adversary)
     if chance is not None:
-        return _by_chance(plan, enemy, chance, costs)
-    if enemy.loss is not None:
+        return _by_chance(plan, adversary, chance, costs)
+    if adversary.loss is not None:
         because = Explanation("chance", "The odds of this plan are not known.")
         return Assessment(plan, "unknown", because, None, costs)
     meter = SearchBudget(limits)
-    if enemy.drawn:
-        return _by_random_seating(plan, enemy, costs, meter)
-    wide = without_capacity_limit(plan, enemy)
+    if adversary.drawn:
+        return _by_random_seating(plan, adversary, costs, meter)
+    wide = without_capacity_limit(plan, adversary)
     if wide != plan:
-        return replace(_assess(wide, enemy, limits), plan=plan, costs=costs)
-    crowded = flipping_attack(plan, enemy)
+        return replace(_assess(wide, adversary, limits), plan=plan, costs=costs)
+    crowded = flipping_attack(plan, adversary)
     if crowded is not None:
         because = Explanation("attack", describe_attack(crowded))
         return Assessment(plan, "broken", because, crowded, costs)
     best: Attack | None = None
     rules: dict[str, None] = {}
     unknown = 0
-    for found in _cases(plan, enemy, meter):
+    for found in _cases(plan, adversary, meter):
         rules[found.rule] = None
         unknown += found.verdict == "unknown"
         if found.attack is not None and (best is None or found.attack.cost < best.cost):
@@ -231,47 +231,51 @@ def _assess(plan: Plan, enemy: Enemy, limits: SearchLimits) -> Assessment:
 
 
 def _cases(
-    plan: Plan, enemy: Enemy, meter: SearchBudget, seats: tuple[int, ...] | None = None
+    plan: Plan, adversary: Adversary, meter: SearchBudget, seats: tuple[int, ...] | None = None
 ) -> Iterator[CaseResult]:
     """Yield each case's result, for these seats or all. Attacks that are no cheaper are not played out."""
     most: int | None = None
-    for traitors in placements(plan, enemy) if seats is None else (seats,):
-        king_result = attack_phase_king(plan, enemy, traitors, meter)
+    for traitors in placements(plan, adversary) if seats is None else (seats,):
+        king_result = attack_phase_king(plan, adversary, traitors, meter)
         if king_result is not None:
             yield king_result
             continue
-        for cuts in _distinct_cuts(plan, enemy, traitors):
+        for cuts in _distinct_cuts(plan, adversary, traitors):
             if most is not None and len(cuts) >= most:
                 break
-            for initial in inputs(plan, enemy, traitors):
-                found = attack(plan, enemy, Case(traitors, initial, cuts), meter, most)
+            for initial in inputs(plan, adversary, traitors):
+                found = attack(plan, adversary, Case(traitors, initial, cuts), meter, most)
                 if found.attack is not None:
                     most = found.attack.cost if most is None else min(most, found.attack.cost)
                 yield found
 
 
-def _distinct_cuts(plan: Plan, enemy: Enemy, seats: tuple[int, ...]) -> Iterator[tuple[Cut, ...]]:
+def _distinct_cuts(plan: Plan, adversary: Adversary, seats: tuple[int, ...]) -> Iterator[tuple[Cut, ...]]:
     """The link failures to try, without those that only repeat an earlier run.
 
     If the adversary has no other choice, a single failure is determined by the first message that it loses.
     """
-    single = enemy.falls == 1 and plan.machine.timing is Timing.ROUNDS
-    runs = [Run(Case(seats, each).model(plan, enemy)) for each in inputs(plan, enemy, seats)] if single else []
+    single = adversary.falls == 1 and plan.machine.timing is Timing.ROUNDS
+    runs = (
+        [Run(Case(seats, each).model(plan, adversary)) for each in inputs(plan, adversary, seats)]
+        if single
+        else []
+    )
     if not runs or not all(run.over for run in runs):
-        yield from link_failures(plan, enemy)
+        yield from link_failures(plan, adversary)
         return
     sent = sorted({(e.round, e.process, e.peer) for run in runs for e in run.journal if e.kind == "sent"})
     seen = set()
-    for cuts in link_failures(plan, enemy):
+    for cuts in link_failures(plan, adversary):
         first_lost = next((message for cut in cuts for message in sent if cut.blocks(*message)), None)
         if first_lost not in seen:
             seen.add(first_lost)
             yield cuts
 
 
-def _by_chance(plan: Plan, enemy: Enemy, chance: Risk, costs: dict[str, int]) -> Assessment:
+def _by_chance(plan: Plan, adversary: Adversary, chance: Risk, costs: dict[str, int]) -> Assessment:
     """Assess a plan with only random faults, by comparing the risk of a disaster with the acceptable one."""
-    holds = chance.within(enemy)
+    holds = chance.within(adversary)
     text = f"The chance of a disaster is {_percent(chance.disaster)}"
     if chance.odds is not None:
         text += f", and the chance that both march is {_percent(chance.odds.both)}"
@@ -279,14 +283,16 @@ def _by_chance(plan: Plan, enemy: Enemy, chance: Risk, costs: dict[str, int]) ->
     return Assessment(plan, verdict, Explanation("chance", f"{text} ({chance.label})."), None, costs, chance)
 
 
-def _by_random_seating(plan: Plan, enemy: Enemy, costs: dict[str, int], meter: SearchBudget) -> Assessment:
+def _by_random_seating(
+    plan: Plan, adversary: Adversary, costs: dict[str, int], meter: SearchBudget
+) -> Assessment:
     """Assess a plan against randomly seated traitors, by the probability that their seats allow an attack."""
     total = broken = unsure = 0
     best: Attack | None = None
-    for seats in placements(plan, enemy):
+    for seats in placements(plan, adversary):
         count = class_size(plan, seats)
         total += count
-        found = list(_cases(plan, enemy, meter, seats))
+        found = list(_cases(plan, adversary, meter, seats))
         attacks = [each.attack for each in found if each.attack is not None]
         if attacks:
             broken += count
@@ -294,9 +300,9 @@ def _by_random_seating(plan: Plan, enemy: Enemy, costs: dict[str, int], meter: S
         elif any(each.verdict == "unknown" for each in found):
             unsure += count
     chance = Risk(Fraction(broken, total), None, f"{broken} of {total} placements")
-    if unsure and broken <= enemy.risk * total < broken + unsure:
+    if unsure and broken <= adversary.risk * total < broken + unsure:
         return Assessment(plan, "unknown", meter.reason(), best, costs, None, meter.states)
-    verdict: Verdict = "holds" if chance.disaster <= enemy.risk else "broken"
+    verdict: Verdict = "holds" if chance.disaster <= adversary.risk else "broken"
     text = f"{broken} of the {total} ways to place the traitors let them defeat the plan."
     return Assessment(plan, verdict, Explanation("lot", text), best, costs, chance, meter.states)
 
@@ -419,17 +425,17 @@ class _Forger(Agent):
         return choice.honest if forged is None else forged
 
 
-def near_miss(plan: Plan, enemy: Enemy) -> Run[Any] | None:
-    """The closest of the attacks tried; None if no strategy here suits the plan and its enemy."""
+def near_miss(plan: Plan, adversary: Adversary) -> Run[Any] | None:
+    """The closest of the attacks tried; None if no strategy here suits the plan and its adversary."""
     machine = plan.machine
-    if isinstance(machine, Messengers) and enemy.captures:
-        tried = (_with_captures(plan, enemy, spared) for spared in range(max(1, machine.rounds)))
+    if isinstance(machine, Messengers) and adversary.captures:
+        tried = (_with_captures(plan, adversary, spared) for spared in range(max(1, machine.rounds)))
         return max(tried, key=lambda run: run.spent().get("captures", 0))
-    attacked = enemy.falls or (enemy.traitors if enemy.seats is None else enemy.seats)
+    attacked = adversary.falls or (adversary.traitors if adversary.seats is None else adversary.seats)
     if not attacked or machine.timing is not Timing.ROUNDS or not machine.has_commander:
         return None
     runs, events = [], 0
-    for run in _attacks(plan, enemy):
+    for run in _attacks(plan, adversary):
         runs.append(run)
         events += len(run.journal)
         if events > MAX_EVENTS:
@@ -437,28 +443,28 @@ def near_miss(plan: Plan, enemy: Enemy) -> Run[Any] | None:
     return max(runs, key=_closeness, default=None)
 
 
-def _with_captures(plan: Plan, enemy: Enemy, spared: int) -> Run[Any]:
+def _with_captures(plan: Plan, adversary: Adversary, spared: int) -> Run[Any]:
     """The run of two generals in which the city passes `spared` times, then captures for as long as it can."""
-    run: Run[Any] = Run(Case((), inputs_for(plan, ATTACK)).model(plan, enemy))
+    run: Run[Any] = Run(Case((), inputs_for(plan, ATTACK)).model(plan, adversary))
     while (choice := run.pending) is not None:
         captures = choice.subject.kind == "fate" and len(run.picks) >= spared
         run = run.then(len(choice.options) - 1 if captures else choice.honest)
     return run
 
 
-def _attacks(plan: Plan, enemy: Enemy) -> Iterator[Run[Any]]:
-    groups = list(placements(plan, enemy))
+def _attacks(plan: Plan, adversary: Adversary) -> Iterator[Run[Any]]:
+    groups = list(placements(plan, adversary))
     full = [seats for seats in reversed(groups) if len(seats) == len(groups[-1])]
-    if enemy.conditions == ("validity",):
+    if adversary.conditions == ("validity",):
         # It promises nothing if the commander is a traitor.
         full = [seats for seats in full if 0 not in seats] or full
     kinds: tuple[type[Agent], ...] = (Flip, Split)
     if isinstance(plan.machine, SignedMessages):
         kinds = (Split, Silent, _Forger)
-    for cuts in link_failures(plan, enemy):
+    for cuts in link_failures(plan, adversary):
         for seats, kind in product(full, kinds if full[0] else kinds[:1]):
-            case = Case(seats, next(inputs(plan, enemy, seats)), cuts)
-            yield play(case.model(plan, enemy), {"traitor": kind()})
+            case = Case(seats, next(inputs(plan, adversary, seats)), cuts)
+            yield play(case.model(plan, adversary), {"traitor": kind()})
 
 
 def _closeness(run: Run[Any]) -> tuple[int, ...]:

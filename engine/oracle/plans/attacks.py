@@ -14,12 +14,12 @@ from engine.model.properties import Property, find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed
 from engine.model.transitions import Model
-from engine.oracle.agent import ENEMIES
+from engine.oracle.agent import ADVERSARIES
 from engine.oracle.ask import ask
 from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.lemmas import Proof, prove
 from engine.oracle.oral.solver import fewest_lies
-from engine.oracle.plans.adversary import Case, Enemy, conditions_of, theorem_2_applies
+from engine.oracle.plans.adversary import Adversary, Case, conditions_of, theorem_2_applies
 from engine.oracle.plans.phase_king import cheapest_attack, is_provably_safe
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import Explanation, Limit, Question, SearchLimits, Verdict, stopped_after
@@ -31,40 +31,44 @@ from engine.util.fast_dataclasses import replace
 BOTH: Final = frozenset(("agreement", "validity"))
 
 
-def attack(plan: Plan, enemy: Enemy, case: Case, meter: SearchBudget, most: int | None = None) -> CaseResult:
+def attack(
+    plan: Plan, adversary: Adversary, case: Case, meter: SearchBudget, most: int | None = None
+) -> CaseResult:
     """The cheapest attack on a plan in one case, drawing on the search budget `meter`.
 
     If `most` is given, attacks that cost that much or more may be skipped.
     """
     machine = plan.machine
-    conditions = conditions_of(enemy, machine)
+    conditions = conditions_of(adversary, machine)
     names = frozenset(condition.name for condition in conditions)
-    plain = names <= BOTH | {"consistency"} and enemy.only_lies and not case.cuts
+    plain = names <= BOTH | {"consistency"} and adversary.only_lies and not case.cuts
     if plain and isinstance(machine, OralMessages) and plan.roads == PERFECT:
-        return _oral(plan, machine, enemy, case, meter, most)
+        return _oral(plan, machine, adversary, case, meter, most)
     if plain and isinstance(machine, SignedMessages):
-        found = _signed(plan, machine, enemy, case, most)
+        found = _signed(plan, machine, adversary, case, most)
         if found is not None:
             return found
     if most is not None and most <= 1 and machine.timing is Timing.ROUNDS:
-        return _at_no_cost(plan, enemy, case, conditions, most)
+        return _at_no_cost(plan, adversary, case, conditions, most)
     if machine.timing is Timing.ASYNC and not case.seats:
-        late = _late_messages(plan, enemy, case, conditions)
+        late = _late_messages(plan, adversary, case, conditions)
         if late is not None:
             return late
-    if enemy.crashes and enemy.measure == "crashes" and machine.timing is Timing.ASYNC:
-        return _fewest_crashes(plan, enemy, case, conditions, meter)
-    return _by_question(plan, enemy, case, conditions, meter)
+    if adversary.crashes and adversary.measure == "crashes" and machine.timing is Timing.ASYNC:
+        return _fewest_crashes(plan, adversary, case, conditions, meter)
+    return _by_question(plan, adversary, case, conditions, meter)
 
 
-def _late_messages(plan: Plan, enemy: Enemy, case: Case, conditions: tuple[Property, ...]) -> CaseResult | None:
+def _late_messages(
+    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...]
+) -> CaseResult | None:
     """Try delaying one message or two message groups (couriers), which costs the adversary nothing.
 
     This breaks most weak services, and is far quicker than a search.
     """
-    if enemy.fifo or enemy.fair is not None:
+    if adversary.fifo or adversary.fair is not None:
         return None
-    model = case.model(plan, enemy)
+    model = case.model(plan, adversary)
     try:
         for states, run in enumerate(_delayed_runs(model), 1):
             name = next((c.name for c in conditions if not c.judge(model, run.now).holds), None)
@@ -93,12 +97,12 @@ def _delayed_runs(model: Model) -> Iterator[Run[Configuration]]:
 
 
 def _at_no_cost(
-    plan: Plan, enemy: Enemy, case: Case, conditions: tuple[Property, ...], most: int
+    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...], most: int
 ) -> CaseResult:
     """Check only for a zero-cost attack, when any other would be too expensive."""
     if most == 0 or case.cuts:
         return CaseResult("dearer", "search")
-    model = case.model(plan, enemy)
+    model = case.model(plan, adversary)
     run = Run(model).finish_honestly()
     name = next((c.name for c in conditions if not c.judge(model, run.now).holds), None)
     if name is None:
@@ -110,17 +114,17 @@ def _at_no_cost(
 
 
 def _oral(
-    plan: Plan, machine: OralMessages, enemy: Enemy, case: Case, meter: SearchBudget, most: int | None
+    plan: Plan, machine: OralMessages, adversary: Adversary, case: Case, meter: SearchBudget, most: int | None
 ) -> CaseResult:
     order = case.inputs[0]
     assert order is not None
-    asked = [condition.name for condition in conditions_of(enemy, machine)]
+    asked = [condition.name for condition in conditions_of(adversary, machine)]
     if proof(machine, case.seats, order).proves:
         return CaseResult("holds", "lemmas")
     if "consistency" in asked or set(asked) == BOTH:
         # If the commander is loyal and two lieutenants differ, one of them disobeys.
         asked = ["agreement" if 0 in case.seats else "validity"]
-    model = case.model(plan, enemy)
+    model = case.model(plan, adversary)
     best: tuple[int, str, Any] | None = None
     verdicts: set[Verdict] = set()
     states = 0
@@ -153,7 +157,7 @@ def proof(machine: OralMessages, seats: tuple[int, ...], order: Order) -> Proof:
 
 
 def _signed(
-    plan: Plan, machine: SignedMessages, enemy: Enemy, case: Case, most: int | None
+    plan: Plan, machine: SignedMessages, adversary: Adversary, case: Case, most: int | None
 ) -> CaseResult | None:
     """The result by Theorem 2, or a single lie that breaks SM(m); None if neither covers the case."""
     if not theorem_2_applies(plan) or not _capacity_suffices(plan, machine):
@@ -161,12 +165,12 @@ def _signed(
     if 0 not in case.seats or len(case.seats) < machine.rounds:
         return CaseResult("holds", "theorem")
     loyal = [p for p in range(1, machine.processes) if p not in case.seats]
-    agreement = {condition.name for condition in conditions_of(enemy, machine)} - {"validity"}
+    agreement = {condition.name for condition in conditions_of(adversary, machine)} - {"validity"}
     if len(loyal) < 2 or not agreement:
         return CaseResult("vacuous", "theorem")
     if most is not None and most <= 1:
         return CaseResult("dearer", "theorem")  # if nobody lies, everybody holds the same order
-    lie = _single_lie(case.model(plan, enemy), case, loyal[0])
+    lie = _single_lie(case.model(plan, adversary), case, loyal[0])
     return None if lie is None else CaseResult("broken", "theorem", lie)
 
 
@@ -205,37 +209,37 @@ def _single_lie(model: Model, case: Case, victim: int) -> Attack | None:
 
 
 def attack_phase_king(
-    plan: Plan, enemy: Enemy, seats: tuple[int, ...], meter: SearchBudget
+    plan: Plan, adversary: Adversary, seats: tuple[int, ...], meter: SearchBudget
 ) -> CaseResult | None:
     """The cheapest attack on Phase King, for any inputs; None for other protocols or faults."""
     machine = plan.machine
-    if not isinstance(machine, PhaseKing) or not enemy.only_lies or plan.roads != PERFECT:
+    if not isinstance(machine, PhaseKing) or not adversary.only_lies or plan.roads != PERFECT:
         return None
-    names = tuple(condition.name for condition in conditions_of(enemy, machine))
+    names = tuple(condition.name for condition in conditions_of(adversary, machine))
     if not BOTH.issuperset(names):
         return None
     if is_provably_safe(machine, len(seats)):
         return CaseResult("holds", "theorem")
-    found = cheapest_attack(machine, seats, names, meter.left(), enemy.orders)
+    found = cheapest_attack(machine, seats, names, meter.left(), adversary.orders)
     meter.used(found.states)
     if found.lies is None:
         return CaseResult(found.verdict, "court", states=found.states)
-    model = Case(seats, found.inputs).model(plan, enemy)
+    model = Case(seats, found.inputs).model(plan, adversary)
     run = play(model, {"traitor": Script.of(tells=found.tells)})
     return CaseResult("broken", "court", Attack(found.condition, seats, found.lies, run), found.states)
 
 
 def _by_question(
-    plan: Plan, enemy: Enemy, case: Case, conditions: tuple[Property, ...], meter: SearchBudget
+    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...], meter: SearchBudget
 ) -> CaseResult:
     """The cheapest attack over all conditions, found by the general solvers."""
-    start: Run[Configuration] = Run(case.model(plan, enemy))
-    measure = enemy.measure
+    start: Run[Configuration] = Run(case.model(plan, adversary))
+    measure = adversary.measure
     best: Attack | None = None
     verdicts: set[Verdict] = set()
     states = 0
     for condition in conditions:
-        question = Question(start, condition.name, False, ENEMIES, measure=measure)
+        question = Question(start, condition.name, False, ADVERSARIES, measure=measure)
         answer = ask(question, meter.left())
         meter.used(answer.states, answer.because.limit)
         states += answer.states
@@ -254,15 +258,15 @@ def _by_question(
 
 
 def _fewest_crashes(
-    plan: Plan, enemy: Enemy, case: Case, conditions: tuple[Property, ...], meter: SearchBudget
+    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...], meter: SearchBudget
 ) -> CaseResult:
     """The fewest crashes in an asynchronous run, where a crash costs one step like any other pick.
 
     Uses iterative deepening on the number of crashes.
     """
     states = 0
-    for crashes in range(enemy.crashes + 1):
-        found = _by_question(plan, replace(enemy, crashes=crashes), case, conditions, meter)
+    for crashes in range(adversary.crashes + 1):
+        found = _by_question(plan, replace(adversary, crashes=crashes), case, conditions, meter)
         states += found.states
         if found.attack is not None:
             return replace(found, attack=replace(found.attack, cost=crashes, least=True), states=states)

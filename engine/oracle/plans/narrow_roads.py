@@ -11,7 +11,7 @@ from engine.model.agents import Flip
 from engine.model.configuration import Configuration
 from engine.model.play_out import play
 from engine.model.run import Run
-from engine.oracle.plans.adversary import Case, Enemy, conditions_of, inputs
+from engine.oracle.plans.adversary import Adversary, Case, conditions_of, inputs
 from engine.oracle.plans.attacks import Attack
 from engine.oracle.plans.plan import Plan
 from engine.protocols.oral.oral_messages import OralMessages
@@ -28,32 +28,32 @@ def max_link_load(machine: OralMessages) -> int:
     return max((perm(others, round_ - 2) for round_ in range(2, machine.rounds + 1)), default=1)
 
 
-def without_capacity_limit(plan: Plan, enemy: Enemy) -> Plan:
+def without_capacity_limit(plan: Plan, adversary: Adversary) -> Plan:
     """The plan without its capacity limit if its links are never full; otherwise the plan itself."""
     machine, capacity = plan.machine, plan.roads.capacity
-    if capacity is None or not isinstance(machine, OralMessages) or enemy.delays or enemy.replays:
+    if capacity is None or not isinstance(machine, OralMessages) or adversary.delays or adversary.replays:
         return plan
     return (
         replace(plan, roads=replace(plan.roads, capacity=None)) if max_link_load(machine) <= capacity else plan
     )
 
 
-def flipping_attack(plan: Plan, enemy: Enemy) -> Attack | None:
+def flipping_attack(plan: Plan, adversary: Adversary) -> Attack | None:
     """An attack in which the adversary's seats, or as few lieutenants as possible, flip every order.
 
     None if that does not break the plan. It is tried only where links can overflow, and need not be the
     cheapest attack, unless nobody has to lie.
     """
     machine = plan.machine
-    if not isinstance(machine, OralMessages) or plan.roads.capacity is None or not enemy.only_lies:
+    if not isinstance(machine, OralMessages) or plan.roads.capacity is None or not adversary.only_lies:
         return None
-    most = min(enemy.traitors, machine.processes - 2)
+    most = min(adversary.traitors, machine.processes - 2)
     groups = [tuple(range(1, count + 1)) for count in range(most + 1)]
-    for seats in groups if enemy.seats is None else [tuple(sorted(enemy.seats))]:
-        for initial in inputs(plan, enemy, seats):
-            model = Case(seats, initial).model(plan, enemy)
+    for seats in groups if adversary.seats is None else [tuple(sorted(adversary.seats))]:
+        for initial in inputs(plan, adversary, seats):
+            model = Case(seats, initial).model(plan, adversary)
             run = play(model, {"traitor": Flip()})
-            for condition in conditions_of(enemy, machine):
+            for condition in conditions_of(adversary, machine):
                 if not condition.judge(model, run.now).holds:
                     return Attack(condition.name, seats, run.spent().get("lies", 0), run, least=not seats)
     return None

@@ -15,7 +15,7 @@ MAX_SIGNERS_WIDTH: Final = 14
 
 
 @dataclass(frozen=True, slots=True, order=True)
-class Letters:
+class Chains:
     """Two messages to the same receiver in the same round, with ATTACK first."""
 
     chains: tuple[Chain, ...]
@@ -102,10 +102,10 @@ class SigningMachine(Machine):
     # Display.
 
     def parts(self, payload: Any) -> tuple[Any, ...]:
-        return payload.chains if isinstance(payload, Letters) else (payload,)
+        return payload.chains if isinstance(payload, Chains) else (payload,)
 
     def words(self, payload: Any) -> str:
-        if isinstance(payload, Letters):
+        if isinstance(payload, Chains):
             return "; and ".join(self.words(chain) for chain in payload.chains)
         names = join_names([self.names[p] if 0 <= p < self.processes else str(p) for p in payload.signers])
         text = f"{payload.order.upper()}, sealed by {names or 'nobody'}"
@@ -116,7 +116,7 @@ class SigningMachine(Machine):
     def label(self, payload: Any) -> str:
         if payload is None:
             return "silence"
-        if isinstance(payload, Letters):
+        if isinstance(payload, Chains):
             return " and ".join(chain.order for chain in payload.chains)
         return str(payload.order) if self._broken(payload) is None else "a broken seal"
 

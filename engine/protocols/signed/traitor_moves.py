@@ -20,7 +20,7 @@ from engine.model.signatures.chain import (
     truncated,
 )
 from engine.protocols.graph import Neighbours, path_between
-from engine.protocols.signed.common import Letters, SignedState, SigningMachine, count_seals
+from engine.protocols.signed.common import Chains, SignedState, SigningMachine, count_seals
 
 
 class CollusionMachine(SigningMachine):
@@ -68,7 +68,7 @@ class CollusionMachine(SigningMachine):
                 own = payload if is_honest else own
             if self._sends_forgeries:
                 tried = self.rejected_forgeries(process, own, receiver, traitors)
-                payloads += (letter for _, letter, _ in tried if self._broken(letter))
+                payloads += (message for _, message, _ in tried if self._broken(message))
             rows.append((receiver, own, (*payloads, None)))
         return tuple(rows)
 
@@ -225,13 +225,13 @@ class CollusionMachine(SigningMachine):
         if loyal and length > 1 and loyal[-1] > 0:
             bare = truncated(chain, loyal[-1])
             tried.append(("strike out a name", self._signed_by(bare, chain.signers[loyal[-1] + 1 :])))
-        old = [letter for sender, letter in self.replayable_messages(receiver) if sender == process]
-        tried += [("show an old letter", letter) for letter in old if len(letter.signers) == length]
+        old = [message for sender, message in self.replayable_messages(receiver) if sender == process]
+        tried += [("show an old letter", message) for message in old if len(message.signers) == length]
         rows: list[tuple[str, Any, str]] = []
-        for attempt, letter in tried:
-            why = self.refusal(receiver, length, process, letter)
+        for attempt, message in tried:
+            why = self.refusal(receiver, length, process, message)
             if why is not None and attempt not in [row[0] for row in rows]:
-                rows.append((attempt, letter, why))
+                rows.append((attempt, message, why))
         return tuple(rows)
 
     def _signed_by(self, chain: Chain, signers: Iterable[int]) -> Chain:
@@ -264,8 +264,8 @@ def _order_sets(available: Iterable[Order]) -> list[tuple[Order, ...]]:
     return [*single, ORDERS] if len(single) == 2 else [*single]
 
 
-def _as_payload(letters: tuple[Chain, ...]) -> Chain | Letters:
-    return letters[0] if len(letters) == 1 else Letters(letters)
+def _as_payload(letters: tuple[Chain, ...]) -> Chain | Chains:
+    return letters[0] if len(letters) == 1 else Chains(letters)
 
 
 # Lets a traitor really send a forgery, for its receiver to check and reject.

@@ -13,7 +13,7 @@ from engine.language.run.model import ModelFunction
 from engine.language.run.operations import ENDLESS_TURNS
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import MAX_SEALED
-from engine.language.setup import CRASHES, DEED_LOG, Setup, level_variables
+from engine.language.setup import CRASHES, OUTPUT_LOG, Setup, level_variables
 from engine.simulator.translation.expressions import ExpressionWriter, Tables, place_of
 
 
@@ -85,7 +85,7 @@ class _Translator:
         setup = machine.setup
         return {
             "cast": list(setup.cast.items()),
-            "letters": [(kind, len(fields)) for kind, fields in setup.letters.items()],
+            "letters": [(kind, len(fields)) for kind, fields in setup.messages.items()],
             "tellsTrueFromOne": machine.boxes_booleans,
             "roles": [self._role(setup, id_, is_watched) for id_ in setup.roles],
         }
@@ -104,8 +104,8 @@ class _Translator:
             "id": id_,
             "variables": variables,
             "crashes": places[CRASHES] if CRASHES in own else -1,
-            "deedLog": places.get(DEED_LOG, -1),
-            "deeds": [{"name": name, **deed._asdict()} for name, deed in role.deeds.items()],
+            "deedLog": places.get(OUTPUT_LOG, -1),
+            "deeds": [{"name": name, **output._asdict()} for name, output in role.outputs.items()],
             "handlers": [
                 (event, self._add(handler_function(self.tables, code, places, is_watched)))
                 for (owner, _, event), code in blocks

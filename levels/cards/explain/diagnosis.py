@@ -17,7 +17,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code, CodeError
 from engine.language.run.interpreter import Meter, Record, evaluate, fill
 from engine.language.run.machine import machine_of
-from engine.language.setup import DAWN, ERROR, RESTART, START, TIMER, Block, Line
+from engine.language.setup import DAWN, ERROR, RESTART, START, TIMER, HandlerId, Line
 from engine.model.events import Send
 from engine.util.grammar import full_stop, join_names, upper
 from levels.cards.tricks import possible_part
@@ -51,7 +51,7 @@ class Explanation:
     cause: str = ""
     assumption: str = ""
     step: int | None = None
-    block: Block | None = None
+    block: HandlerId | None = None
     line: int | None = None
     named: tuple[int, ...] = ()
     kind: str = field(default="", compare=False)
@@ -90,7 +90,7 @@ def diagnose(night: Night, trace: Trace) -> Explanation:
     names, meter = names_of(trace), Meter(MAX_WORK)
     steps = names["steps"]
     built_in = {
-        JAM: f"The road is jammed: it holds only {trace.world.setup.road} letters.",
+        JAM: f"The road is jammed: it holds only {trace.world.setup.capacity} letters.",
         IDLE: f"Nothing was lost or late, yet all work stops until the {night.words.timer} runs out.",
         NEAR_MISS: "",
     }
@@ -159,26 +159,28 @@ def _computed(night: Night, trace: Trace, consequence: str) -> Explanation:
     block = _block_behind(trace, main.step)
     line = None if night.typed else main.line
     line = line if block and line is not None and alters_run(trace, block, line) else None
-    card = trace.world.orders[block][line].card if block and line is not None else ""
+    card = trace.world.handlers[block][line].card if block and line is not None else ""
     used = (
-        move for move, state in zip(trace.moves, trace.states, strict=False) if trace.world.tricks(state, move)
+        move
+        for move, state in zip(trace.moves, trace.states, strict=False)
+        if trace.world.fault_count(state, move)
     )
     tricks = {move.kind if move.crash is None else "crash" for move in used}
     kind = repr((trace.failure and trace.failure.goal, card, card or sorted(tricks)))
     return Explanation(consequence, cause, "", main.step, block, line, named, kind)
 
 
-def _block_behind(trace: Trace, step: int) -> Block | None:
+def _block_behind(trace: Trace, step: int) -> HandlerId | None:
     """The block that runs in a step, or else the one that sent the letter that is captured in it."""
     reactions = reactions_of(trace)
     captured = (each for each in journeys_of(trace, reactions) if each.captured and each.ended == step)
     reaction = reactions[next((each.sent for each in captured), step)]
-    return reaction and Block(trace.world.machine.role_ids[reaction.process], reaction.event)
+    return reaction and HandlerId(trace.world.machine.role_ids[reaction.process], reaction.event)
 
 
-def alters_run(trace: Trace, block: Block, at: int) -> bool:
+def alters_run(trace: Trace, block: HandlerId, at: int) -> bool:
     """Whether the same moves have another result if a line is skipped, moved by one, or set differently."""
-    setup, orders = trace.world.setup, trace.world.orders
+    setup, orders = trace.world.setup, trace.world.handlers
     line, others = orders[block][at], (*orders[block][:at], *orders[block][at + 1 :])
     # A line that does nothing stands in for a deleted one, so that crashes keep their places.
     setup, blank = replace(setup, cards={**setup.cards, "": (_NOTHING,)}), Line("")
@@ -215,10 +217,10 @@ def dropped_to_self(trace: Trace, at: int) -> list[list[str]]:
     if (reaction := world.reaction(state, move)) is None:
         return []
     process, event, envelope, _ = reaction
-    machine = machine_of(replace(world.setup, loopback=True), world.orders)
-    given = machine.fields_of(envelope.sender, envelope.letter) if envelope else {}
+    machine = machine_of(replace(world.setup, loopback=True), world.handlers)
+    given = machine.fields_of(envelope.sender, envelope.payload) if envelope else {}
     given["round"] = min(state.round, world.setup.rounds)
-    lines = machine.run_block(process, world.variables(state)[process], event, given)[: move.crash]
+    lines = machine.run_handler(process, world.variables(state)[process], event, given)[: move.crash]
     sends = ([each for each in line.commands if isinstance(each, Send)] for line in lines)
     return [
         [s.payload.kind for s in own if s.receiver == process and not world.setup.loopback] for own in sends
@@ -240,17 +242,17 @@ def steps_of(trace: Trace) -> Iterator[Record]:
         who, envelope = machine.names[reaction.process], reaction.envelope
         results = () if captured else reaction.until(move.crash).lines
         cards = tuple(
-            line.card for line in world.orders[Block(machine.role_ids[reaction.process], reaction.event)]
+            line.card for line in world.handlers[HandlerId(machine.role_ids[reaction.process], reaction.event)]
         )
         commands = [command for result in results for command in result.commands]
         facts = {
-            **(machine.fields_of(envelope.sender, envelope.letter) if envelope else {}),
+            **(machine.fields_of(envelope.sender, envelope.payload) if envelope else {}),
             "at": at,
             "who": who,
             "round": min(state.round, world.setup.rounds),
             "event": reaction.event,
             "captured": captured,
-            "early": move.kind == "timeout" and bool(state.road),
+            "early": move.kind == "timeout" and bool(state.in_flight),
             "crashed": move.crash is not None,
             "cards": cards,
             "ran": cards[: len(results)],
@@ -305,7 +307,7 @@ class _Facts:
         return self._night.name(self._machine.names[process])
 
     def _words(self, letter: Journey) -> str:
-        return self._machine.words(letter.envelope.letter)
+        return self._machine.words(letter.envelope.payload)
 
     def _from(self, letter: Journey) -> str:
         """The words for a message, with its sender's name, once, if there are more than two processes."""
@@ -321,8 +323,8 @@ class _Facts:
             return statements_of(typed.program, self._trace, step)
         reaction = self._reactions[step]
         assert reaction is not None
-        block = Block(self._machine.role_ids[reaction.process], reaction.event)
-        return [f"“{self._night.text(each)}”" for each in self._trace.world.orders[block]]
+        block = HandlerId(self._machine.role_ids[reaction.process], reaction.event)
+        return [f"“{self._night.text(each)}”" for each in self._trace.world.handlers[block]]
 
     def _occasion(self, step: int) -> str:
         reaction = self._reactions[step]
@@ -335,7 +337,7 @@ class _Facts:
     def doubled_line(self) -> Iterator[Fact]:
         """The first line that repeats a letter of its step. Against a few losses, that is no mistake."""
         world = self._trace.world
-        if self._night.typed or world.enemy.captures or world.enemy.asynchronous:
+        if self._night.typed or world.faults.captures or world.faults.asynchronous:
             return
         for step, reaction in enumerate(self._reactions):
             if reaction is None:
@@ -365,7 +367,7 @@ class _Facts:
                 else:
                     when = f"after {lines[ran - 1]}" if ran else self._occasion(step)
                 text = f"{upper(self._name(reaction.process))} {self._night.words.crashes} {when}."
-                yield Fact(step, text, ran - 1 if ran and self._trace.world.enemy.restarts else None)
+                yield Fact(step, text, ran - 1 if ran and self._trace.world.faults.restarts else None)
 
     def lies(self) -> Iterator[Fact]:
         for traitor in self._trace.world.traitors:
@@ -459,7 +461,7 @@ class _Facts:
 
     def calm(self) -> Iterator[Fact]:
         is_delayed = any(each.late or each.overtaken for each in self._journeys)
-        is_calm = not (self._trace.tricks or self._trace.world.traitors or is_delayed)
+        is_calm = not (self._trace.fault_count or self._trace.world.traitors or is_delayed)
         if is_calm and self._trace.ending != "violation":
             yield Fact(len(self._trace.moves) - 1, f"{upper(self._night.words.enemy)} does not even interfere.")
 

@@ -9,7 +9,7 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import RESTART, SEALS, Goal, Orders
+from engine.language.setup import RESTART, SEALS, Goal, Handlers
 from engine.oracle.question import SearchLimits
 from levels.cards.portraits import portraits
 from levels.cards.tricks import possible_part, powers_used, tricks
@@ -21,7 +21,7 @@ _SHOWS: Final = SearchLimits(states=10_000)
 """The limits of a search for an illustration, which is not worth waiting for."""
 
 
-def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tuple[Trace, ...]:
+def victory_runs(night: Night, orders: Handlers, last_attack: Trace | None) -> tuple[Trace, ...]:
     """A run for each goal that the night `shows`, or else the attack that has won it."""
     if found := _shown(night, orders):
         return found
@@ -30,7 +30,7 @@ def victory_runs(night: Night, orders: Orders, last_attack: Trace | None) -> tup
     return (_with_every_fault(night, _hardest_run(night, orders, last_attack)),)
 
 
-def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
+def _shown(night: Night, orders: Handlers) -> tuple[Trace, ...]:
     """The simplest run for each goal."""
 
     def simplest(goal: Goal) -> Trace | None:
@@ -40,7 +40,7 @@ def _shown(night: Night, orders: Orders) -> tuple[Trace, ...]:
     return tuple(filter(None, map(simplest, night.shows)))
 
 
-def _hardest_run(night: Night, orders: Orders, last_attack: Trace | None) -> Trace:
+def _hardest_run(night: Night, orders: Handlers, last_attack: Trace | None) -> Trace:
     """Replay the last attack on these orders, or an attack on a wrong design if that is a harder test."""
     runs = [play(World(night.setups[0], orders))]
     for attack in (last_attack, *(night.verdict(each, _QUICK).attack for each in night.wrong.values())):
@@ -66,13 +66,15 @@ def _with_every_fault(night: Night, run: Trace) -> Trace:
 
     The simplest attack on a wrong design seldom needs all three. Without such a run, `run` is returned.
     """
-    enemy = night.setups[0].enemy
+    enemy = night.setups[0].faults
     if not (enemy.lies and enemy.crashes and enemy.captures != 0):
         return run
-    harder = play(World(night.setups[0], run.world.orders))
+    harder = play(World(night.setups[0], run.world.handlers))
     for kind in ("capture", "crash", "lie"):
         tried = (each.applied_to(harder) for each in tricks(harder) if each.kind == kind)
-        kept = (each for each in tried if each.tricks == harder.tricks + 1 and _ends_well(night, each))
+        kept = (
+            each for each in tried if each.fault_count == harder.fault_count + 1 and _ends_well(night, each)
+        )
         felt = (each for each in kept if _is_felt(kind, each, harder))
         if (found := max(felt, key=_recovers, default=None) if kind == "crash" else next(felt, None)) is None:
             return run
@@ -106,9 +108,9 @@ def _has_replay(trace: Trace) -> bool:
     """Whether a traitor reuses a loyal seal, a harder test than a forgery. In rounds, that is a relay."""
     setup = trace.world.setup
     letters = (each.envelope for each in journeys_of(trace, reactions_of(trace)))
-    lies = (each.letter for each in letters if each.sender in trace.world.traitors and not setup.rounds)
-    chains = (dict(zip(setup.letters[each.kind], each.values, strict=True)).get(SEALS) for each in lies)
-    return any(set(each) - set(setup.enemy.traitors) for each in chains if isinstance(each, tuple))
+    lies = (each.payload for each in letters if each.sender in trace.world.traitors and not setup.rounds)
+    chains = (dict(zip(setup.messages[each.kind], each.values, strict=True)).get(SEALS) for each in lies)
+    return any(set(each) - set(setup.faults.traitors) for each in chains if isinstance(each, tuple))
 
 
 def _has_loyal_letters(trace: Trace) -> bool:
@@ -117,7 +119,7 @@ def _has_loyal_letters(trace: Trace) -> bool:
 
 
 def _kinds_of_letters(trace: Trace) -> int:
-    return len({each.envelope.letter.kind for each in journeys_of(trace, reactions_of(trace))})
+    return len({each.envelope.payload.kind for each in journeys_of(trace, reactions_of(trace))})
 
 
 def _kinds_of_tricks(trace: Trace) -> tuple[bool, ...]:

@@ -35,7 +35,7 @@ class Access:
         secrets = {n for n in names - read if len({each.constants.get(n) for each in night.all_setups}) > 1}
         secrets |= {"sender"} if first.anonymous else set()
         variables = first.roles[role].variables
-        fields = {name for each in first.letters.values() for name in each}
+        fields = {name for each in first.messages.values() for name in each}
         constants = (names | read) - {*secrets, *variables, *fields, "sender", "me", "round"}
         goals = (code for setup in night.setups for goal in setup.goals for code in (goal.fails, goal.each))
         attributes = {name for code in goals if code for name in code.attributes}

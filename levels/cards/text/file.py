@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 from engine.language.parse.advice import straightened
 from engine.language.parse.syntax import CodeError, IndentError
 from levels.format.io.errors import LevelErrors, error_at_line, file_error, read_file
-from levels.format.io.files import decode
+from levels.format.io.text_encoding import decode
 from levels.format.level import Level
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of

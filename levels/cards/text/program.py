@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from engine.checker.search.verdicts import Verdict
 from engine.language.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from engine.oracle.question import MAX_STATES, SearchLimits
 from levels.cards.text.access import Access, assignments
 from levels.cards.text.file import MAX_BYTES, OrdersText, Section, night_of
@@ -112,8 +112,8 @@ class Program:
 
     text: OrdersText
     night: Night
-    orders: Orders
-    steps: Mapping[Block, tuple[Step, ...]]
+    orders: Handlers
+    steps: Mapping[HandlerId, tuple[Step, ...]]
     trusted: Mapping[int, str]
 
 
@@ -121,7 +121,7 @@ def program_of(text: OrdersText, night: Night) -> Program:
     """Parse a player's file into orders for a night. Raises `LevelErrors`."""
     reader = _Reader(text, night)
     steps = reader.blocks()
-    fixed = Orders() | {block: night.solution[block] for block in night.headings if block not in night.open}
+    fixed = Handlers() | {block: night.solution[block] for block in night.headings if block not in night.open}
     trusted = {
         node.lineno: name
         for block, own in steps.items()
@@ -140,7 +140,7 @@ def program_of(text: OrdersText, night: Night) -> Program:
     return Program(text, _with_code(night, cards, reader.memory), fixed | lines, steps, trusted)
 
 
-def _card(text: OrdersText, night: Night, block: Block, step: Step, access: Access) -> Card:
+def _card(text: OrdersText, night: Night, block: HandlerId, step: Step, access: Access) -> Card:
     source = clean(text.lines[step.lines[0] - 1].strip())
     names = (node.id for each in step.body for node in ast.walk(each) if isinstance(node, ast.Name))
     records = frozenset[str]() if step.card else access.records
@@ -177,8 +177,8 @@ class _Reader:
         self.access = {role: Access.of(night, role) for role in self._setup.roles}
         self.memory: dict[str, dict[str, Code]] = {role: {} for role in self._setup.roles}
 
-    def blocks(self) -> dict[Block, tuple[Step, ...]]:
-        sections: dict[Block, Section] = {}
+    def blocks(self) -> dict[HandlerId, tuple[Step, ...]]:
+        sections: dict[HandlerId, Section] = {}
         for section in self._text.sections(heading(self._night, self._night.open[0])):
             self._known(section, section.role, dict.fromkeys(each.role for each in self._night.open), "role")
             if section.event is None:
@@ -192,13 +192,13 @@ class _Reader:
             message = f"you cannot write orders for the {what} “{name}” in night {self._night.number}"
             raise self._text.error(section.line, f"{message}: use {', '.join(known)}")
 
-    def _block(self, section: Section) -> Block:
-        night, block = self._night, Block(section.role, section.event or "")
+    def _block(self, section: Section) -> HandlerId:
+        night, block = self._night, HandlerId(section.role, section.event or "")
         if block in night.headings and block not in night.open:
             message = f"night {night.number} has fixed orders for this event: delete the heading and its code"
             raise self._text.error(section.line, message)
         self._known(section, block.event, [e.event for e in night.open if e.role == block.role], "event")
-        if section.fields not in (None, self._setup.letters.get(block.event, ())):
+        if section.fields not in (None, self._setup.messages.get(block.event, ())):
             raise self._text.error(
                 section.line, f"the fields cannot be changed: write “{heading(night, block)}”"
             )
@@ -215,7 +215,7 @@ class _Reader:
 
     def _declare(self, section: Section) -> None:
         setup, access, own = self._setup, self.access[section.role], self.memory[section.role]
-        fields = (name for each in setup.letters.values() for name in each)
+        fields = (name for each in setup.messages.values() for name in each)
         variables = (name for role in setup.roles.values() for name in role.variables)
         taken = {*_RESERVED, *keyword.kwlist, *access.constants, *access.secrets, *fields, *variables}
         for line in (at for at in section.body if self._text.code(at).strip() not in ("", "pass")):
@@ -230,11 +230,11 @@ class _Reader:
                     found[2], Vocabulary({*access.constants, "me"}), (IN_FILE, line)
                 )
 
-    def _steps(self, block: Block, section: Section) -> tuple[Step, ...]:
-        night, access, letters = self._night, self.access[block.role], self._setup.letters
+    def _steps(self, block: HandlerId, section: Section) -> tuple[Step, ...]:
+        night, access, letters = self._night, self.access[block.role], self._setup.messages
         given = ("me", "round", *(("sender", *letters[block.event]) if block.event in letters else ()))
         words = access.vocabulary(given, (*self._setup.roles[block.role].variables, *self.memory[block.role]))
-        body = self._parsed(section, replace(words, letters=letters), access)
+        body = self._parsed(section, replace(words, messages=letters), access)
         steps = steps_of(
             body, {line: night.cards[line.card].code[line.setting] for line in night.offered(block)}
         )

@@ -8,7 +8,7 @@ from typing import Final
 
 from engine.language.parse.syntax import FUNCTIONS
 from engine.language.run.interpreter import items_of
-from engine.language.setup import Block, Line, Orders, Setup
+from engine.language.setup import HandlerId, Handlers, Line, Setup
 from levels.cards.text.access import Access
 from levels.cards.text.file import nearest
 from levels.cards.tricks import powers_text
@@ -25,8 +25,8 @@ _WIDTH: Final = 79
 _INDENT: Final = "    "
 
 
-def heading(night: Night, block: Block) -> str:
-    return f"{block.role}, on {block.event}({', '.join(night.setups[0].letters.get(block.event, ()))}):"
+def heading(night: Night, block: HandlerId) -> str:
+    return f"{block.role}, on {block.event}({', '.join(night.setups[0].messages.get(block.event, ()))}):"
 
 
 def command_for(level: Level, file: str) -> str:
@@ -40,12 +40,12 @@ def assumptions(night: Night) -> str:
     """The whole rule of a night, with every restriction on its enemies."""
     if night.faults:
         return " ".join((night.rule, *details_of(night)))
-    powers = dict.fromkeys(powers_text(each.enemy, night.words) + _restrictions(each) for each in night.setups)
+    powers = dict.fromkeys(powers_text(each.faults, night.words) + _restrictions(each) for each in night.setups)
     return f"The orders must survive {'; and separately, '.join(powers)}."
 
 
 def _restrictions(setup: Setup) -> str:
-    enemy, verbs = setup.enemy, {"capture": "lost", "hold": "held", "lie": "forged"}
+    enemy, verbs = setup.faults, {"capture": "lost", "hold": "held", "lie": "forged"}
     found = [f"a letter is {verbs[trick]} only if {code.source}" for trick, code in setup.targets.items()]
     if enemy.crashes and len(enemy.victims) < len(setup.cast):
         found.append(f"only {join_words(enemy.victims, 'or')} can crash")
@@ -56,7 +56,7 @@ def _restrictions(setup: Setup) -> str:
     return f" ({'; '.join(found)})" if found else ""
 
 
-def save(level: Level, night: Night, orders: Orders, folder: Path = Path()) -> Path:
+def save(level: Level, night: Night, orders: Handlers, folder: Path = Path()) -> Path:
     """Write a new file, unless an identical one is there. Never overwrites. Raises `LevelErrors`."""
     if (target := nearest(level, night)).number != night.number:
         kept = {at: tuple(line for line in orders[at] if line in target.offered(at)) for at in target.open}
@@ -95,7 +95,7 @@ def create(path: Path, content: bytes) -> bool:
     return True
 
 
-def file_text(level: Level, night: Night, orders: Orders, file: str) -> str:
+def file_text(level: Level, night: Night, orders: Handlers, file: str) -> str:
     lines = [
         *_comment(f"{level.title}, night {night.number}: {night.title}"),
         *_comment(night.story),
@@ -157,7 +157,7 @@ def _role(night: Night, id_: str) -> Iterator[str]:
     yield from _list("Letters that it ignores", ignored)
 
 
-def _block(night: Night, block: Block, lines: tuple[Line, ...]) -> Iterator[str]:
+def _block(night: Night, block: HandlerId, lines: tuple[Line, ...]) -> Iterator[str]:
     code = [each for line in lines for each in _card(night, line)] or [f"{_INDENT}pass"]
     if block in night.open:
         yield from (f"{heading(night, block)}  # {clean(night.headings[block])}", *code)
@@ -175,7 +175,7 @@ def _card(night: Night, line: Line) -> Iterator[str]:
 
 
 def _reference(night: Night) -> Iterator[str]:
-    letters, role = night.setups[0].letters, night.open[0].role
+    letters, role = night.setups[0].messages, night.open[0].role
     yield _title("The language")
     yield from _comment(
         "A small part of Python: assignments, if and else, whole numbers, strings, tuples, sets and "
@@ -195,7 +195,7 @@ def _reference(night: Night) -> Iterator[str]:
     yield from _list("Other names", [f"{own}; when a letter arrives, its fields{sender}"])
     yield "# Declare variables of your own, which a crash resets, like this:"
     yield from (f"#   {role}, memory:", "#       mine = set()")
-    if any(setup.enemy.crashes for setup in night.setups):
+    if any(setup.faults.crashes for setup in night.setups):
         yield from _comment("A crash can come between any two statements, except in a card's unchanged code.")
     for role in dict.fromkeys(block.role for block in night.open):
         offered = (line for block in night.open if block.role == role for line in night.offered(block))

@@ -11,7 +11,7 @@ from typing import Final, Literal
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Orders, Setup
+from engine.language.setup import Handlers, Setup
 from levels.cards.winners.enemies import stronger_enemies
 from levels.cards.winners.judge import Budget, Judge, Trial, search, sliced, without_goal
 from levels.format.orders.night import MAX_LINES, Night
@@ -42,14 +42,14 @@ def count(night: Night, lines: int) -> int:
     return sum(prod(map(pow, offered, split, strict=False)) for split in _splits(lines, len(offered)))
 
 
-def arrangements(night: Night, lines: int) -> Iterator[Orders]:
+def arrangements(night: Night, lines: int) -> Iterator[Handlers]:
     """All orders with this many lines in the open blocks."""
     for split in _splits(lines, len(night.open)):
         choices = (product(night.offered(b), repeat=n) for b, n in zip(night.open, split, strict=True))
         yield from (night.solution | dict(zip(night.open, each, strict=True)) for each in product(*choices))
 
 
-def random_walk(night: Night, winners: Sequence[Orders], rng: Random) -> Orders:
+def random_walk(night: Night, winners: Sequence[Handlers], rng: Random) -> Handlers:
     """A winner or a wrong design after a few edits. Uniformly drawn orders almost all fail at once."""
     starts = [night.solution, *night.wrong.values()]
     orders = rng.choice(winners if winners and rng.random() < 0.7 else starts)
@@ -72,7 +72,7 @@ def random_walk(night: Night, winners: Sequence[Orders], rng: Random) -> Orders:
     return orders
 
 
-def one_line_shorter(night: Night, orders: Orders) -> Iterator[Orders]:
+def one_line_shorter(night: Night, orders: Handlers) -> Iterator[Handlers]:
     for block in night.open:
         lines = orders[block]
         yield from (orders | {block: lines[:at] + lines[at + 1 :]} for at in range(len(lines)))
@@ -91,7 +91,7 @@ class Fallen:
     `variants` counts the winners that shrink to it, including itself.
     """
 
-    orders: Orders
+    orders: Handlers
     attack: Trace
     variants: int
 
@@ -133,8 +133,8 @@ class Audit:
     all_up_to: int
     wins: int
     undecided: int
-    distinct: tuple[Orders, ...]
-    minimal: tuple[Orders, ...]
+    distinct: tuple[Handlers, ...]
+    minimal: tuple[Handlers, ...]
     falling: int
     sieges: tuple[Siege, ...]
 
@@ -159,7 +159,7 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     tonight = Judge(night.open, night.setups, budget, solved.result.states)
     tonight.learn(solved)
 
-    def wins(orders: Orders) -> bool | None:
+    def wins(orders: Handlers) -> bool | None:
         # A closed block is not sliced, because trials compare only the open ones.
         kept = essence(orders)
         return tonight.holds(orders | {block: kept[block] for block in night.open})
@@ -180,7 +180,7 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     distinct = sorted({_shortest(night, tonight, each): None for each in tonight.searched}, key=night.length)
     results |= dict.fromkeys(distinct, True)
     winners = sorted((each for each, holds in results.items() if holds), key=night.length)
-    left, sieges, falling = states // 2 + max(0, budget.states), [], set[Orders]()
+    left, sieges, falling = states // 2 + max(0, budget.states), [], set[Handlers]()
     budget.states = states // 10  # For shrinking.
     minimal = [each for each in distinct if not any(map(wins, one_line_shorter(night, each)))]
     for at, (name, setups) in enumerate(enemies):
@@ -202,12 +202,12 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     )
 
 
-def _shortest(night: Night, tonight: Judge, orders: Orders) -> Orders:
+def _shortest(night: Night, tonight: Judge, orders: Handlers) -> Handlers:
     """A winner without the lines that never change anything tonight."""
     return _shrunk(night, orders, tonight.trial_of(orders).covers)
 
 
-def _shrunk(night: Night, orders: Orders, is_alike: Callable[[Orders], object]) -> Orders:
+def _shrunk(night: Night, orders: Handlers, is_alike: Callable[[Handlers], object]) -> Handlers:
     while (shorter := next(filter(is_alike, one_line_shorter(night, orders)), None)) is not None:
         orders = shorter
     return orders
@@ -218,9 +218,9 @@ def _besiege(
     name: str,
     setups: Sequence[Setup],
     budget: Budget,
-    winners: Sequence[Orders],
-    wins: Callable[[Orders], bool | None],
-    falling: set[Orders],
+    winners: Sequence[Handlers],
+    wins: Callable[[Handlers], bool | None],
+    falling: set[Handlers],
 ) -> Siege:
     """Attack the winners on the goals that the solution meets, and add those that fall to `falling`."""
     setups = _with_readable_goals(setups, night.solution)
@@ -245,7 +245,7 @@ def _besiege(
     return Siege(name, "holds", goals, tuple(_grouped(night, enemy, own, wins)), undecided)
 
 
-def _with_readable_goals(setups: Sequence[Setup], orders: Orders) -> Sequence[Setup]:
+def _with_readable_goals(setups: Sequence[Setup], orders: Handlers) -> Sequence[Setup]:
     """Another night's goal may name a process or a constant that these setups lack."""
     for goal in setups[0].goals:
         try:
@@ -258,10 +258,10 @@ def _with_readable_goals(setups: Sequence[Setup], orders: Orders) -> Sequence[Se
 
 
 def _grouped(
-    night: Night, enemy: Judge, fallen: Sequence[Orders], wins: Callable[[Orders], bool | None]
+    night: Night, enemy: Judge, fallen: Sequence[Handlers], wins: Callable[[Handlers], bool | None]
 ) -> Iterator[Fallen]:
     """Shrink each winner that falls. Of those that differ only in the order of their lines, one is shown."""
-    groups: dict[object, list[Orders]] = {}
+    groups: dict[object, list[Handlers]] = {}
     for orders in fallen:
         core = _shrunk(night, orders, lambda each: wins(each) and enemy.holds(each) is False)
         groups.setdefault(tuple(tuple(sorted(core[block])) for block in night.open), []).append(core)

@@ -42,7 +42,7 @@ def stronger_enemies(night: Night, nights: Sequence[Night]) -> Iterator[tuple[st
 def _identity(setup: Setup) -> Hashable:
     targets = frozenset((trick, code.source) for trick, code in setup.targets.items())
     world = tuple(setup.cast.items()), frozenset(setup.constants.items()), setup.rounds, setup.sealed
-    return setup.enemy, targets, setup.latecomers, setup.clock, setup.replays, setup.anonymous, world
+    return setup.faults, targets, setup.latecomers, setup.clock, setup.replays, setup.anonymous, world
 
 
 def _prepared(setup: Setup, night: Night, goals: tuple[Goal, ...]) -> Setup:
@@ -53,7 +53,7 @@ def _prepared(setup: Setup, night: Night, goals: tuple[Goal, ...]) -> Setup:
         cards=tonight.cards,
         constants={**tonight.constants, **setup.constants},
         goals=goals,
-        road=2 * max(setup.road, tonight.road),
+        capacity=2 * max(setup.capacity, tonight.capacity),
         prompt=False,
     )
 
@@ -64,10 +64,10 @@ def _changed(night: Night, change: Callable[[Setup], Setup | None]) -> list[Setu
 
 def _one_more(fault: str, setup: Setup) -> Setup | None:
     """If a fault is unlimited, its bound in the search grows instead. None if there is neither."""
-    enemy, searched = setup.enemy, setup.searched
+    enemy, searched = setup.faults, setup.searched
     most = getattr(enemy, fault)
-    if most == ANY and searched and 0 < (bound := getattr(searched.enemy, fault)) < ANY:
-        return replace(setup, searched=replace(searched, enemy=replace(searched.enemy, **{fault: bound + 1})))
+    if most == ANY and searched and 0 < (bound := getattr(searched.faults, fault)) < ANY:
+        return replace(setup, searched=replace(searched, faults=replace(searched.faults, **{fault: bound + 1})))
     if (
         most in (0, None, ANY)
         or (fault == "lies" and not enemy.repeats and most >= len(setup.cast) - len(enemy.traitors))
@@ -78,10 +78,10 @@ def _one_more(fault: str, setup: Setup) -> Setup | None:
 
 
 def _with_powers(setup: Setup, **powers: Any) -> Setup:
-    enemy, searched = replace(setup.enemy, **powers), setup.searched
+    enemy, searched = replace(setup.faults, **powers), setup.searched
     if searched:
-        searched = replace(searched, whole=enemy, enemy=replace(searched.enemy, **powers))
-    return replace(setup, enemy=enemy, searched=searched)
+        searched = replace(searched, whole=enemy, faults=replace(searched.faults, **powers))
+    return replace(setup, faults=enemy, searched=searched)
 
 
 def _wider_bounds(setup: Setup) -> Setup | None:
@@ -90,11 +90,11 @@ def _wider_bounds(setup: Setup) -> Setup | None:
 
 
 def _with_another_traitor(night: Night) -> list[Setup]:
-    suspects = {name for each in night.setups for name in each.enemy.traitors}
+    suspects = {name for each in night.setups for name in each.faults.traitors}
     larger = (
-        _with_powers(setup, traitors=tuple(e for e in setup.cast if e == name or e in setup.enemy.traitors))
+        _with_powers(setup, traitors=tuple(e for e in setup.cast if e == name or e in setup.faults.traitors))
         for setup in night.setups
         for name in setup.cast
-        if setup.enemy.traitors and name in suspects and name not in setup.enemy.traitors
+        if setup.faults.traitors and name in suspects and name not in setup.faults.traitors
     )
     return list({_identity(each): each for each in larger}.values())

@@ -13,8 +13,8 @@ from engine.checker.search.verdicts import STATE_FACTOR, Verdict, verdict
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Code, CodeError
-from engine.language.run.machine import OrdersMachine, Variables
-from engine.language.setup import DAWN, RESTART, TIMER, Block, Line, Orders, Setup
+from engine.language.run.machine import CardMachine, Variables
+from engine.language.setup import DAWN, RESTART, TIMER, HandlerId, Handlers, Line, Setup
 from engine.model.events import Command, Send
 from engine.oracle.question import SearchLimits
 from levels.cards.tricks import possible_part
@@ -40,14 +40,16 @@ class Budget:
 class Judge:
     """`usual` is the size of the solution's search. No other search may be much larger."""
 
-    def __init__(self, blocks: Sequence[Block], setups: Sequence[Setup], budget: Budget, usual: int) -> None:
+    def __init__(
+        self, blocks: Sequence[HandlerId], setups: Sequence[Setup], budget: Budget, usual: int
+    ) -> None:
         self.setups, self._blocks, self._budget = setups, blocks, budget
         self._most = 3 * usual + 5_000
-        self._known: dict[Orders, bool | None] = {}
+        self._known: dict[Handlers, bool | None] = {}
         self._attacks: list[Trace] = []
         self._failed: list[Trial[Trace | None]] = []
         self._unbroken: list[Trial[Verdict]] = []
-        self.searched: list[Orders] = []
+        self.searched: list[Handlers] = []
         """The orders that hold, except those that behave like an earlier one."""
 
     def learn(self, trial: Trial[Verdict]) -> None:
@@ -60,17 +62,17 @@ class Judge:
         if found.holds:
             self.searched.append(trial.orders)
 
-    def trial_of(self, orders: Orders) -> Trial[Verdict]:
+    def trial_of(self, orders: Handlers) -> Trial[Verdict]:
         """The search of one of the orders in `searched`."""
         return next(each for each in self._unbroken if each.orders == orders)
 
-    def holds(self, orders: Orders) -> bool | None:
+    def holds(self, orders: Handlers) -> bool | None:
         """None if a search has reached its limit, or the budget is spent."""
         if orders not in self._known:
             self._known[orders] = self._judge(orders)
         return self._known[orders]
 
-    def _judge(self, orders: Orders) -> bool | None:
+    def _judge(self, orders: Handlers) -> bool | None:
         works = partial(self._works, orders)
         if promote(self._failed, lambda each: each.covers(orders)) or promote(self._attacks, works, stop=2):
             return False
@@ -84,29 +86,29 @@ class Judge:
         self.learn(trial := search(self._blocks, self.setups, orders, self._most, self._budget))
         return trial.result.holds
 
-    def _covers(self, orders: Orders, trial: Trial[Verdict]) -> bool:
+    def _covers(self, orders: Handlers, trial: Trial[Verdict]) -> bool:
         """The asynchronous search merges states that differ only in variables which its orders do not read."""
-        if self.setups[0].enemy.asynchronous and not self._reads(orders) <= self._reads(trial.orders):
+        if self.setups[0].faults.asynchronous and not self._reads(orders) <= self._reads(trial.orders):
             return False
         return trial.covers(orders)
 
-    def _reads(self, orders: Orders) -> set[str]:
-        codes = (self.setups[0].cards[e.card][e.setting] for _, lines in orders.blocks for e in lines)
+    def _reads(self, orders: Handlers) -> set[str]:
+        codes = (self.setups[0].cards[e.card][e.setting] for _, lines in orders.bodies for e in lines)
         return {name for code in codes for name in code.reads}
 
-    def _works(self, orders: Orders, attack: Trace) -> bool:
+    def _works(self, orders: Handlers, attack: Trace) -> bool:
         if (trial := Trial(self._blocks, orders, partial(_replayed, attack))).result:
             self._failed[:] = trial, *self._failed[:_RECENT]
         return trial.result is not None
 
-    def attack_on(self, orders: Orders) -> Trace | None:
+    def attack_on(self, orders: Handlers) -> Trace | None:
         """A failing run of orders that do not hold: the simplest, if a search finds it."""
         simplest = verdict(self.setups, orders, SearchLimits(self._most // STATE_FACTOR)).attack
         return simplest or next(filter(None, (_replayed(each, orders) for each in self._attacks)), None)
 
 
 def search(
-    blocks: Sequence[Block], setups: Sequence[Setup], orders: Orders, states: int, budget: Budget
+    blocks: Sequence[HandlerId], setups: Sequence[Setup], orders: Handlers, states: int, budget: Budget
 ) -> Trial[Verdict]:
     """Search at most this many states, and charge them to the budget."""
     limits = SearchLimits(max(0, min(states, budget.states)) // STATE_FACTOR)
@@ -114,7 +116,7 @@ def search(
     budget.states -= trial.result.states + _OVERHEAD * len(setups)
     if trial.result.holds:
         budget.states -= sum(
-            _LONG_RUNS * e.enemy.asynchronous + _RANDOM_RUNS * bool(e.searched) for e in setups
+            _LONG_RUNS * e.faults.asynchronous + _RANDOM_RUNS * bool(e.searched) for e in setups
         )
     return trial
 
@@ -123,7 +125,7 @@ def without_goal(setups: Sequence[Setup], goal: str) -> list[Setup]:
     return [replace(setup, goals=tuple(each for each in setup.goals if each.id != goal)) for setup in setups]
 
 
-def _replayed(attack: Trace, orders: Orders) -> Trace | None:
+def _replayed(attack: Trace, orders: Handlers) -> Trace | None:
     """The run of an attack on other orders, if they fail too."""
     try:
         world = World(attack.world.setup, orders)
@@ -140,7 +142,7 @@ def _replayed(attack: Trace, orders: Orders) -> Trace | None:
 Given = tuple[tuple[str, Any], ...]
 Cause = tuple[int, Variables, str, Given]
 """A process, its variables, an event, and the fields of its letter."""
-Effects = Callable[[OrdersMachine, int, Variables, str, Given], object]
+Effects = Callable[[CardMachine, int, Variables, str, Given], object]
 
 
 def promote[T](items: list[T], matches: Callable[[T], object], start: int = 0, stop: int | None = None) -> bool:
@@ -169,9 +171,9 @@ def _results(code: Code) -> set[str] | None:
     return {node.id for node in code.nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)}
 
 
-def sliced(setups: Sequence[Setup], orders: Orders) -> Orders:
+def sliced(setups: Sequence[Setup], orders: Handlers) -> Handlers:
     """The orders without the lines that only set variables on which nothing depends (program slicing)."""
-    codes = {line: setups[0].cards[line.card][line.setting] for _, lines in orders.blocks for line in lines}
+    codes = {line: setups[0].cards[line.card][line.setting] for _, lines in orders.bodies for line in lines}
     live, needed = set[str]().union(*map(_observed, setups)), set[Line]()
     while more := [
         line
@@ -180,22 +182,22 @@ def sliced(setups: Sequence[Setup], orders: Orders) -> Orders:
     ]:
         needed.update(more)
         live.update(*(codes[line].reads for line in more))
-    return Orders() | {block: tuple(filter(needed.__contains__, lines)) for block, lines in orders.blocks}
+    return Handlers() | {block: tuple(filter(needed.__contains__, lines)) for block, lines in orders.bodies}
 
 
-def _effects(machine: OrdersMachine, process: int, before: Variables, event: str, given: Given) -> object:
+def _effects(machine: CardMachine, process: int, before: Variables, event: str, given: Given) -> object:
     """All that a block can do, with and without a crash. After dawn, only the goals read the variables."""
     setup = machine.setup
     moments: list[tuple[Variables, tuple[Command, ...]]] = [(before, ())]
-    for line in machine.run_block(process, before, event, dict(given)):
+    for line in machine.run_handler(process, before, event, dict(given)):
         commands = moments[-1][1] + line.commands
         timer = [each for each in commands if not isinstance(each, Send)][-1:]  # Only the last one counts.
         moments.append((line.variables, (*(each for each in commands if isinstance(each, Send)), *timer)))
     role = machine.role_ids[process]
-    if setup.enemy.crashes:
+    if setup.faults.crashes:
         kept = [name in setup.roles[role].kept for name in setup.roles[role].variables]
         return moments[-1], {(tuple(compress(variables, kept)), sent) for variables, sent in moments}
-    if event == DAWN and not any(machine.orders[Block(role, each)] for each in (TIMER, RESTART)):
+    if event == DAWN and not any(machine.handlers[HandlerId(role, each)] for each in (TIMER, RESTART)):
         variables = zip(setup.roles[role].variables, moments[-1][0], strict=True)
         return [value for name, value in variables if name in _observed(setup)]
     return moments[-1]
@@ -204,7 +206,7 @@ def _effects(machine: OrdersMachine, process: int, before: Variables, event: str
 @lru_cache(256)
 def _circumstances(setup: Setup, process: int, event: str) -> Hashable:
     """Equal for processes, in any setup, that react alike if they have the same variables."""
-    if setup.enemy.crashes or any(role.ignores for role in setup.roles.values()):
+    if setup.faults.crashes or any(role.ignores for role in setup.roles.values()):
         return setup, process
     reads = frozenset[str]().union(*(code.reads for codes in setup.cards.values() for code in codes))
     constants = frozenset(each for each in setup.constants.items() if each[0] in reads)
@@ -218,14 +220,18 @@ class Trial[T]:
     """
 
     def __init__(
-        self, blocks: Iterable[Block], orders: Orders, test: Callable[[Orders], T], effects: Effects = _effects
+        self,
+        blocks: Iterable[HandlerId],
+        orders: Handlers,
+        test: Callable[[Handlers], T],
+        effects: Effects = _effects,
     ) -> None:
-        causes = defaultdict[Block, dict[Hashable, tuple[Setup, Cause]]](dict)
+        causes = defaultdict[HandlerId, dict[Hashable, tuple[Setup, Cause]]](dict)
 
         def record(setup: Setup, process: int, state: Variables, event: str, given: Mapping[str, Any]) -> None:
             cause = process, state, event, tuple(given.items())
             key = _circumstances(setup, process, event), *cause[1:]
-            causes[Block([*setup.cast.values()][process], event)].setdefault(key, (setup, cause))
+            causes[HandlerId([*setup.cast.values()][process], event)].setdefault(key, (setup, cause))
 
         self.result = test(replace(orders, observer=record))
         self.orders = orders
@@ -233,11 +239,11 @@ class Trial[T]:
         self._reacts_alike, self._effects = cache(self._compare), effects
         self._own = cache(lambda setup, cause: effects(_machine(setup, orders), *cause))
 
-    def covers(self, orders: Orders) -> bool:
+    def covers(self, orders: Handlers) -> bool:
         """Whether orders that differ only in the trial's blocks have the same result."""
         return all(self._reacts_alike(block, orders[block]) for block in self._causes)
 
-    def _compare(self, block: Block, lines: tuple[Line, ...]) -> bool:
+    def _compare(self, block: HandlerId, lines: tuple[Line, ...]) -> bool:
         if lines == self.orders[block] or not (lines and self.orders[block]):
             return lines == self.orders[block]
         changed = self.orders | {block: lines}
@@ -251,13 +257,13 @@ class Trial[T]:
             return False
 
 
-def _machine(setup: Setup, orders: Orders) -> OrdersMachine:
+def _machine(setup: Setup, orders: Handlers) -> CardMachine:
     """One machine for each setup, which caches the results of lines whatever the orders are."""
     machine = _shared_machine(setup)
-    machine.orders, machine.meter.used = orders, 0
+    machine.handlers, machine.meter.used = orders, 0
     return machine
 
 
 @lru_cache(256)
-def _shared_machine(setup: Setup) -> OrdersMachine:
-    return OrdersMachine(setup, Orders())
+def _shared_machine(setup: Setup) -> CardMachine:
+    return CardMachine(setup, Handlers())

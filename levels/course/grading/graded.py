@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.course.grading.matching.signatures import Signature
 from levels.course.grading.ownership.owners import Source
 from levels.course.grading.replaying.attempt_analysis import AttemptAnalysis
@@ -43,7 +43,7 @@ class Winner(NamedTuple):
 
     digest: str
     night: int
-    orders: Orders | str
+    orders: Handlers | str
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ from engine.checker.world.trace import Trace
 from engine.judge.driver import Options, check
 from engine.language.mutants import removals_of
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import ERROR, Orders
+from engine.language.setup import ERROR, Handlers
 from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 from engine.simulator.schedule import steps_of_a_tested_win
 from levels.cards.puzzle import survive_calm
@@ -44,7 +44,7 @@ class Protocol(NamedTuple):
 
     level: Level
     night: int
-    orders: Orders | str
+    orders: Handlers | str
 
     @property
     def cards(self) -> Night:
@@ -62,7 +62,7 @@ class Removal:
         is_own: False if the line was given to the student.
     """
 
-    orders: Orders | str
+    orders: Handlers | str
     line: int
     old: str
     new: str
@@ -121,12 +121,12 @@ def _attack_text(page: Page, removal: Removal, steps: int) -> Flaw | bool:
     with suppress(CodeError):
         program = read(page, removal.orders)
         weathers = [situations(program, each.setups) for each in page.weathers]
-        calm = check(weathers[:1], program.orders, DEFAULT_LIMITS, Options(exact=True, shortens=False))[1]
+        calm = check(weathers[:1], program.handlers, DEFAULT_LIMITS, Options(exact=True, shortens=False))[1]
         is_settled = True
         for at, weather in () if calm.attack or calm.error else list(enumerate(weathers))[1:]:
             if not any(includes(harder[0], weather[0]) for harder in weathers[at + 1 :]):
                 found = _within(
-                    steps, partial(check, [weather], program.orders), steps_of_a_tested_win([weather], 1)
+                    steps, partial(check, [weather], program.handlers), steps_of_a_tested_win([weather], 1)
                 )
                 if found.attack:
                     ruling = Ruling(page, removal.orders, program, None, at, found, setups=(*chain(*weathers),))
@@ -149,7 +149,7 @@ def _within(
     return search(limits, Options(full_proof=False))[1]
 
 
-def _card_removals(night: Night, orders: Orders) -> Iterator[Removal]:
+def _card_removals(night: Night, orders: Handlers) -> Iterator[Removal]:
     places = [(block, at) for block in night.headings for at in range(len(orders[block]))]
     for number, (block, at) in enumerate(places, 1):
         if block in night.open:
@@ -162,7 +162,7 @@ def _card_removals(night: Night, orders: Orders) -> Iterator[Removal]:
 
 
 def _attack_cards(night: Night, removal: Removal, states: int) -> Flaw | bool:
-    assert isinstance(removal.orders, Orders)
+    assert isinstance(removal.orders, Handlers)
     if not survive_calm(night, removal.orders):
         return True
     found = night.verdict(removal.orders, SearchLimits(states))

@@ -95,7 +95,7 @@ def _from_sender(say: Phrases, question: Awaited, never: Never) -> Iterator[Find
     name, kind, receiver = say.names[never.process], question.event, say.names[question.process]
     steps = say.record.steps_of(never.process, never.steps)
     letters = (letter for step in steps for letter in step.sent if letter.envelope.receiver == question.process)
-    sent = [each for each in letters if each.envelope.letter.kind == kind]
+    sent = [each for each in letters if each.envelope.payload.kind == kind]
     deaths = [[", and stops for good in ", steps_named([each])] for each in steps if each.event == DEATH]
     action = f"send {'another ' if sent else ''}{kind} to {receiver}"
     link = Part("no other" if sent else f"no {kind}", Never(never.process, never.sites, action, never.steps))

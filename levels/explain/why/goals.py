@@ -10,7 +10,7 @@ from engine.language.run.interpreter import evaluate
 from engine.language.run.machine import Variables
 from engine.language.run.recording.executions import Execution
 from engine.language.seals import words_in
-from engine.language.setup import CLIENT, REPLY, Letter
+from engine.language.setup import CLIENT, REPLY, Payload
 from engine.model.events import Send
 from levels.explain.clients import ClientView
 from levels.explain.facts import breaks_goal
@@ -34,7 +34,7 @@ def breaking_outputs(record: Record, clients: ClientView | None) -> list[Executi
     """The outputs that break the goal together. Each is erased in turn, to see if the goal still fails."""
     story = record.story
     if clients:
-        entries = [(clients._steps[at], clients._history.entries[at].letter) for at in clients._conflict]
+        entries = [(clients._steps[at], clients._history.entries[at].payload) for at in clients._conflict]
         cited = [_giving(record, step, letter) for step, letter in entries]
         if clients._operations or not story.is_violation:
             return cited
@@ -51,7 +51,7 @@ def breaking_outputs(record: Record, clients: ClientView | None) -> list[Executi
     return needed
 
 
-def _giving(record: Record, step: StoryStep, output: Letter) -> Execution:
+def _giving(record: Record, step: StoryStep, output: Payload) -> Execution:
     return next(
         each for each in record.outputs(step) if Send(CLIENT, output) in step.lines[each.entry].commands
     )
@@ -62,7 +62,7 @@ def _with_only(record: Record, outputs: list[Execution]) -> list[Variables]:
     story, values = record.story, list[dict[str, Any]]()
     for process, state in enumerate(story.trace.world.variables(story.trace.states[-1])):
         role = story.role(process)
-        values.append(dict(zip(role.variables, state, strict=True)) | dict.fromkeys(role.deeds, ()))
+        values.append(dict(zip(role.variables, state, strict=True)) | dict.fromkeys(role.outputs, ()))
     for each in outputs:
         step, name = record.step_of(each), each.site.command
         values[step.process][name] += step.lines[each.entry].assigned[name][-1:]
@@ -93,9 +93,9 @@ def missing_in(story: Story, says: Template) -> Missing:
             [each for each in servers if each in alive], frozenset([REPLY]), asked[0].number, request.values[0]
         )
     goals = (each for each in story.trace.world.setup.goals if each.id == failure.goal)
-    outputs = frozenset(name for each in alive for name in story.role(each).deeds)
+    outputs = frozenset(name for each in alive for name in story.role(each).outputs)
     outputs = outputs & {name for each in goals for name in each.fails.attributes} or outputs
-    able = [each for each in alive if outputs.intersection(story.role(each).deeds)]
+    able = [each for each in alive if outputs.intersection(story.role(each).outputs)]
     written = (word.strip(".,:;") for each in says if isinstance(each, str) for word in each.split())
     words = (
         *item,
@@ -115,7 +115,7 @@ def given_by_others(record: Record, says: Template, process: int) -> list[Execut
     calls = dict[tuple[str, Any], list[Execution]]()
     for step in () if story.service else story.steps:
         for each in (
-            e for e in record.outputs(step) if e.arguments and e.site.command in story.role(process).deeds
+            e for e in record.outputs(step) if e.arguments and e.site.command in story.role(process).outputs
         ):
             name = each.site.command
             calls.setdefault((name, step.lines[each.entry].assigned[name][-1]), []).append(each)

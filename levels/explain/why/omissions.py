@@ -266,7 +266,7 @@ def _conditions_before(site: Site) -> Iterator[Site]:
 
 
 def can_be_awaited(say: Phrases, event: str) -> bool:
-    return event == TIMER or event in say.story.program.letters
+    return event == TIMER or event in say.story.program.messages
 
 
 def _awaited(say: Phrases, question: Never, absent: Sequence[str]) -> Phrase:

@@ -44,7 +44,7 @@ def in_part(record: Record, question: Never) -> Never:
         site: _prospect(record, process, site, kind)
         for site in sites
         for kind in events[site]
-        if kind in story.program.letters and kind not in CLIENT_EVENTS
+        if kind in story.program.messages and kind not in CLIENT_EVENTS
     }
     best = min(prospects.values(), default=_Prospect.REPLY)
 
@@ -60,7 +60,7 @@ def is_for_others(record: Record, process: int, site: Site) -> bool:
     events = events_of(record, process, [site])
     if any(each.event in events for each in record.steps_of(process)):
         return False
-    kinds = [each for each in events if each in record.story.program.letters and each not in CLIENT_EVENTS]
+    kinds = [each for each in events if each in record.story.program.messages and each not in CLIENT_EVENTS]
     return any(_prospect(record, process, site, each) == _Prospect.FOR_OTHERS for each in kinds)
 
 
@@ -82,7 +82,7 @@ def sends_to(record: Record, sender: int, kind: str, receiver: int) -> tuple[Sit
 
 def _prospect(record: Record, process: int, site: Site, kind: str) -> _Prospect:
     found = [_Prospect.FOR_OTHERS]
-    sent = {(e.envelope.receiver, e.envelope.letter.kind) for s in record.steps_of(process) for e in s.sent}
+    sent = {(e.envelope.receiver, e.envelope.payload.kind) for s in record.steps_of(process) for e in s.sent}
     for sender in range(len(record.story.names)):
         for send in sends_to(record, sender, kind, process):
             is_reply = any((sender, each) in sent for each in events_of(record, sender, [send]))

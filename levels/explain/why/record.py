@@ -16,7 +16,7 @@ from engine.language.run.recording.recorder import recorder_of
 from engine.language.run.recording.sites import Site, is_local
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import seals_in
-from engine.language.setup import CLIENT, ERROR, TIMER, Block
+from engine.language.setup import CLIENT, ERROR, TIMER, HandlerId
 from engine.language.values import boxed, unboxed
 from engine.model.events import Send
 from engine.util.cached import cache_by_identity
@@ -70,7 +70,7 @@ class Record:
         states = story.trace.world.variables(story.trace.states[0])
         self._first = [self._variables(process, state) for process, state in enumerate(states)]
         for step in story.steps:
-            if Block(role_ids[step.process], step.event) in self._recorders and step.given:
+            if HandlerId(role_ids[step.process], step.event) in self._recorders and step.given:
                 self._replay(step)
             if step.crashed:
                 after = self._variables(step.process, step.after)
@@ -88,7 +88,7 @@ class Record:
             lines = tuple(self._machine_that_discards_nothing.effects(*event)[0])
             if lines and ERROR in lines[-1].assigned:
                 self.discarded[step] = lines[-1].line
-        recorder = self._recorders[Block(machine.role_ids[step.process], step.event)]
+        recorder = self._recorders[HandlerId(machine.role_ids[step.process], step.event)]
         trace, known = self.story.trace, _recordings_in(self.story.trace.world)
         if (key := (recorder, step.at, trace.states[step.at], trace.moves[step.at])) not in known:
             known[key] = recorder.record(machine.scope(*event)[1], sum(ERROR not in e.assigned for e in lines))
@@ -112,7 +112,7 @@ class Record:
     @cached_property
     def _machine_that_discards_nothing(self) -> TypedMachine:
         world = self.story.trace.world
-        return TypedMachine(replace(world.setup, drops_bad_lies=False), world.orders)
+        return TypedMachine(replace(world.setup, drops_bad_lies=False), world.handlers)
 
     # Steps and statements.
 
@@ -157,10 +157,10 @@ class Record:
 
     def signings(self, step: StoryStep) -> list[Execution]:
         """The statements with which loyal processes first sent the signatures in a traitor's message."""
-        wanted = set(seals_in(step.letter.envelope.letter.values)) if step.letter and is_lie(step) else set()
+        wanted = set(seals_in(step.letter.envelope.payload.values)) if step.letter and is_lie(step) else set()
         found = list[Execution]()
         for letter, sender in self.senders.items() if wanted else ():
-            if own := wanted.intersection(seals_in(letter.envelope.letter.values)):
+            if own := wanted.intersection(seals_in(letter.envelope.payload.values)):
                 wanted -= own
                 if any(each.signer == self.story.names[letter.envelope.sender] for each in own):
                     found.append(sender)

@@ -184,6 +184,6 @@ def shared_seals(say: Phrases, steps: Iterable[StoryStep]) -> Iterator[Finding]:
     traitors = {say.names[each] for each in say.story.trace.world.traitors}
     for envelope in (each.letter.envelope for each in steps if each.letter and is_lie(each)):
         sender = say.names[envelope.sender]
-        if lenders := {each.signer for each in seals_in(envelope.letter.values)} & traitors - {sender}:
+        if lenders := {each.signer for each in seals_in(envelope.payload.values)} & traitors - {sender}:
             yield finding(f"{min(lenders)} is a traitor too, and traitors share their seals.")
             return

@@ -173,7 +173,7 @@ def _stall(say: Phrases, says: Template) -> Summary:
     senders = missing_messages(say, first, has_reason=bool(found.stoppage))
     told = [*found.stoppage, *own, *senders]
     idle = [*interference.ignored(say, [first.process], told)] or [*interference.ignored(say, alive, told)]
-    is_unreached = say.story.program.letters.keys().isdisjoint(handled_events(say, first))
+    is_unreached = say.story.program.messages.keys().isdisjoint(handled_events(say, first))
     if senders and (is_unreached or counterfactuals(say.story).missed):
         found.findings = [*senders, *idle, *own]
     else:
@@ -210,7 +210,7 @@ def _never(say: Phrases, missing: Missing, process: int) -> Never:
     sites = tuple(each for each in record.sites(process) if each.command in missing.outputs)
     has_called = any(e.site in sites for step in record.steps_of(process, steps) for e in record.commands(step))
     calls = " or ".join(
-        f"{each}()" for each in sorted(missing.outputs.intersection(say.story.role(process).deeds))
+        f"{each}()" for each in sorted(missing.outputs.intersection(say.story.role(process).outputs))
     )
     action = f"call {calls}{' again' if has_called else ''}"
     action = action if missing.ticket is None else f"reply to ticket {missing.ticket}"
@@ -268,9 +268,11 @@ def _granted_twice(say: Phrases, acts: Sequence[StoryStep]) -> Iterator[Finding]
                 len(to) == 1
                 and step.letter
                 and to[0].receiver == step.letter.envelope.sender
-                and to[0].letter.values
+                and to[0].payload.values
             ):
-                answers.setdefault((step.process, each.site, to[0].letter), {}).setdefault(to[0].receiver, each)
+                answers.setdefault((step.process, each.site, to[0].payload), {}).setdefault(
+                    to[0].receiver, each
+                )
     pairs = ([e for to, e in own.items() if to in actors] for own in answers.values())
     for one, other, *_ in islice((each for each in pairs if each[1:]), 1):
         first, second = map(say.record.step_of, (one, other))

@@ -59,7 +59,7 @@ def _losses(say: Phrases, letters: Sequence[Sent], is_final: bool = False) -> Fi
         letter = f"{say.names[sender]}'s {say.letter(last)} to {say.names[receiver]}, sent in "
         end: Phrase = [", and ", again] if is_final else ""
         return finding(letter, sent_in(say, letters), f", {loss(say, last)}", end, ".")
-    kinds = joined(list(dict.fromkeys(each.envelope.letter.kind for each in letters)))
+    kinds = joined(list(dict.fromkeys(each.envelope.payload.kind for each in letters)))
     source, end = sent_in(say, letters), [", and are ", again] if is_final else ""
     if len(letters) > _MAX_LISTED and all(route(each) == route(last) for each in letters):
         source = [f"{say.names[sender]} to {say.names[receiver]}, the last from ", sent_in(say, [last]), ","]
@@ -73,7 +73,7 @@ def _awaited(say: Phrases, question: Never, senders: Sequence[int], seen: _Chain
     """
     record, process = say.record, question.process
     heard = {route(each.letter) for each in record.steps_of(process, question.steps) if each.letter}
-    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
+    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.messages]
     losers = {end for each in counterfactuals(say.story).missed for end in each.envelope[:2]}
     found = [
         (not _is_explained(own), sender not in losers, -_progress(say, own), len(own), own)
@@ -96,7 +96,7 @@ def _progress(say: Phrases, findings: Sequence[Finding]) -> int:
 def dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
     """The processes that stop for good without ever having sent a message that a question's lines need."""
     record, process = say.record, question.process
-    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.letters]
+    kinds = [each for each in events_of(record, process, question.sites) if each in say.story.program.messages]
     for death in (each for each in say.story.steps if each.event == DEATH):
         sends = {kind: _next_send(say, death.process, kind, process) for kind in kinds}
         links = [
@@ -144,7 +144,7 @@ def _silence(say: Phrases, sender: int, kind: str, receiver: int, seen: _Chain) 
     else:
         reasons = reasons or list(_other_receivers(say, question, kind))
     handled = {each.event for each in steps}
-    if not reasons and (kinds := [e for e in events if e in story.program.letters and e not in handled]):
+    if not reasons and (kinds := [e for e in events if e in story.program.messages and e not in handled]):
         links = joined([Part(each, Awaited(sender, each)) for each in kinds], "or")
         source = f" from {say.names[receiver]}" if askers == [receiver] else ""
         reasons = [finding("That needs ", links, f"{source}, and {who} gets none{after}.")]
@@ -194,7 +194,7 @@ def _other_receivers(say: Phrases, question: Never, kind: str) -> Iterator[Findi
     """The last message of a kind in a question's steps, or a line that could send one elsewhere."""
     record = say.record
     sent = (each for step in record.steps_of(question.process, question.steps) for each in step.sent)
-    if letters := [each for each in sent if each.envelope.letter.kind == kind]:
+    if letters := [each for each in sent if each.envelope.payload.kind == kind]:
         send = record.senders[letters[-1]]
         yield finding(say.opening(record.step_of(send)), ", and ", say.does(send), ".")
     elif not question.sites:
@@ -225,7 +225,7 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
     [(process, last)] = last_sends.items()
     if not (letters := record.letters.get(last)):
         return []
-    step, kind = record.step_of(last), letters[0].envelope.letter.kind
+    step, kind = record.step_of(last), letters[0].envelope.payload.kind
     if _has_got_through(say, process, kind, missing.process):
         return []
     sites = tuple(each for each in retries[process] if each.may_send(kind))
@@ -239,7 +239,7 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
 
 def _has_got_through(say: Phrases, sender: int, kind: str, waiting: int) -> bool:
     """Whether the waiting process has read and answered all that a sender retries. More would not help."""
-    sent = [e for step in say.record.steps_of(sender) for e in step.sent if e.envelope.letter.kind == kind]
+    sent = [e for step in say.record.steps_of(sender) for e in step.sent if e.envelope.payload.kind == kind]
     answered = {e.envelope for e in sent if any(step.process == waiting and step.sent for step in e.arrivals)}
     return all(each.envelope in answered for each in sent)
 
@@ -263,7 +263,7 @@ def _leading_to(say: Phrases, missing: Never) -> dict[int, list[Site]]:
     """The statements of each living process whose messages can lead to an output, directly or not."""
     found, kinds = dict[int, list[Site]](), events_of(say.record, missing.process, missing.sites)
     for kind in kinds:  # The list grows.
-        for process in living(say.story) if kind in say.story.program.letters else ():
+        for process in living(say.story) if kind in say.story.program.messages else ():
             sites = [each for each in say.record.sites(process) if each.may_send(kind)]
             found.setdefault(process, []).extend(sites)
             kinds += [each for each in events_of(say.record, process, sites) if each not in kinds]
@@ -273,7 +273,7 @@ def _leading_to(say: Phrases, missing: Never) -> dict[int, list[Site]]:
 def _retries(say: Phrases, process: int, sites: Sequence[Site]) -> list[Site]:
     """Those of a process's sends that are of the same kind as one in its timer's handler."""
     timed = [each for each in sites if events_of(say.record, process, [each]) == [TIMER]]
-    kinds = [kind for kind in say.story.program.letters if any(each.may_send(kind) for each in timed)]
+    kinds = [kind for kind in say.story.program.messages if any(each.may_send(kind) for each in timed)]
     return [each for each in sites if any(map(each.may_send, kinds))]
 
 

@@ -21,9 +21,9 @@ from levels.format.io.errors import (
     read_file,
     whole_file_error,
 )
-from levels.format.io.files import decode
 from levels.format.io.problems import MAX_PROBLEMS, Problem
 from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import decode
 from levels.format.io.toml_positions import MAX_NESTING, Path, Place, Positions, locate
 from levels.format.io.toml_syntax import GUESSES, UNREADABLE, RecoveryError, SyntaxProblem, explain_error, parse
 

@@ -16,7 +16,7 @@ from engine.language.parse.syntax import (
     parse_template,
 )
 from engine.language.run.interpreter import NamedTemplate
-from engine.language.setup import EVENTS, SEALS, Block, Goal, Role
+from engine.language.setup import EVENTS, SEALS, Goal, HandlerId, Role
 from levels.format.io.toml_positions import Path
 from levels.format.orders.mistakes import known, parsed, refuse
 from levels.format.orders.night import (
@@ -73,7 +73,7 @@ class Definitions:
         )
         self._fields = {name for names in tables.letters.values() for name in names}
         self.blocks = {
-            str(Block(role, event)): Block(role, event)
+            str(HandlerId(role, event)): HandlerId(role, event)
             for role, table in tables.roles.items()
             for event in table.blocks
         }
@@ -128,7 +128,7 @@ class Definitions:
             if table.settings and _with_setting(text, "") == text:
                 refuse((*path, key), "write … where the setting goes")
         names = {*self.constants, *self._fields, "me", "sender", "round"}
-        words = Vocabulary(names, self.roles[role].variables, letters=letters)
+        words = Vocabulary(names, self.roles[role].variables, messages=letters)
         settings = dict(table.settings)
         sources = [_with_setting(table.code, each) for each in settings.values()] or [table.code]
         code = tuple(parsed(parse_statements, each, words, (*path, "code")) for each in sources)
@@ -153,7 +153,7 @@ class Definitions:
             tuple(settings) or ("",),
             tuple(_with_setting(table.text, f"[{each}]") for each in settings) or (table.text,),
             code,
-            frozenset(Block(role, each) for each in fitting),
+            frozenset(HandlerId(role, each) for each in fitting),
             labels(table.does, "does"),
             labels(table.also_does, "also_does"),
             table.term,
@@ -231,7 +231,7 @@ class Definitions:
                 between=table.between,
             )
 
-    def block(self, name: str, path: Path) -> Block:
+    def block(self, name: str, path: Path) -> HandlerId:
         return self.blocks[known(name, self.blocks, "block", path)]
 
     def consequences(self) -> dict[str, Template]:

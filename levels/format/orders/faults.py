@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from engine.checker.search import random_runs
 from engine.checker.search.asynchronous import card_search
 from engine.language.run.interpreter import evaluate, items_of, text_of
-from engine.language.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Orders, Setup
+from engine.language.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Handlers, Setup
 from engine.util.grammar import join_names, quantity, upper
 from levels.format.io.problems import join_words
 from levels.format.orders.night import Night
@@ -58,7 +58,7 @@ def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup
     of = "" if most == "any" else "of "
     groups = [f"{of}{join_names(owners)} letters"] if owners else []
     groups += (f"{letters} from {words.names.get(each[1], each[1])}" for each in items if each[0] == "from")
-    groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.letters)
+    groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.messages)
     amount = f"{_number(most)} " if isinstance(most, int) else ""
     groups += (f"{letters} other than {each[1]}" for each in items if each[0] == "not")
     fate = "held until all others arrive" if fate == "late" and most != "any" else fate
@@ -75,7 +75,7 @@ def _late_starts(faults: FaultsTable, words: Words) -> Iterator[str]:
 
 
 def _crashes(setup: Setup, words: Words) -> Iterator[str]:
-    enemy, roles = setup.enemy, {setup.cast[each] for each in setup.enemy.victims}
+    enemy, roles = setup.faults, {setup.cast[each] for each in setup.faults.victims}
     if enemy.deaths:
         dead = [f"{_number(most)} {role}{'s' if most > 1 else ''}" for role, most in enemy.deaths]
         yield f"{join_names(dead)} may stop for good"
@@ -137,7 +137,7 @@ def _banned_lies(faults: FaultsTable) -> Iterator[str]:
         yield "copy a sealed letter"
 
 
-def bounds_text(night: Night, orders: Orders | None = None) -> str:
+def bounds_text(night: Night, orders: Handlers | None = None) -> str:
     """The limits of the exhaustive search, as in "with up to 3 lies"; "" if it has none for these `orders`."""
     setup = night.setups[0]
     if setup.bounds:
@@ -146,9 +146,9 @@ def bounds_text(night: Night, orders: Orders | None = None) -> str:
             for role, n in setup.bounds.items()
         )
         return f"in which {join_names(list(each))}"
-    searched = next((each.searched.enemy for each in night.setups if each.searched), setup.enemy)
+    searched = next((each.searched.faults for each in night.setups if each.searched), setup.faults)
     limits = [lies] if (lies := _lie_limit(night.setups)) else []
-    if setup.enemy.delays == ANY and _has_timer(night) and (orders is None or _starts_timer(night, orders)):
+    if setup.faults.delays == ANY and _has_timer(night) and (orders is None or _starts_timer(night, orders)):
         limits.append(quantity(searched.delays, "early timeout"))
     return f"with up to {join_names(limits)}" if limits else ""
 
@@ -156,8 +156,8 @@ def bounds_text(night: Night, orders: Orders | None = None) -> str:
 def _lie_limit(setups: Sequence[Setup]) -> str:
     """As in "3 lies", if the traitors may send more than the exhaustive search tries; "" if they may not."""
     for setup in setups:
-        if setup.searched and not setup.typed and setup.searched.enemy.lies < setup.enemy.lies:
-            return quantity(setup.searched.enemy.lies, "lie")
+        if setup.searched and not setup.typed and setup.searched.faults.lies < setup.faults.lies:
+            return quantity(setup.searched.faults.lies, "lie")
     return ""
 
 
@@ -165,12 +165,12 @@ def _has_timer(night: Night) -> bool:
     return any(block.event == TIMER for block in night.headings)
 
 
-def _starts_timer(night: Night, orders: Orders) -> bool:
+def _starts_timer(night: Night, orders: Handlers) -> bool:
     """Whether any event can lead to a line that starts a timer."""
     lies = (kind for role in night.setups[0].roles.values() for kind in role.lies)
     events = [START, RESTART, DAWN, *lies]
     for event in events:
-        lines = (line for block, own in orders.blocks if block.event == event for line in own)
+        lines = (line for block, own in orders.bodies if block.event == event for line in own)
         codes = [night.cards[line.card].code[line.setting] for line in lines]
         if any(code.calls("start_timer") for code in codes):
             return True
@@ -233,7 +233,7 @@ def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
 
 def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
     setup = night.setups[0]
-    roles = dict.fromkeys(each.cast[name] for each in night.setups for name in each.enemy.traitors)
+    roles = dict.fromkeys(each.cast[name] for each in night.setups for name in each.faults.traitors)
     kinds = {role: setup.roles[role].lies for role in roles}
     written = (
         join_words(list(own), "or") + (f" as a {role}" if len(kinds) > 1 else "")
@@ -255,7 +255,7 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
             yield f"For “{name}”, he tries {join_names([each or 'nothing' for each in texts])}."
     if faults.replays:
         yield "He can resend any letter that he has seen, and nobody can see who brought it."
-    if setup.sealed and any(SEALS in each for each in setup.letters.values()):
+    if setup.sealed and any(SEALS in each for each in setup.messages.values()):
         yield f"He cannot forge a loyal seal, {'but can pass one on' if faults.copies else 'or pass one on'}."
         if faults.anonymous:
             yield "He need not add his own, and nobody can see who brought a letter."

@@ -8,7 +8,7 @@ from engine.checker.search.verdicts import Verdict, verdict
 from engine.judge.driver import Options, check
 from engine.language.parse.syntax import Code, Template
 from engine.language.program import Program
-from engine.language.setup import Block, Goal, Line, Orders, Setup
+from engine.language.setup import Goal, HandlerId, Handlers, Line, Setup
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.orders.tables import FaultsTable, Words
 from levels.format.page.page import Page
@@ -48,7 +48,7 @@ class Card:
     settings: tuple[str, ...]
     texts: tuple[str, ...]
     code: tuple[Code, ...]
-    blocks: frozenset[Block]
+    blocks: frozenset[HandlerId]
     does: tuple[Template, ...]
     also_does: tuple[Template, ...]
     term: str
@@ -64,7 +64,7 @@ class Diagnosis:
     says: Template
     assumption: str
     line: str | None
-    block: Block | None
+    block: HandlerId | None
 
 
 @dataclass(frozen=True)
@@ -119,7 +119,7 @@ class Typed(NamedTuple):
     program: Program
 
 
-Pattern = Mapping[Block, tuple[frozenset[Line], ...]]
+Pattern = Mapping[HandlerId, tuple[frozenset[Line], ...]]
 """Block -> for each line that a condition names, the lines that match it."""
 
 
@@ -131,7 +131,7 @@ class Lesson:
     lacks: Pattern
     says: str
 
-    def fits(self, orders: Orders) -> bool:
+    def fits(self, orders: Handlers) -> bool:
         for block, wanted in self.has.items():
             last = -1
             for at, each in enumerate(wanted):
@@ -192,20 +192,20 @@ class Night:
     attack_wins: bool
     impossible: tuple[str, ...]
     shows: tuple[Goal, ...]
-    headings: Mapping[Block, str]
-    open: tuple[Block, ...]
+    headings: Mapping[HandlerId, str]
+    open: tuple[HandlerId, ...]
     cards: Mapping[str, Card]
     hand: tuple[str, ...]
     new: frozenset[str]
-    given: Mapping[Block, tuple[Line, ...]]
+    given: Mapping[HandlerId, tuple[Line, ...]]
     setups: tuple[Setup, ...]
     earlier: tuple[Setup, ...]
     consequences: Mapping[str, Template]
     diagnoses: tuple[Diagnosis, ...]
     figures: tuple[Figure, ...]
     words: Words
-    solution: Orders
-    wrong: Mapping[str, Orders]
+    solution: Handlers
+    wrong: Mapping[str, Handlers]
     faults: FaultsTable | None = None
     lessons: tuple[Lesson, ...] = ()
     best_lines: int | None = None
@@ -219,8 +219,8 @@ class Night:
     sections: tuple[str, ...] = ()
     world: FixedWorld | None = None
     _: KW_ONLY
-    folded: frozenset[Block] = frozenset()
-    hidden: frozenset[Block] = frozenset()
+    folded: frozenset[HandlerId] = frozenset()
+    hidden: frozenset[HandlerId] = frozenset()
     shows_code: bool = False
     votes_note: str = ""
     attack_label: str = ""
@@ -242,12 +242,12 @@ class Night:
         """The goals that apply, and those that only choose a run to show."""
         return *self.setups[0].goals, *self.shows, *(self.world.setups[0].goals if self.world else ())
 
-    def offered(self, block: Block) -> tuple[Line, ...]:
+    def offered(self, block: HandlerId) -> tuple[Line, ...]:
         """The lines that the player may write in a block."""
         fitting = (id_ for id_ in self.hand if block in self.open and block in self.cards[id_].blocks)
         return tuple(Line(id_, setting) for id_ in fitting for setting in range(len(self.cards[id_].settings)))
 
-    def length(self, orders: Orders) -> int:
+    def length(self, orders: Handlers) -> int:
         """The number of lines in the open blocks."""
         return sum(len(orders[block]) for block in self.open)
 
@@ -258,7 +258,7 @@ class Night:
         """What the story calls a process."""
         return self.words.names.get(process, process)
 
-    def opening(self, last_night: Orders) -> Orders:
+    def opening(self, last_night: Handlers) -> Handlers:
         """The orders that the player starts with: their own, without the cards that have been retired."""
         kept = {
             block: tuple(line for line in last_night[block] if line.card in self.hand) for block in self.open
@@ -268,11 +268,11 @@ class Night:
         )
         return last_night | kept | self.given | {block: last_night[block] for block in closed}
 
-    def lesson_for(self, orders: Orders) -> str | None:
+    def lesson_for(self, orders: Handlers) -> str | None:
         """The first conditional lesson that fits winning orders; None if the general one applies."""
         return next((each.says for each in self.lessons if each.fits(orders)), None)
 
-    def verdict(self, orders: Orders, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
+    def verdict(self, orders: Handlers, limits: SearchLimits = DEFAULT_LIMITS) -> Verdict:
         if self.typed:
             # The exact search goes first, so that a puzzle has the same attack with and without Deno.
             found = check([self.setups], orders, limits, Options(exact=True))[1]

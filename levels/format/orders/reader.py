@@ -8,7 +8,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import (
     CodeError,
 )
-from engine.language.setup import Block, Enemy, Line, Orders, Setup
+from engine.language.setup import FaultModel, HandlerId, Handlers, Line, Setup
 from levels.format.io.errors import LevelErrors
 from levels.format.io.problems import Problem
 from levels.format.io.toml_positions import Path
@@ -95,7 +95,7 @@ class _Reader:
             blocks[block] = tuple(lines)
         return blocks
 
-    def _card_for(self, block: Block, id_: str, dealt: Mapping[str, Card], path: Path) -> Card:
+    def _card_for(self, block: HandlerId, id_: str, dealt: Mapping[str, Card], path: Path) -> Card:
         self._require_dealt(id_, dealt, path, "add it to this night's “new”")
         if id_ in dealt and block not in dealt[id_].blocks:
             places = " or ".join(f"“{each}”" for each in dealt[id_].blocks)
@@ -108,7 +108,7 @@ class _Reader:
 
     def _lines(
         self, table: OrdersTable, cards: Mapping[str, Card], path: Path
-    ) -> dict[Block, tuple[Line, ...]]:
+    ) -> dict[HandlerId, tuple[Line, ...]]:
         pattern = self._pattern(table, cards, path, exact=True)
         return {block: tuple(map(min, lines)) for block, lines in pattern.items()}
 
@@ -151,7 +151,7 @@ class _Reader:
         cards = {id_: defined.card(table, ("cards", id_)) for id_, table in file.cards.items()}
         diagnoses, figures = tuple(defined.diagnoses()), tuple(defined.figures())
         consequences = defined.consequences()
-        hand, constants, solution = list[str](), dict[str, Any](defined.people), Orders()
+        hand, constants, solution = list[str](), dict[str, Any](defined.people), Handlers()
         # A student's copy states the lengths, and may have only the solutions of the nights that it skips.
         has_solutions = any(n.solution for n in file.night) and all(n.best_lines is None for n in file.night)
         last: Night | None = None
@@ -186,13 +186,13 @@ class _Reader:
             calm = Setup(
                 cast=table.cast,
                 roles=defined.roles,
-                letters=file.letters,
+                messages=file.letters,
                 cards={id_: card.code for id_, card in cards.items()},
                 constants=dict(constants),
                 goals=tuple(goals),
-                enemy=Enemy(),
+                faults=FaultModel(),
                 rounds=table.rounds or 0,
-                road=table.road or Setup.road,
+                capacity=table.road or Setup.capacity,
                 prompt=not table.patient,
                 sealed=table.seals is not False,
                 loopback=LevelFormat(file.format).has_loopback and file.to_self,
@@ -256,7 +256,9 @@ class _Reader:
             if not (table.attack_wins or table.impossible):
                 night = replace(night, best_lines=night.length(solution) if has_solutions else table.best_lines)
             for setup in night.setups:
-                World(setup, Orders()).initial()  # Without its variables' first values, no board can be drawn.
+                World(
+                    setup, Handlers()
+                ).initial()  # Without its variables' first values, no board can be drawn.
             _check_writable(night, changes, last.open if last else (), path)
             yield (last := night)
 
@@ -316,7 +318,9 @@ def _check_way_to_win(table: NightTable, file: OrdersFile, path: Path) -> None:
         refuse((*path, "solution"), "this night is not won by orders that hold: remove the solution")
 
 
-def _check_writable(night: Night, changed: Collection[Block], was_open: Collection[Block], path: Path) -> None:
+def _check_writable(
+    night: Night, changed: Collection[HandlerId], was_open: Collection[HandlerId], path: Path
+) -> None:
     """The player must be able to write the solution, and to write back what they are given."""
     for block in was_open:
         if block not in night.open and block not in night.given:

@@ -7,7 +7,7 @@ from math import comb, prod
 from typing import Any, Final
 
 from engine.language.parse.syntax import Code, Vocabulary, parse_expression
-from engine.language.setup import ANY, Clock, Enemy, Narrow, Setup
+from engine.language.setup import ANY, Clock, FaultModel, Narrow, Setup
 from levels.format.io.toml_positions import Path
 from levels.format.orders.mistakes import constants_of, known, parsed, refuse
 from levels.format.orders.tables import CaseTable, EnemyTable, FaultsTable, NightTable
@@ -16,7 +16,7 @@ MAX_SITUATIONS: Final = 64
 """The most choices of inputs and traitors in one case."""
 DEFAULT_BOUNDS: Final = {"lies": 3, "timeouts": 2}
 
-_POWERS: Final = {each.name for each in fields(Enemy)} & EnemyTable.model_fields.keys() - {"captures"}
+_POWERS: Final = {each.name for each in fields(FaultModel)} & EnemyTable.model_fields.keys() - {"captures"}
 _LIMITED: Final = ("delays", "holds", "reorders", "crashes", "lies", "repeats")
 """The powers of which a narrow enemy has at most as much as the whole one."""
 
@@ -68,9 +68,11 @@ class Situations:
             refuse((*path, "lies"), "say who may lie, as in traitors = [...]")
         if setup.rounds and (table.holds or table.latecomers):
             refuse(path, "rounds have no held letters or latecomers: remove one or the other")
-        enemy = Enemy(None if table.captures == "any" else table.captures, **table.model_dump(include=_POWERS))
+        enemy = FaultModel(
+            None if table.captures == "any" else table.captures, **table.model_dump(include=_POWERS)
+        )
         return replace(
-            setup, enemy=enemy, latecomers=table.latecomers, targets=self._targets(_only(table), path)
+            setup, faults=enemy, latecomers=table.latecomers, targets=self._targets(_only(table), path)
         )
 
     def _targets(self, conditions: Mapping[str, str | None], path: Path) -> dict[str, Code]:
@@ -88,7 +90,7 @@ class Situations:
         _check_names(table, ("victims", "traitors"), self._people, path)
         if table.latecomers:
             refuse((*path, "latecomers"), "these are the same as in the fault model: remove them here")
-        constants, most = values_of(table.constants, self._people, (*path, "constants")), whole.enemy
+        constants, most = values_of(table.constants, self._people, (*path, "constants")), whole.faults
         differs = any(whole.constants[name] != constants[name] for name in constants.keys() & self._inputs())
         if (
             differs
@@ -140,7 +142,7 @@ class Situations:
             variables = [name for role in setup.roles.values() for name in role.variables]
             known(faults.timer, variables, "variable", (*path, "timer"))
         rounds = [
-            f"(kind != '{known(kind, setup.letters, 'letter', (*path, 'on_time'))}' or round == {round_})"
+            f"(kind != '{known(kind, setup.messages, 'letter', (*path, 'on_time'))}' or round == {round_})"
             for kind, round_ in faults.on_time.items()
         ]
         conditions = {
@@ -150,7 +152,7 @@ class Situations:
         }
         return replace(
             setup,
-            enemy=_enemy(faults, setup),
+            faults=_enemy(faults, setup),
             latecomers=faults.latecomers,
             alone=tuple(known(name, faults.latecomers, "latecomer", (*path, "alone")) for name in faults.alone),
             targets=self._targets(conditions, path),
@@ -182,11 +184,11 @@ class Situations:
             traitors = tuple(name for name in setup.cast if name in chosen)
             amounts = {"any": ANY, "no duplicates": ANY, "one each": len(setup.cast) - count}
             lies = amounts.get(str(faults.lies), faults.lies)
-            enemy = replace(setup.enemy, traitors=traitors, lies=int(lies) if traitors else 0)
+            enemy = replace(setup.faults, traitors=traitors, lies=int(lies) if traitors else 0)
             secret = self._read_only_by(traitors, setup)
             for values in product(*(own[:1] if name in secret else own for name, own in inputs.items())):
                 yield replace(
-                    setup, enemy=enemy, constants={**setup.constants, **dict(zip(inputs, values, strict=True))}
+                    setup, faults=enemy, constants={**setup.constants, **dict(zip(inputs, values, strict=True))}
                 )
 
     def _read_only_by(self, traitors: Collection[str], setup: Setup) -> set[str]:
@@ -196,11 +198,11 @@ class Situations:
         return read_by(traitors) - read_by(setup.cast.keys() - set(traitors))
 
 
-def _enemy(faults: FaultsTable, setup: Setup) -> Enemy:
+def _enemy(faults: FaultsTable, setup: Setup) -> FaultModel:
     """Without its traitors."""
     captures = None if faults.asynchronous or faults.lost == "any" else faults.lost
     any_order = faults.asynchronous or faults.order == "any" or bool(setup.rounds)
-    return Enemy(
+    return FaultModel(
         captures=captures,
         delays=ANY * (faults.late == "any"),
         holds=ANY * any_order if faults.late == "any" else faults.late,
@@ -220,12 +222,12 @@ def _enemy(faults: FaultsTable, setup: Setup) -> Enemy:
 
 def _searched(whole: Setup, faults: FaultsTable) -> Narrow | None:
     """With early timeouts and any order, holding letters back adds nothing."""
-    enemy, bounds = whole.enemy, DEFAULT_BOUNDS | faults.bounds
+    enemy, bounds = whole.faults, DEFAULT_BOUNDS | faults.bounds
     if enemy.lies == ANY and enemy.duplicates:
         enemy = replace(enemy, lies=bounds["lies"])
     if enemy.delays == ANY:
         enemy = replace(enemy, delays=bounds["timeouts"], holds=0)
-    return None if enemy == whole.enemy else Narrow(whole.enemy, enemy, whole.targets)
+    return None if enemy == whole.faults else Narrow(whole.faults, enemy, whole.targets)
 
 
 def _condition(scope: Collection[str], setup: Setup, path: Path) -> str | None:
@@ -236,11 +238,11 @@ def _condition(scope: Collection[str], setup: Setup, path: Path) -> str | None:
             case ["from", name]:
                 parts.append(f"sender == {known(name, setup.cast, 'process', path)}")
             case ["not", kind] if len(scope) == 1:
-                parts.append(f"kind != '{known(kind, setup.letters, 'letter', path)}'")
-            case [kind] if kind in setup.letters:
+                parts.append(f"kind != '{known(kind, setup.messages, 'letter', path)}'")
+            case [kind] if kind in setup.messages:
                 parts.append(f"kind == '{kind}'")
             case [name]:
-                known(name, (*setup.cast, *setup.letters), "process or letter", path)
+                known(name, (*setup.cast, *setup.messages), "process or letter", path)
                 parts.append(f"{name} in (sender, receiver)")
             case _:
                 refuse(path, "write items such as “Anna”, “from Anna” and “ASK”, or only “not ASK”")

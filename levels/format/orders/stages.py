@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import PrivateAttr
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.format.io.toml_source import Source
 from levels.format.level import Level, Stage, level_with
 from levels.format.orders.night import Night, Par
@@ -23,7 +23,7 @@ class NightTask(TaskTables):
 
     kind: Literal["orders"]
     _night: Night = PrivateAttr()
-    _inherited: Orders = PrivateAttr()
+    _inherited: Handlers = PrivateAttr()
     _shortening: bool = PrivateAttr(default=False)
 
     @property
@@ -31,7 +31,7 @@ class NightTask(TaskTables):
         return self._night
 
     @property
-    def inherited(self) -> Orders:
+    def inherited(self) -> Handlers:
         """The orders that won the night before: the author's, until the player's are carried over."""
         return self._inherited
 
@@ -53,7 +53,7 @@ def orders_level(source: Source) -> Level:
     """Validate a file with `[[night]]` tables, or raise `LevelErrors`."""
     tables = tables_of(OrdersFile, source, newest=2)
     nights = nights_in(tables, source)
-    stages = tuple(map(stage_of, nights, (Orders(), *(night.solution for night in nights)), strict=False))
+    stages = tuple(map(stage_of, nights, (Handlers(), *(night.solution for night in nights)), strict=False))
     played = play_digest(source.data, tables.bet, tables.predict, tables.gameplay())
     level = level_with(tables, tables.text, stages, digest(source), source.file, played)
     return replace(level, data=source.data, free=True, counts_lines=True)
@@ -82,7 +82,7 @@ def with_nights(level: Level, first: int, last: int) -> Level:
     return replace(level, stages=tuple(stages), text=text, first_stage=first - 1)
 
 
-def stage_of(night: Night, inherited: Orders, *, shortening: bool = False) -> Stage:
+def stage_of(night: Night, inherited: Handlers, *, shortening: bool = False) -> Stage:
     task = NightTask(kind="orders")
     task._night, task._inherited, task._shortening = night, inherited, shortening
     return stage_with(

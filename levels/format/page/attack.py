@@ -112,7 +112,7 @@ class Target:
         """The position after the opening. Each has a world of its own, so threads need not share one."""
         is_changed = fix and fix.text != self.starter.text
         setup = situations(fix, self.setups)[self.situation] if fix and is_changed else self.setup
-        opened = follow(Position.start(setup, (fix or self.starter).orders), self.opening)
+        opened = follow(Position.start(setup, (fix or self.starter).handlers), self.opening)
         return replace(
             opened,
             withheld=frozenset(self.table.without),
@@ -126,15 +126,15 @@ def target_of(
     table: AttackTable, starter: Program, weather: int, setups: tuple[Setup, ...], goals: tuple[Goal, ...]
 ) -> Target:
     """`goals` include the `starter_goals`. Raises `CodeError`. Only `check` plays the solution."""
-    fitting = [at for at, each in enumerate(setups) if set(each.enemy.traitors) == set(table.traitors)]
-    if setups[0].enemy.twins:
+    fitting = [at for at, each in enumerate(setups) if set(each.faults.traitors) == set(table.traitors)]
+    if setups[0].faults.twins:
         refuse(("attack", "weather"), "a player cannot be limited to twins: name a weather with any lies")
     if not fitting:
-        example = ", ".join(f'"{each}"' for each in setups[0].enemy.traitors)
+        example = ", ".join(f'"{each}"' for each in setups[0].faults.traitors)
         refuse(
             ("attack", "traitors"), f"these are not the weather's traitors: write, say, traitors = [{example}]"
         )
-    if unknown := [each for each in table.quiet if each not in starter.letters]:
+    if unknown := [each for each in table.quiet if each not in starter.messages]:
         refuse(("attack", "quiet"), f"the starter has no letter {unknown[0]}: name one that it sends")
     for key in table.sprites:
         variables = (name for role in starter.roles.values() for name in role.variables)
@@ -150,10 +150,10 @@ def target_of(
         known(id_, [each.id for each in goals], "goal", ("attack", "starter_goals"))
     setup = situations(starter, tuple(replace(each, goals=goals) for each in setups))[situation]
     opening = _script(table.opening, "opening")
-    if played(Position.start(setup, starter.orders), opening, "opening").is_over:
+    if played(Position.start(setup, starter.handlers), opening, "opening").is_over:
         refuse(("attack", "opening"), "the run is over before the player's first move: shorten the opening")
     if table.forecast:
-        _check_forecast(table, table.forecast, starter, Position.start(setup, starter.orders))
+        _check_forecast(table, table.forecast, starter, Position.start(setup, starter.handlers))
     return Target(
         table, starter, weather, setups, situation, setup, opening, _script(table.solution, "solution")
     )
@@ -164,10 +164,10 @@ def _check_forecast(table: AttackTable, forecast: ForecastTable, starter: Progra
     if not start.setup.rounds or len(table.traitors) != 1 or table.opening or table.without:
         refuse(place, "this needs rounds and one traitor, and allows neither “opening” nor “without”")
     for kind in forecast.letters:
-        known(kind, starter.letters, "letter", (*place, "letters"))
+        known(kind, starter.messages, "letter", (*place, "letters"))
     known(forecast.lie, forecast.letters, "listed letter", (*place, "lie"))
     receivers = readers(start, forecast.lie)
-    if len(starter.letters[forecast.lie]) != 1 or not receivers:
+    if len(starter.messages[forecast.lie]) != 1 or not receivers:
         refuse((*place, "lie"), "name a letter with one value, which a loyal process reads")
     if table.limit < (longest := len(receivers) + start.setup.rounds):
         refuse(("attack", "limit"), f"this allows too few lies for the forecast: write {longest} or more")
@@ -178,7 +178,7 @@ def _check_forecast(table: AttackTable, forecast: ForecastTable, starter: Progra
         known(forecast.votes, dictionaries, "dictionary", (*place, "votes"))
         known(forecast.pick, dictionaries, "dictionary", (*place, "pick"))
         for deed in forecast.deeds:
-            known(deed, role.deeds, "deed", (*place, "deeds"))
+            known(deed, role.outputs, "deed", (*place, "deeds"))
 
 
 def _script(text: str, key: str) -> tuple[Decision, ...]:

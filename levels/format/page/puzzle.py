@@ -51,14 +51,14 @@ def puzzle_night(page: Page) -> Night:
         },
         hand=tuple(texts),
         new=frozenset(),
-        given=dict(program.orders.blocks),
+        given=dict(program.handlers.bodies),
         setups=(setup,),
         earlier=(),
         consequences=page.consequences,
         diagnoses=(),
         figures=(),
         words=page.file.words,
-        solution=program.orders,
+        solution=program.handlers,
         wrong={},
         par=Par(table.par, table.proven),
         typed=Typed(page, program),
@@ -73,6 +73,6 @@ def needs_old_syntax(text: str, calm: Setup, public: Collection[str]) -> bool:
     for old_syntax in (False, True):
         with suppress(CodeError):
             program = program_of(text, calm, public, old_syntax=old_syntax)
-            if not judged_run(World(program.within(calm), program.orders)).failure:
+            if not judged_run(World(program.within(calm), program.handlers)).failure:
                 return old_syntax
     return False

@@ -24,14 +24,14 @@ from engine.language.run.interpreter import evaluate
 from engine.language.setup import (
     ANY,
     CRASHES,
-    DEED_LOG,
     ERROR,
     HISTORY_NAMES,
     IN_PROTOCOL,
-    Deed,
-    Enemy,
+    OUTPUT_LOG,
+    FaultModel,
     Goal,
-    Orders,
+    Handlers,
+    Output,
     Role,
     Service,
     Setup,
@@ -81,7 +81,7 @@ def page_level(source: Source) -> Level:
     except CodeError as error:
         raise LevelErrors(source.errors([problem_of(error)])) from None
     stage = stage_with(PageTask.of(page), file.page.goal, None, StageText())
-    stages = (stage_of(night, Orders()) if night else stage,)
+    stages = (stage_of(night, Handlers()) if night else stage,)
     level = level_with(file, file.text, stages, digest(source), source.file, played)
     return replace(level, data=source.data, free=True, counts_lines=bool(night))
 
@@ -122,7 +122,7 @@ class _Reader:
         is_large = len(page.cast) > _SMALL_CAST
         road = _WIDE_ROAD if is_large or any(each.links for each in file.weather) else _ROAD
         calm = Setup(
-            page.cast, roles, {}, {}, self._constants, goals, Enemy(), page.rounds, road,
+            page.cast, roles, {}, {}, self._constants, goals, FaultModel(), page.rounds, road,
             prompt=False, sealed=False, loopback=True, typed=True, links=self._links(),
             drops_bad_lies=page.drops_bad_lies,
         )  # fmt: skip
@@ -162,12 +162,12 @@ class _Reader:
         if any(CRASHES in code.reads for code in knows.values()) or any(map(_reads_crashes, self._goals)):
             kept[CRASHES] = _constant("0")
         if self._file.page.rounds:
-            kept[DEED_LOG] = _constant("()")
+            kept[OUTPUT_LOG] = _constant("()")
         varying = {*self._file.page.inputs, CRASHES}
         return Role(
             kept | knows,
             frozenset(kept),
-            deeds={name: Deed(each.fields, each.counted) for name, each in table.deeds.items()},
+            outputs={name: Output(each.fields, each.counted) for name, each in table.deeds.items()},
             knows=tuple(knows),
             inputs=frozenset(name for name, code in knows.items() if code.reads & varying),
             has_disk=table.disk,
@@ -223,25 +223,25 @@ class _Reader:
     def _with_powers(self, setup: Setup, table: WeatherTable) -> Setup:
         """Add those that a night's enemy lacks. No search covers the lies with seals, or without rounds."""
         enemy = replace(
-            setup.enemy,
+            setup.faults,
             cuts=False,
             deaths=tuple(table.deaths.items()),
             clients=table.clients or bool(setup.service and (table.asynchronous or table.links)),
             partitions=table.partitions,
             reliable=bool(table.links),
             outlasts=table.available,
-            lies=0 if table.lies == "none" else setup.enemy.lies,
+            lies=0 if table.lies == "none" else setup.faults.lies,
             twins=table.lies == "twins",
             keeps_lying=table.lies == "endless",
         )
-        setup = replace(setup, enemy=enemy, searched=None)
+        setup = replace(setup, faults=enemy, searched=None)
         return replace(setup, provable=setup.provable and not setup.has_open_lies)
 
     def _weathers(self) -> Iterator[Weather]:
         for at, table in enumerate(self._file.weather):
             setups, faults = self._setups(table, ("weather", at))
             for setup in setups:
-                World(setup, Orders()).initial()  # Finds the mistakes in `knows`.
+                World(setup, Handlers()).initial()  # Finds the mistakes in `knows`.
             rule = weather_rule(faults, setups, self._file.words)
             is_calm = not (table.asynchronous or table.links or table.traitors or table.clients)
             if is_calm != (at == 0):
@@ -260,11 +260,11 @@ class _Reader:
             return ()
         if self._file.page.rounds:
             setups = (self._situation(each, table, "finale") for each in last.setups)
-            return tuple(each for each in setups if set(each.enemy.traitors).isdisjoint(each.away))
+            return tuple(each for each in setups if set(each.faults.traitors).isdisjoint(each.away))
         if scored.service:
             scored = with_script(scored, scored.service.script[:1])
-        anybody = Enemy(asynchronous=True, deaths=tuple((role, 1) for role in scored.roles))
-        return (replace(self._situation(scored, table, "finale"), enemy=anybody),)
+        anybody = FaultModel(asynchronous=True, deaths=tuple((role, 1) for role in scored.roles))
+        return (replace(self._situation(scored, table, "finale"), faults=anybody),)
 
     def page(self, played: str) -> Page:
         file, weathers = self._file, tuple(self._weathers())
@@ -359,7 +359,7 @@ def _most_clients(setup: Setup) -> int:
 
 
 def _sentences(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> Iterator[str]:
-    enemy, service = setups[0].enemy, setups[0].service
+    enemy, service = setups[0].faults, setups[0].service
     if service:
         yield _CLIENTS[service.asks].format(count=_most_clients(setups[0]), role=service.role)
     if enemy.reliable:
@@ -387,7 +387,7 @@ def _sentences(faults: FaultsTable, setups: Sequence[Setup], words: Words) -> It
         yield f"A partition may cut {servers} off from the others{until}."
 
 
-def _mild_treason(enemy: Enemy, words: Words) -> str:
+def _mild_treason(enemy: FaultModel, words: Words) -> str:
     count = len(enemy.traitors)
     who = f"One {words.traitor}" if count == 1 else f"Each of {count} {words.traitor}s"
     if enemy.twins:

@@ -14,7 +14,18 @@ from engine.language.program import program_of
 from engine.language.run.interpreter import evaluate
 from engine.language.run.model import model_of
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import DONE, READ, REPLY, REQUEST, Enemy, Letter, Model, Orders, Service, Setup
+from engine.language.setup import (
+    DONE,
+    READ,
+    REPLY,
+    REQUEST,
+    FaultModel,
+    Handlers,
+    Model,
+    Payload,
+    Service,
+    Setup,
+)
 from levels.format.io.toml_positions import Path
 from levels.format.orders.mistakes import constants_of, known, parsed, refuse
 from levels.format.page.tables import EdgeCaseTable, PageFile, ServiceTable
@@ -49,11 +60,11 @@ def service_of(table: ServiceTable, calm: Setup, public: Collection[str]) -> Ser
         holds=table.holds,
         script_at=_script_servers(table, calm),
         counted=frozenset(
-            name for own in calm.roles.values() for name, deed in own.deeds.items() if deed.counted
+            name for own in calm.roles.values() for name, deed in own.outputs.items() if deed.counted
         ),
     )
     for id_, own in calm.roles.items():
-        for name in sorted({REQUEST, REPLY, DONE}.intersection(own.deeds)):
+        for name in sorted({REQUEST, REPLY, DONE}.intersection(own.outputs)):
             refuse(("roles", id_, "deeds", name), f"in a service, “{name}” means something else: rename it")
     if table.model is None:
         for goal in (each for each in calm.goals if "linearizable" in each.fails.reads):
@@ -79,7 +90,7 @@ def _model(
     except CodeError as error:
         raise CodeError(str(error), error.line, ("service", "model")) from None
     model = model_of(
-        TypedMachine(program.within(setup), program.orders), list(setup.cast.values()).index(service.role)
+        TypedMachine(program.within(setup), program.handlers), list(setup.cast.values()).index(service.role)
     )
     state = model.initial
     for request in (*service.script, *(each for row in service.requests[:2] for each in row)):
@@ -96,7 +107,7 @@ def _script_servers(table: ServiceTable, calm: Setup) -> tuple[int, ...]:
     return tuple(map(list(calm.cast).index, names))
 
 
-def with_script(setup: Setup, script: tuple[Letter, ...]) -> Setup:
+def with_script(setup: Setup, script: tuple[Payload, ...]) -> Setup:
     assert setup.service is not None
     return replace(setup, service=replace(setup.service, script=script))
 
@@ -105,15 +116,15 @@ def scored_service(calm: Setup, hardest: Setup, has_failover: bool) -> Setup:
     """If a server can die in the hardest weather, one dies in the scored run too, and one more client comes."""
     service = calm.service
     assert service is not None
-    if service.role not in dict(hardest.enemy.deaths) or service.asks != "anywhere":
+    if service.role not in dict(hardest.faults.deaths) or service.asks != "anywhere":
         if has_failover:
             refuse(("records", "best", "failover"), f"no {service.role} dies in the last weather: remove this")
         return calm
     script = (*service.script, service.requests[len(service.script)][0])
-    return replace(with_script(calm, script), enemy=Enemy(deaths=((service.role, 1),)))
+    return replace(with_script(calm, script), faults=FaultModel(deaths=((service.role, 1),)))
 
 
-def _requests(table: ServiceTable, operation: str, calm: Setup) -> list[Letter]:
+def _requests(table: ServiceTable, operation: str, calm: Setup) -> list[Payload]:
     path = "service", "operations", operation
     words = PageVocabulary({*calm.constants, "number"})
     code = parsed(parse_expression, table.operations[operation], words, path)
@@ -121,7 +132,7 @@ def _requests(table: ServiceTable, operation: str, calm: Setup) -> list[Letter]:
     return [_request(table, ticket, own, path) for ticket, own in zip(TICKETS, values, strict=True)]
 
 
-def _script(table: ServiceTable, calm: Setup) -> tuple[Letter, ...]:
+def _script(table: ServiceTable, calm: Setup) -> tuple[Payload, ...]:
     path = "service", "script"
     values = evaluate(
         parsed(parse_expression, table.script, PageVocabulary(calm.constants), path), calm.constants
@@ -131,11 +142,11 @@ def _script(table: ServiceTable, calm: Setup) -> tuple[Letter, ...]:
     return tuple(_request(table, ticket, own, path) for ticket, own in zip(TICKETS, values, strict=False))
 
 
-def _request(table: ServiceTable, ticket: int, values: Any, path: Path) -> Letter:
+def _request(table: ServiceTable, ticket: int, values: Any, path: Path) -> Payload:
     if not isinstance(values, tuple) or len(values) != len(table.request):
         example = f"({', '.join(table.request)}{',' if len(table.request) == 1 else ''})"
         refuse(path, f"a request is a tuple with a value for each name in “request”, as in {example}")
-    return Letter(REQUEST, (ticket, *values))
+    return Payload(REQUEST, (ticket, *values))
 
 
 # Reads the `[[edge_case]]` tables of a blank page.
@@ -164,7 +175,7 @@ def edge_cases_of(file: PageFile, calm: Setup, first: Setup) -> Iterator[Setup]:
         setup = replace(calm, constants={**first.constants, **inputs})
         try:
             setup = replace(setup, service=_service(file.service, table, calm) if file.service else None)
-            World(setup, Orders()).initial()
+            World(setup, Handlers()).initial()
         except CodeError as error:
             if error.origin[:2] in (("service", "operations"), ("service", "script")):
                 refuse((*path, *error.origin[1:]), str(error))
@@ -183,9 +194,9 @@ def _service(usual: ServiceTable, table: EdgeCaseTable, calm: Setup) -> Service:
         return service
     ticket = service.requests[table.ticket_zero - 1][0].values[0]
 
-    def with_zero(requests: tuple[Letter, ...]) -> tuple[Letter, ...]:
+    def with_zero(requests: tuple[Payload, ...]) -> tuple[Payload, ...]:
         return tuple(
-            Letter(kind, (0 if first == ticket else first, *rest)) for kind, (first, *rest) in requests
+            Payload(kind, (0 if first == ticket else first, *rest)) for kind, (first, *rest) in requests
         )
 
     return replace(service, requests=tuple(map(with_zero, service.requests)), script=with_zero(service.script))
@@ -194,7 +205,7 @@ def _service(usual: ServiceTable, table: EdgeCaseTable, calm: Setup) -> Service:
 def _with_clients(service: Service, count: int) -> Service:
     tickets = (max(TICKETS) + number for number in range(len(TICKETS), count))
     more = (
-        tuple(Letter(kind, (ticket, *values[1:])) for kind, values in row)
+        tuple(Payload(kind, (ticket, *values[1:])) for kind, values in row)
         for ticket, row in zip(tickets, cycle(service.requests))
     )
     return replace(service, requests=(*service.requests, *more))

@@ -9,7 +9,7 @@ from hashlib import sha256
 from typing import Final, Literal
 
 from engine.checker.search.verdicts import Verdict
-from engine.language.setup import Block, Orders
+from engine.language.setup import HandlerId, Handlers
 from levels.cards.edits import Edit
 from levels.cards.explain.diagnosis import explain
 from levels.cards.verdicts import verdicts_of
@@ -28,12 +28,12 @@ class MissingLine:
     """Asks `which` line fills a gap in `orders`, or `where` a given line goes. Each option adds a line."""
 
     night: Night
-    orders: Orders
+    orders: Handlers
     kind: Kind
     options: tuple[Edit, ...]
 
     @property
-    def block(self) -> Block:
+    def block(self) -> HandlerId:
         return self.options[0].block
 
     @property
@@ -49,7 +49,7 @@ class MissingLine:
         return verdicts_of(self.night)(option.applied_to(self.orders))
 
 
-def missing_line(night: Night, opening: Orders) -> MissingLine | None:
+def missing_line(night: Night, opening: Handlers) -> MissingLine | None:
     """The question about one of tonight's new lines, or None if none of them has a decoy that fails.
 
     It prefers a question whose decoys are the author's wrong designs, since those are plausible mistakes.
@@ -71,7 +71,7 @@ def missing_line(night: Night, opening: Orders) -> MissingLine | None:
     return None
 
 
-def _questions(night: Night, opening: Orders) -> Iterator[MissingLine]:
+def _questions(night: Night, opening: Handlers) -> Iterator[MissingLine]:
     """Both questions about each line of the blocks that change tonight, with the answer as the first option."""
     for block in (each for each in night.open if opening[each] != night.solution[each]):
         lines = night.solution[block]
@@ -84,7 +84,7 @@ def _questions(night: Night, opening: Orders) -> Iterator[MissingLine]:
             yield MissingLine(night, orders, "where", (answer, *places))
 
 
-def _distance(asked: MissingLine, decoy: Edit, opening: Orders) -> tuple[bool, bool, int, int]:
+def _distance(asked: MissingLine, decoy: Edit, opening: Handlers) -> tuple[bool, bool, int, int]:
     """How implausible a decoy is. The best is a line that was there before, another setting, or a new card."""
     answer = asked.options[0]
     return (

@@ -5,7 +5,7 @@ Needs `enemy.traitors`, who must not be able to split the army at any point.
 
 from typing import NamedTuple
 
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import Assessment, assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -63,7 +63,7 @@ class Changeover(Judge):
     def _assess(self, rules: tuple[str, ...], limits: SearchLimits) -> Assessment:
         scenario = self.stage.scenario
         plan = Plan.of(scenario.protocol, generals=scenario.processes, depth=scenario.depth, default=rules)
-        return assess(plan, Enemy(traitors=self.task.enemy["traitors"]), limits)
+        return assess(plan, Adversary(traitors=self.task.enemy["traitors"]), limits)
 
 
 def _describe_rules(when: dict[str, int], evening: int) -> str:

@@ -12,7 +12,7 @@ from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.transitions import Faults
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess, describe_attack, near_miss
 from engine.oracle.plans.plan import Plan, bill, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -23,14 +23,14 @@ from levels.phrases import amount, join_names, plural, upper
 from levels.tasks.judges import Judge, Outcome, Setting
 from levels.tasks.support.display_names import with_display_names
 
-_ENEMY: Final = {field.name for field in fields(Enemy)}
+_ENEMY: Final = {field.name for field in fields(Adversary)}
 _CHANCES: Final = ("loss", "risk", "success")
 _LETTERS: Final = (("captures", "lost"), ("delays", "late"), ("rewrites", "changed"), ("replays", "old"))
 """The message faults: each key in `enemy`, with the adjective for an affected letter."""
 
 
-def enemy_of(keys: dict[str, Any]) -> Enemy:
-    """Build an `Enemy`, or raise `ValueError` for an unknown key. A probability of 1/10 is written [1, 10]."""
+def enemy_of(keys: dict[str, Any]) -> Adversary:
+    """Raises `ValueError` for an unknown key. A probability of 1/10 is written [1, 10]."""
     unknown = sorted(set(keys) - _ENEMY)
     if unknown:
         raise ValueError(f"unknown key “{unknown[0]}” in “enemy”")
@@ -40,7 +40,7 @@ def enemy_of(keys: dict[str, Any]) -> Enemy:
             read[name] = Fraction(*value) if isinstance(value, list | tuple) else Fraction(value)
         else:
             read[name] = tuple(value) if isinstance(value, list) else value
-    return Enemy(**read)
+    return Adversary(**read)
 
 
 def plan_of(setting: Setting) -> Plan:

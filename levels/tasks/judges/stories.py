@@ -11,7 +11,7 @@ from typing import Any, Final
 from engine.model.orders import ORDERS
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
@@ -132,7 +132,7 @@ class StoryJudge(Judge):
             plan = Plan.of(
                 army.protocol, **{key: army.given[key] for key in army.table.built if key in army.given}
             )
-            verdicts.append(assess(plan, Enemy(seats=army.traitors, orders=(army.value("order"),))).verdict)
+            verdicts.append(assess(plan, Adversary(seats=army.traitors, orders=(army.value("order"),))).verdict)
         return [verdict != "holds" for verdict in verdicts]
 
 

@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple
 from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
 from engine.checker.by_hand.lines import MAX_MOVES, win_like
 from engine.checker.by_hand.position import Position
-from engine.checker.search.fault_models import EdgeSetup, edge_setups, is_calm
+from engine.checker.search.fault_models import EdgeSetup, edge_setups, is_fault_free
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Setup
 from levels.cards.orders_code import OWN_LEVEL, is_built_in
@@ -68,7 +68,7 @@ def why_no_dare(ruling: Ruling) -> str:
         return "the enemy found no attack on this protocol"
     if not ruling.passed:
         return "this protocol fails even if nobody interferes"
-    if is_calm(attack.world.setup) or (attack.world.setup.rounds and not attack.tricks):
+    if is_fault_free(attack.world.setup) or (attack.world.setup.rounds and not attack.fault_count):
         return _SILENT
     if attack.ending == "harassed":
         return "the enemy's attack on this protocol needs endless lies, which nobody can send by hand"
@@ -85,14 +85,14 @@ def dare_of(ruling: Ruling) -> Dare:
     weather, situation = _place_of(ruling, attack.world.setup)
     setup = program.within(setups_in(page, weather)[situation])
     try:
-        win = win_like(Position.start(setup, program.orders), attack)
+        win = win_like(Position.start(setup, program.handlers), attack)
     except CodeError as error:
         raise NoPuzzleError(f"this protocol {level_mistake(error)}") from None
     if win is None and len(attack.moves) > MAX_MOVES:
         raise NoPuzzleError(f"the known attack has {len(attack.moves):,} steps, too many to play by hand")
     if win is None:
         raise NoPuzzleError("the game cannot turn the enemy's attack on this protocol into one by hand")
-    if setup.enemy.traitors and all(each.verb in ("round", "calm") for each in win.decisions):
+    if setup.faults.traitors and all(each.verb in ("round", "calm") for each in win.decisions):
         raise NoPuzzleError(_SILENT)
     if (par := len(win.decisions)) > MAX_PAR:
         raise NoPuzzleError(f"the known attack takes {par} moves, and a dare may take {MAX_PAR}")
@@ -109,7 +109,7 @@ def _place_of(ruling: Ruling, failed: Setup) -> tuple[int, int]:
         for situation, each in enumerate(setups_in(ruling.page, weather)):
             has_inputs = all(each.constants[name] == failed.constants[name] for name in inputs)
             has_inputs &= each.service is failed.service
-            if has_inputs and each.enemy.traitors == failed.enemy.traitors and not each.enemy.twins:
+            if has_inputs and each.faults.traitors == failed.faults.traitors and not each.faults.twins:
                 return weather, situation
     raise NoPuzzleError("twins break this protocol, and no weather lets a player send their letters")
 
@@ -119,7 +119,7 @@ def dare_file(level: Level, dare: Dare, origin: str, title: str) -> dict[str, An
     page, par = page_of(level), len(dare.solution)
     weather, setup = page.weathers[dare.weather], setups_in(page, dare.weather)[dare.situation]
     table = {key: each for key, each in level.data["page"].items() if key != "cards"}
-    alike = [each for each in weather.setups if each.enemy.traitors == setup.enemy.traitors]
+    alike = [each for each in weather.setups if each.faults.traitors == setup.faults.traitors]
     cases, only_starter = {}, page.target.table.starter_goals if page.target else ()
     if isinstance(setup, EdgeSetup) and setup.service:  # Only an edge case can have the ticket 0.
         cases["edge_case"] = [level.data["edge_case"][setup.case]]
@@ -138,7 +138,7 @@ def dare_file(level: Level, dare: Dare, origin: str, title: str) -> dict[str, An
             "story": f"This protocol comes from {origin}. It works as long as nobody interferes. "
             f"Make it miss its goal: “{page.file.page.goal}”.",
             "weather": weather.title,
-            "traitors": list(setup.enemy.traitors),
+            "traitors": list(setup.faults.traitors),
             "situation": alike.index(setup) + 1,
             "solution": script_of(dare.solution),
             "par": par,

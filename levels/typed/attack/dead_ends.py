@@ -14,7 +14,7 @@ from engine.checker.world.state import State
 from engine.judge.hand_attacks import known_wins, rests_of, searched_wins, simulated_wins
 from engine.language.parse.syntax import CodeError
 from engine.language.program import calls_in
-from engine.simulator.workers import EnemyUnavailableError
+from engine.simulator.workers import SimulatorUnavailableError
 from engine.util.grammar import join_names, quantity
 from levels.format.page.attack import Target
 from levels.typed.attack.progress import position_after
@@ -43,7 +43,7 @@ class Adviser:
     def advice(self, made: Attack, is_cancelled: Callable[[], bool] = bool) -> Advice:
         """Find a way to win after the moves `made`, undoing some if necessary.
 
-        Raises `EnemyUnavailableError`, unless the page's own solution can stand in.
+        Raises `SimulatorUnavailableError`, unless the page's own solution can stand in.
         """
         if following := [each for each in self.found if each[: len(made)] == made]:
             return Advice(0, min(following, key=len)[len(made) :])
@@ -51,7 +51,7 @@ class Adviser:
         for undo, now in enumerate(reversed(position_after(self._target, made).path)):
             wins = [] if is_cancelled() else known_wins(now, known)
             if not now.is_over and not (undo and (wins or now.previous)):
-                with suppress(*([EnemyUnavailableError] if known else [])):
+                with suppress(*([SimulatorUnavailableError] if known else [])):
                     wins += searched_wins(now, is_cancelled)
             if best := self._shortest(wins):
                 self.found.append(best)
@@ -138,7 +138,7 @@ class Lookout:
                 self._cache[key] = found
             return self._cache[key]
 
-        with suppress(OutOfStepsError, EnemyUnavailableError, CodeError):
+        with suppress(OutOfStepsError, SimulatorUnavailableError, CodeError):
             has_way, proof = outlook(len(made))
             if proof or (not has_way and self.simulates and outlook(0).has_way):
                 yield DeadEnd(made, proof)
@@ -166,7 +166,7 @@ class Lookout:
             if any(wins(follow(now, each)) for each in rests_of(now, lines)):
                 return _Outlook(True)
         if is_enumerable(now):
-            steps = _SHORT_PROOF_STEPS if now.setup.enemy.asynchronous else _PROOF_STEPS
+            steps = _SHORT_PROOF_STEPS if now.setup.faults.asynchronous else _PROOF_STEPS
             with suppress(OutOfStepsError):
                 allow(steps)
                 if states := safe_states(now):
@@ -203,7 +203,7 @@ def _invariant(now: Position, states: Collection[State]) -> str:
     new = sorted({call for each in states for _, call in set(_calls(now, each)) - so_far})
     if 0 < len(new) <= _MAX_CALLS:
         return f"nobody goes on to call anything {'new ' if so_far else ''}but {join_names(new)}"
-    deeds = dict.fromkeys(f"{name}()" for role in now.setup.roles.values() for name in role.deeds)
+    deeds = dict.fromkeys(f"{name}()" for role in now.setup.roles.values() for name in role.outputs)
     if deeds and not new:
         return f"nobody calls {' or '.join(deeds)}{' with anything new' if so_far else ''}"
     return "every promise holds"

@@ -14,7 +14,7 @@ from engine.checker.by_hand.rules import attempt, checked_lie, crash_points, rea
 from engine.checker.world.state import Envelope
 from engine.language.readable import readable, statement
 from engine.language.seals import Seal, seals_in
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from levels.format.page.page import Page
 
 _SMALL_CAST: Final = 5
@@ -48,7 +48,7 @@ def items(now: Position, quiet: Collection[str] = ()) -> list[Item]:
     flying = (
         Item("in flight", at, each)
         for at, each in enumerate(map(envelope, now.in_flight))
-        if each.letter.kind not in quiet
+        if each.payload.kind not in quiet
     )
     return [
         *(Item("process", each) for each in processes),
@@ -163,12 +163,12 @@ class Row(NamedTuple):
 @dataclass(frozen=True)
 class Form:
     forge: Forge
-    message: Letter
+    message: Payload
     receivers: frozenset[int] = frozenset()
 
     @property
     def heading(self) -> str:
-        return f"{self.message.kind}({', '.join(self.forge.now.setup.letters[self.message.kind])})"
+        return f"{self.message.kind}({', '.join(self.forge.now.setup.messages[self.message.kind])})"
 
     def typed(self, text: str) -> Form:
         """A copy of the form, with its message parsed from a text. Raises `DecisionError`."""
@@ -187,7 +187,7 @@ class Form:
                 replace(self, receivers=e) for e in (self.receivers - {process}, self.receivers | {process})
             )
             yield Row("to" if at == 0 else "", now.names[process], less, more, process in self.receivers)
-        for field, name in enumerate(now.setup.letters[kind]):
+        for field, name in enumerate(now.setup.messages[kind]):
             takes_seals = self.forge.takes_seals(kind, field) and self.forge.seals(self.message, field)
             yield from self._seal_rows(field, name) if takes_seals else [self._value_row(field, name)]
 

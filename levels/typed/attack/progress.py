@@ -8,7 +8,7 @@ from engine.checker.by_hand import naming
 from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import decide, follow
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from levels.format.page.attack import Target
 
 _UNAIDED, _HINTED = "[attack]\n", "[attack, hinted]\n"
@@ -101,7 +101,7 @@ def lies_in(now: Position, kind: str) -> dict[int, int]:
 def with_lies(now: Position, kind: str, lies: Mapping[int, int]) -> Position:
     """The position after only these lies."""
     start, (traitor,) = now.path[0], now.world.traitors
-    return follow(start, (naming.lie(start, traitor, [to], Letter(kind, (n,))) for to, n in lies.items()))
+    return follow(start, (naming.lie(start, traitor, [to], Payload(kind, (n,))) for to, n in lies.items()))
 
 
 def played_out(now: Position, kind: str) -> Position:

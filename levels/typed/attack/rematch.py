@@ -93,6 +93,6 @@ def _cues(end: Position) -> Iterator[Cue]:
         cue = Cue(moves[id(step)], process, str(event), lines=crash, crashes=crash is not None)
         if isinstance(event, int):
             sender, _, letter = end.world.envelope(event)
-            yield cue._replace(event=letter.kind, letter=letter, sender=-1 if letter.kind == TIMER else sender)
+            yield cue._replace(event=letter.kind, payload=letter, sender=-1 if letter.kind == TIMER else sender)
         else:
             yield cue._replace(process=-1) if event in (BELL, PARTITION, HEAL) else cue

@@ -13,7 +13,7 @@ from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION
 from engine.language.program import Program, calls_in
 from engine.language.readable import abbreviated, field_texts, readable
 from engine.language.run.typed_machine import Effect, TypedMachine
-from engine.language.setup import CLIENT, DAWN, RESTART, START, TIMER, Letter
+from engine.language.setup import CLIENT, DAWN, RESTART, START, TIMER, Payload
 from engine.model.events import Send
 from engine.util.grammar import full_stop, join_names, quantity, upper, with_verb
 from levels.explain.narrator import Narrator
@@ -45,7 +45,7 @@ _PREVIEW_ENDS: Final = 5
 _EVENTS: Final = {START: "starts", RESTART: "restarts", TIMER: "times out", DAWN: "finishes the last round"}
 
 
-def message_words(message: Letter, fields: Sequence[str] = ()) -> str:
+def message_words(message: Payload, fields: Sequence[str] = ()) -> str:
     """Format a message, as in "VOTE(1, owl)", with the names of its `fields` if they are given."""
     texts = field_texts(*message)
     named = [f"{name}={text}" for name, text in zip(fields, texts, strict=False)] or texts
@@ -77,7 +77,7 @@ def label(now: Position, decision: Decision) -> str:
 def item_title(now: Position, item: Item) -> str:
     """The heading of an item's moves."""
     if item.envelope and item.kind != "received":
-        return f"{item.envelope.letter.kind} to {now.names[item.envelope.receiver]}"
+        return f"{item.envelope.payload.kind} to {now.names[item.envelope.receiver]}"
     return "Options" if item.kind == "end" else now.names[item.envelope.receiver if item.envelope else item.at]
 
 
@@ -96,7 +96,7 @@ def _effects(now: Position, step: Transition) -> tuple[Sequence[Effect], Sequenc
     return machine.effects(process, now.world.variables(step.before)[process], event, given)
 
 
-def _trigger(now: Position, event: int | str, words: Callable[[Letter], str]) -> str:
+def _trigger(now: Position, event: int | str, words: Callable[[Payload], str]) -> str:
     if isinstance(event, str):
         return _EVENTS[event]
     sender, receiver, message = now.world.envelope(event)
@@ -130,8 +130,8 @@ def _assignments(effects: Sequence[Effect]) -> list[str]:
 def step_words(now: Position, step: Transition, has_values: bool = False, quiet: Collection[str] = ()) -> str:
     """What a step does, apart from `quiet` messages. New values are told only if it does nothing else."""
 
-    def words(message: Letter) -> str:
-        return message_words(message, now.setup.letters.get(message.kind, ())) if has_values else message.kind
+    def words(message: Payload) -> str:
+        return message_words(message, now.setup.messages.get(message.kind, ())) if has_values else message.kind
 
     process, event, crash = step.act
     who, role = now.names[process], now.setup.roles[now.world.machine.role_ids[process]]
@@ -149,7 +149,7 @@ def step_words(now: Position, step: Transition, has_values: bool = False, quiet:
     )
     done = [*(f"sends {kind}" for kind, _ in kinds), *(f"calls {each}" for each in deeds)]
     done += ["crashes", *_removals(now, step, "loses")] if crash else _removals(now, step, "removes")
-    if isinstance(event, int) and now.world.envelope(event).letter.kind in quiet:
+    if isinstance(event, int) and now.world.envelope(event).payload.kind in quiet:
         return f"{who} {join_names(done)}." if done else ""
     done = done or _assignments(effects)
     is_idle = step.before.locals == step.after.locals and not any(each.commands for each in effects)
@@ -185,7 +185,7 @@ def calm_preview(after: Position, quiet: Collection[str] = ()) -> list[str]:
     steps = news(after, quiet)[1:]
     if len(steps) > 2 * _PREVIEW_ENDS + 1:
         steps[_PREVIEW_ENDS:-_PREVIEW_ENDS] = [f"({len(steps) - 2 * _PREVIEW_ENDS} more steps)"]
-    if after.previous.in_flight and after.setup.enemy.asynchronous:
+    if after.previous.in_flight and after.setup.faults.asynchronous:
         steps.insert(0, "The letters in flight are lost.")
     if waiting := [after.names[each] for each in after.loyal if after.run.timer_of(each) is not None]:
         steps.append(f"Timers are left to run out at {join_names(waiting)}, and the protocol carries on.")
@@ -232,14 +232,14 @@ def _reply_words(now: Position, values: Sequence[object]) -> str:
 def item_words(now: Position, item: Item) -> str:
     if item.envelope:
         sender, receiver, message = item.envelope
-        text = message_words(message, now.setup.letters[message.kind])
+        text = message_words(message, now.setup.messages[message.kind])
         kind = "held" if item.kind == "in flight" and now.is_held(item.at) else item.kind
         idle = " It would have no effect now." if is_idle(now, item) else ""
         return f"{upper(kind)}, from {now.names[sender]} to {now.names[receiver]}: {text}.{idle}"
     if item.kind == "end" and now.setup.rounds:
         return "All letters in flight arrive, and the round ends. Send this round's lies first."
     if item.kind == "end":
-        lost = "Letters in flight are lost. New ones" if now.setup.enemy.asynchronous else "Letters"
+        lost = "Letters in flight are lost. New ones" if now.setup.faults.asynchronous else "Letters"
         return (
             f"{lost} arrive and timers run out by themselves. "
             "You win if a promise breaks. If none does, it costs no move."

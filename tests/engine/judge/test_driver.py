@@ -122,7 +122,7 @@ def assert_is_saved(ruling):
     attack = ruling.verdict.attack
     assert_is_real(attack)
     data = json.loads(json.dumps(to_data(ruling.verdict, ruling.setups)))
-    restored = from_data(data, ruling.setups, ruling.program.orders).attack
+    restored = from_data(data, ruling.setups, ruling.program.handlers).attack
     saved = saved_ruling(ruling.page, SavedTry(0, ruling.text, result_of(ruling))).verdict.attack
     for each in (restored, saved):
         assert (each.moves, each.failure.goal) == (attack.moves, attack.failure.goal)
@@ -158,7 +158,9 @@ def test_a_failure_for_a_set_is_restored_under_any_hash_seed():
     name = data["attack"]["failure"]
     assert "frozenset" in name
     data["attack"]["failure"] = name.translate(str.maketrans("xy", "yx"))
-    assert from_data(data, ruling.setups, ruling.program.orders).attack.failure == ruling.verdict.attack.failure
+    assert (
+        from_data(data, ruling.setups, ruling.program.handlers).attack.failure == ruling.verdict.attack.failure
+    )
 
 
 def test_a_damaged_lie_is_ignored():
@@ -168,7 +170,7 @@ def test_a_damaged_lie_is_ignored():
     values += (["list", ["seal", "Anna"]], ["list", ["seal", 1, 2, 3]])
     for lies in chain(([["RING", each]] for each in values), ([["NO", ["list", 1]]], [], 3, ["RING"])):
         damaged = data | {"attack": data["attack"] | {"invented": lies}}
-        assert from_data(damaged, ruling.setups, ruling.program.orders) is None, lies
+        assert from_data(damaged, ruling.setups, ruling.program.handlers) is None, lies
 
 
 @pytest.mark.parametrize(("calls", "weather"), [(0, "Calm"), (1, "Storm")])

@@ -36,7 +36,7 @@ def summary(verdict):
 
 
 def test_only_geta_gets_an_old_order_so_only_the_other_two_are_alike():
-    found = [(*a.enemy.traitors, *b.enemy.traitors, b.constants["WISH"]) for a, b in mirrored(LAST)]
+    found = [(*a.faults.traitors, *b.faults.traitors, b.constants["WISH"]) for a, b in mirrored(LAST)]
     assert found == [("Otho", "Numa", "ATTACK"), ("Otho", "Numa", "RETREAT")]
 
 
@@ -46,7 +46,9 @@ def test_mirror_images_have_the_same_verdict_when_both_are_searched(night):
         for orders in (night.solution, *night.wrong.values()):
             one, other = (verdicts.verdict([replace(each, narrow=())], orders) for each in pair)
             assert one.holds == other.holds
-            assert one.states == other.states if one.holds else one.attack.tricks == other.attack.tricks
+            assert (
+                one.states == other.states if one.holds else one.attack.fault_count == other.attack.fault_count
+            )
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
-from engine.oracle.plans.adversary import Enemy, faults_of
+from engine.oracle.plans.adversary import Adversary, faults_of
 from engine.oracle.plans.assessment import assess, cheapest
 from engine.oracle.plans.plan import WORDS, Plan, Price
 from engine.oracle.question import SearchLimits
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.slow
 
 def test_five_of_twenty_envoys_are_enough() -> None:
     plans = [Plan.of("flooding-messengers", copies=k) for k in range(1, 21)]
-    enemy = Enemy(loss=QUARTER, risk=THOUSANDTH)
+    enemy = Adversary(loss=QUARTER, risk=THOUSANDTH)
     found = cheapest(plans, enemy, WORDS)
     assert won(found) == {"copies": 5}
     assert [entry.assessment.verdict for entry in found.entries] == ["broken"] * 4 + ["holds"] * 16
@@ -40,12 +40,12 @@ def test_five_of_twenty_envoys_are_enough() -> None:
     assert fifth.risk.disaster == Fraction(1, 1024)
     assert fifth.attack is None
     # A network that captures all five is a different adversary.
-    assert assess(plans[4], Enemy(captures=5)).verdict == "broken"
+    assert assess(plans[4], Adversary(captures=5)).verdict == "broken"
 
 
 def test_acting_on_the_receipt_needs_three_orders_and_four_receipts() -> None:
     plans = [Plan.of("act-on-acknowledgement", copies=k, acks=7 - k) for k in range(1, 7)]
-    found = cheapest(plans, Enemy(loss=QUARTER, risk=Fraction(1, 100), success=Fraction(98, 100)), WORDS)
+    found = cheapest(plans, Adversary(loss=QUARTER, risk=Fraction(1, 100), success=Fraction(98, 100)), WORDS)
     assert won(found) == {"copies": 3, "acks": 4}
     assert [entry.assessment.verdict for entry in found.entries].count("holds") == 1
     # Four orders and three receipts succeed as often, but disagree more often.
@@ -56,7 +56,7 @@ def test_acting_on_the_receipt_needs_three_orders_and_four_receipts() -> None:
     assert four.odds is not None
     assert three.odds.both == four.odds.both == Fraction(63, 64) * Fraction(255, 256)
     assert (three.disaster, four.disaster) == (Fraction(63, 16384), Fraction(255, 16384))
-    city = assess(plans[2], Enemy(captures=4)).attack
+    city = assess(plans[2], Adversary(captures=4)).attack
     assert city is not None
     assert city.cost == 4
     replays(city)
@@ -69,7 +69,7 @@ def test_flooding_needs_one_more_messenger_than_can_be_captured(captures: int) -
         *(Plan.of("act-on-acknowledgement", copies=k, acks=a) for k in (1, 2, 3) for a in (1, 2)),
         *(Plan.of("flooding-messengers", copies=k) for k in range(1, 6)),
     ]
-    found = cheapest(plans, Enemy(captures=captures), WORDS)
+    found = cheapest(plans, Adversary(captures=captures), WORDS)
     verdicts(found)
     assert found.best is not None
     assert found.best.price == captures + 1
@@ -81,7 +81,7 @@ def test_flooding_needs_one_more_messenger_than_can_be_captured(captures: int) -
 
 def test_a_plan_that_never_attacks_does_not_hold() -> None:
     idle = Plan.of("messenger-plan", messages=(), marches=(1, 1))
-    found = assess(idle, Enemy(captures=2))
+    found = assess(idle, Adversary(captures=2))
     assert found.verdict == "broken"
     assert (
         found.because.text
@@ -94,7 +94,7 @@ def test_a_plan_that_never_attacks_does_not_hold() -> None:
 
 def test_the_cost_of_tolerating_two_traitors() -> None:
     plans = [om(n, m) for n in (6, 7, 8) for m in (1, 2, 3)]
-    found = cheapest(plans, Enemy(traitors=2), WORDS, purse=300)
+    found = cheapest(plans, Adversary(traitors=2), WORDS, purse=300)
     assert verdicts(found) == [
         (25, "broken", 3), (85, "broken", 6), (205, "broken", 8),
         (36, "broken", 3), (156, "holds", None), (516, "broken", 12),
@@ -112,7 +112,7 @@ def test_the_cost_of_tolerating_two_traitors() -> None:
 
 
 def test_too_small_a_budget_affords_no_plan() -> None:
-    found = cheapest([om(7, 2), om(8, 2)], Enemy(traitors=2), WORDS, purse=155)
+    found = cheapest([om(7, 2), om(8, 2)], Adversary(traitors=2), WORDS, purse=155)
     assert found.best is None
     assert found.certain
     assert [entry.price for entry in found.entries] == [156, 259]
@@ -120,8 +120,8 @@ def test_too_small_a_budget_affords_no_plan() -> None:
 
 def test_of_equally_cheap_plans_the_first_is_the_best() -> None:
     plans = [om(7, 2, default="attack"), om(7, 2)]
-    assert won(cheapest(plans, Enemy(traitors=2), WORDS))["default"] == "attack"
-    assert "default" not in won(cheapest(plans[::-1], Enemy(traitors=2), WORDS))
+    assert won(cheapest(plans, Adversary(traitors=2), WORDS))["default"] == "attack"
+    assert "default" not in won(cheapest(plans[::-1], Adversary(traitors=2), WORDS))
 
 
 # Chapter 4: the silent general.
@@ -129,7 +129,7 @@ def test_of_equally_cheap_plans_the_first_is_the_best() -> None:
 
 def test_an_extra_round_repairs_a_crash_mid_broadcast() -> None:
     plans = [Plan.of("flood-set", generals=3, faults=1, rounds=rounds) for rounds in (1, 2)]
-    found = cheapest(plans, Enemy(crashes=1), Price.of(rounds=1))
+    found = cheapest(plans, Adversary(crashes=1), Price.of(rounds=1))
     assert [row[1:] for row in verdicts(found)] == [("broken", 1), ("holds", None)]
     assert found.entries[0].assessment.because.text.startswith("1 crash breaks it: ")
 
@@ -142,7 +142,7 @@ def test_a_line_of_camps_needs_one_round_per_camp(camps: int) -> None:
     """m = 0, 1, 2, 3 for the first, second, third and fourth camp on a line."""
     line = tuple((k, k + 1) for k in range(camps))
     plans = [sm(camps + 1, m, edges=line) for m in range(4)]
-    found = cheapest(plans, Enemy(), Price.of(rounds=1))
+    found = cheapest(plans, Adversary(), Price.of(rounds=1))
     assert won(found)["depth"] == camps - 1
 
 
@@ -152,7 +152,7 @@ def test_a_line_of_camps_needs_one_round_per_camp(camps: int) -> None:
 def test_four_computers_must_exchange_their_readings() -> None:
     """The source has 81 behaviours. Voting alone fails with one lie."""
     plans = [Plan.of("majority-vote", generals=5), om(5, 1)]
-    found = cheapest(plans, Enemy(seats=(0,)), WORDS)
+    found = cheapest(plans, Adversary(seats=(0,)), WORDS)
     assert verdicts(found) == [(16, "broken", 1), (16, "holds", None)]
     model = Rounds(machine("oral-messages", generals=5, depth=1), (ATTACK, *(None,) * 4), Faults((0,)))
     assert len(ends(model)) == 81
@@ -174,7 +174,7 @@ def ends(model: Rounds) -> list[Configuration]:
 def test_confirmations_needed_for_an_acceptable_risk(share: int, formula: Any, blocks: int) -> None:
     """A risk of 0.1 %: 5 and 24 by Nakamoto's approximation, 6 and 32 exactly (Rosenfeld)."""
     plans = [Plan.of("longest-chain", share=share, confirmations=z) for z in range(blocks - 2, blocks + 3)]
-    found = cheapest(plans, Enemy(risk=THOUSANDTH, formula=formula), Price.of(confirmations=1))
+    found = cheapest(plans, Adversary(risk=THOUSANDTH, formula=formula), Price.of(confirmations=1))
     assert found.best is not None
     assert found.best.price == won(found)["confirmations"] == blocks
     assert [e.assessment.verdict for e in found.entries] == ["broken"] * 2 + ["holds"] * 3
@@ -186,11 +186,11 @@ def test_accepting_a_risk_allows_a_cheaper_plan() -> None:
     plans = [om(7, m) for m in (0, 1, 2)]
     rows = []
     for risk in (Fraction(0), Fraction(2, 7)):
-        found = cheapest(plans, Enemy(traitors=2, drawn=True, risk=risk), WORDS)
+        found = cheapest(plans, Adversary(traitors=2, drawn=True, risk=risk), WORDS)
         assert found.best is not None
         rows.append(found.best.price)
     assert rows == [156, 6]
-    one = assess(om(7, 1), Enemy(traitors=2, drawn=True))
+    one = assess(om(7, 1), Adversary(traitors=2, drawn=True))
     assert one.risk is not None
     assert (one.risk.disaster, one.risk.label) == (Fraction(2, 7), "6 of 21 placements")
     assert one.verdict == "broken"
@@ -208,7 +208,7 @@ def test_a_reliable_call_needs_retries_and_deduplication() -> None:
         *(Plan.of("remote-call", style="at-least-once", tries=t) for t in (2, 3)),
         *(Plan.of("remote-call", style="at-most-once", tries=t) for t in (2, 3, 4)),
     ]
-    found = cheapest(plans, Enemy(captures=2, conditions=("exactly-once",)), Price.of(tries=1))
+    found = cheapest(plans, Adversary(captures=2, conditions=("exactly-once",)), Price.of(tries=1))
     assert [row[1] for row in verdicts(found)] == ["broken"] * 4 + ["holds"] * 2
     assert won(found) == {"style": "at-most-once", "tries": 3}
     twice = found.entries[2].assessment
@@ -217,8 +217,8 @@ def test_a_reliable_call_needs_retries_and_deduplication() -> None:
 
 
 def test_two_late_messages_make_everyone_retreat() -> None:
-    assert assess(om(4, 1), Enemy(delays=1)).verdict == "holds"
-    found = assess(om(4, 1), Enemy(delays=2))
+    assert assess(om(4, 1), Adversary(delays=1)).verdict == "holds"
+    found = assess(om(4, 1), Adversary(delays=2))
     assert found.verdict == "broken"
     assert found.attack is not None
     assert found.attack.cost == 2
@@ -228,7 +228,7 @@ def test_two_late_messages_make_everyone_retreat() -> None:
 
 def test_oral_messages_need_a_capacity_of_eighteen() -> None:
     plans = [om(10, 3, roads=NetworkFaults(capacity=c)) for c in (7, 17, 18, 42)]
-    found = cheapest(plans, Enemy(orders=(ATTACK,)), Price.of(capacity=1))
+    found = cheapest(plans, Adversary(orders=(ATTACK,)), Price.of(capacity=1))
     assert [row[1] for row in verdicts(found)] == ["broken", "broken", "holds", "holds"]
     assert found.best is not None
     assert found.best.price == 18
@@ -241,11 +241,11 @@ class TestCapacityForSignedMessages:
     def test_capacity_one_suffices_if_ties_mean_retreat_and_two_always_does(self) -> None:
         for capacity in (1, 2):
             plan = sm(10, 3, roads=NetworkFaults(capacity=capacity))
-            assert assess(plan, Enemy(traitors=3)).verdict == "holds"
+            assert assess(plan, Adversary(traitors=3)).verdict == "holds"
         two = sm(10, 3, default="attack", roads=NetworkFaults(capacity=2))
-        assert assess(two, Enemy(traitors=3)).verdict == "holds"
+        assert assess(two, Adversary(traitors=3)).verdict == "holds"
         one = sm(10, 3, default="attack", roads=NetworkFaults(capacity=1))
-        assert assess(one, Enemy(traitors=3), SearchLimits(50)).verdict == "unknown"
+        assert assess(one, Adversary(traitors=3), SearchLimits(50)).verdict == "unknown"
 
     @pytest.mark.parametrize(("capacity", "broken"), [(1, True), (2, False)])
     def test_three_traitors_break_agreement_if_ties_mean_attack(self, capacity: int, broken: bool) -> None:
@@ -262,30 +262,30 @@ class TestCapacityForSignedMessages:
     def test_the_theorem_agrees_with_the_search(self, n: int, m: int, traitors: int, default: str) -> None:
         for capacity, seats in product((1, 2, None), combinations(range(n), traitors)):
             plan = sm(n, m, default=default, roads=NetworkFaults(capacity=capacity))
-            found = assess(plan, Enemy(seats=seats))
+            found = assess(plan, Adversary(seats=seats))
             expected = [walked(plan, seats, order) for order in ORDERS]
             assert found.verdict == ("holds" if expected == [None, None] else "broken")
 
 
 def test_two_rewrites_break_oral_messages_but_not_fresh_signatures() -> None:
-    assert assess(om(4, 1), Enemy(rewrites=1)).verdict == "holds"
-    forged = assess(om(4, 1), Enemy(rewrites=2))
+    assert assess(om(4, 1), Adversary(rewrites=1)).verdict == "holds"
+    forged = assess(om(4, 1), Adversary(rewrites=2))
     assert forged.attack is not None
     assert forged.attack.cost == 2
     replays(forged.attack)
-    old = cheapest([sm(4, 1, fresh=fresh) for fresh in (False, True)], Enemy(replays=1), WORDS)
+    old = cheapest([sm(4, 1, fresh=fresh) for fresh in (False, True)], Adversary(replays=1), WORDS)
     assert [row[1:] for row in verdicts(old)] == [("broken", 1), ("holds", None)]
-    assert assess(sm(4, 1), Enemy(rewrites=2)).verdict == "holds"
+    assert assess(sm(4, 1), Adversary(rewrites=2)).verdict == "holds"
 
 
 def test_all_generals_need_the_same_default() -> None:
     plans = [staffs(first, second) for first, second in product(ORDERS, repeat=2)]
-    for enemy in (Enemy(seats=(0, 1)), Enemy(traitors=2)):
+    for enemy in (Adversary(seats=(0, 1)), Adversary(traitors=2)):
         found = cheapest(plans, enemy, WORDS)
         assert [row[1:] for row in verdicts(found)] == [
             ("holds", None), ("broken", 6), ("broken", 6), ("holds", None),
         ]  # fmt: skip
-    split = assess(staffs(ATTACK, RETREAT), Enemy(seats=(0, 1)))
+    split = assess(staffs(ATTACK, RETREAT), Adversary(seats=(0, 1)))
     assert split.attack is not None
     ends_ = split.attack.run.now.decisions
     assert set(ends_[2:5]) == {ATTACK}
@@ -297,7 +297,7 @@ def test_the_cheapest_protocol_depends_on_the_price_of_keys() -> None:
     plans = [om(10, 3), Plan.of("phase-king", generals=10, faults=3), sm(10, 3)]
     prices = {}
     for key in (0, 67, 68):
-        found = cheapest(plans, Enemy(traitors=3), Price.of(values=1, keys=key))
+        found = cheapest(plans, Adversary(traitors=3), Price.of(values=1, keys=key))
         assert [entry.assessment.verdict for entry in found.entries] == ["holds"] * 3
         assert found.best is not None
         prices[key] = found.best.assessment.plan.protocol
@@ -315,7 +315,7 @@ def test_a_translator_per_pair_or_a_hub_with_an_adapter_per_camp(camps: int, pai
         translated(translators=camps * (camps - 1) // 2),
         translated(halls=1, adapters=camps),
     ]
-    found = cheapest(plans, Enemy(), Price.of(translators=1, halls=4, adapters=1))
+    found = cheapest(plans, Adversary(), Price.of(translators=1, halls=4, adapters=1))
     assert [row[:2] for row in verdicts(found)] == [(0, "broken"), (pairs, "holds"), (hall, "holds")]
     assert found.best is not None
     assert found.best.price == min(pairs, hall)
@@ -332,7 +332,7 @@ def test_one_new_link_closes_the_ring(camps: int) -> None:
         for new in combinations(missing, count)
         for m in range(camps)
     ]
-    enemy = Enemy(falls=1, orders=(ATTACK,))
+    enemy = Adversary(falls=1, orders=(ATTACK,))
     found = cheapest(plans, enemy, Price.of(roads=camps + 1, rounds=1))
     rows = verdicts(found)
     assert all(row[1] == "broken" for row in rows[:camps])
@@ -355,7 +355,7 @@ def test_no_request_table_survives_every_crash() -> None:
     plans = all_plans("remote-call", style=("at-most-once",), tries=(3,), table=tables)
     rows = {}
     for condition in ("exactly-once", "at-most-once"):
-        enemy = Enemy(crashes=1, restarts=1, conditions=(condition,))
+        enemy = Adversary(crashes=1, restarts=1, conditions=(condition,))
         rows[condition] = [row[1:] for row in verdicts(cheapest(plans, enemy, WORDS))]
     assert rows["exactly-once"] == [("broken", 1)] * 4
     assert rows["at-most-once"] == [("broken", 1), ("holds", None), ("broken", 1), ("holds", None)]
@@ -370,7 +370,7 @@ def test_the_cheapest_sufficient_ordering_is_chosen() -> None:
         ordering=("none", "fifo", "causal", "total"),
         answers=(True,),
     )
-    found = cheapest(plans, Enemy(conditions=("causal-order",)), WORDS)
+    found = cheapest(plans, Adversary(conditions=("causal-order",)), WORDS)
     assert [row[1:] for row in verdicts(found)] == [
         ("broken", 0),
         ("broken", 0),
@@ -383,22 +383,22 @@ def test_the_cheapest_sufficient_ordering_is_chosen() -> None:
 def test_fifo_links_are_an_assumption_too() -> None:
     plan = Plan.of("publish-subscribe", letters=2)
     for fifo, verdict in ((False, "broken"), (True, "holds")):
-        assert assess(plan, Enemy(fifo=fifo, conditions=("fifo-order",))).verdict == verdict
-    assert faults_of(plan, Enemy(fair=3, fifo=True), ()) == Faults(fair=3, fifo=True)
+        assert assess(plan, Adversary(fifo=fifo, conditions=("fifo-order",))).verdict == verdict
+    assert faults_of(plan, Adversary(fair=3, fifo=True), ()) == Faults(fair=3, fifo=True)
 
 
 def test_the_bridge_needs_a_fencing_token_as_well_as_a_lock() -> None:
     plans = all_plans("lock-service", fencing=(False, True))
-    kept = cheapest(plans, Enemy(conditions=("no-overwrite",)), WORDS)
+    kept = cheapest(plans, Adversary(conditions=("no-overwrite",)), WORDS)
     assert [row[1] for row in verdicts(kept)] == ["broken", "holds"]
-    alone = cheapest(plans, Enemy(conditions=("mutual-exclusion",)), WORDS)
+    alone = cheapest(plans, Adversary(conditions=("mutual-exclusion",)), WORDS)
     assert [row[1] for row in verdicts(alone)] == ["broken", "broken"]
 
 
 @pytest.mark.soak
 def test_reliable_broadcast_relays_what_it_receives() -> None:
     plans = all_plans("group-communication", generals=(3,), multicast=("best-effort", "reliable"))
-    found = cheapest(plans, Enemy(crashes=1, conditions=("agreement",)), WORDS)
+    found = cheapest(plans, Adversary(crashes=1, conditions=("agreement",)), WORDS)
     assert [row[1:] for row in verdicts(found)] == [("broken", 1), ("holds", None)]
 
 
@@ -406,7 +406,7 @@ def test_reliable_broadcast_relays_what_it_receives() -> None:
 def test_minimality_is_not_claimed_for_mixed_measures() -> None:
     """An asynchronous search also counts steps, so its attack may not be the cheapest."""
     plan = Plan.of("remote-call", style="at-most-once", tries=3, table="atomic")
-    both = Enemy(captures=1, crashes=1, restarts=1, conditions=("exactly-once",))
+    both = Adversary(captures=1, crashes=1, restarts=1, conditions=("exactly-once",))
     found = assess(plan, both)
     assert found.attack is not None
     assert found.attack.cost == sum(found.attack.spent.values()) >= 1
@@ -414,7 +414,7 @@ def test_minimality_is_not_claimed_for_mixed_measures() -> None:
     replays(found.attack)
     # The result is not cached, because a longer search may find more.
     assert assess(plan, both) is not found
-    rounds = assess(om(4, 1), Enemy(traitors=1, captures=1))
+    rounds = assess(om(4, 1), Adversary(traitors=1, captures=1))
     assert rounds.attack is not None
     assert rounds.attack.least
     replays(rounds.attack)
@@ -426,8 +426,8 @@ def test_minimality_is_not_claimed_for_mixed_measures() -> None:
 @pytest.mark.parametrize(("d", "better"), [(1, "oral-messages"), (2, "oral-messages"), (3, "phase-king")])
 def test_phase_king_needs_fewer_messages_from_three_traitors_on(d: int, better: str) -> None:
     plans = [om(3 * d + 1, d), Plan.of("phase-king", generals=3 * d + 1, faults=d)]
-    in_words = cheapest(plans, Enemy(traitors=d), WORDS)
-    in_packets = cheapest(plans, Enemy(traitors=d), Price.of(packets=1))
+    in_words = cheapest(plans, Adversary(traitors=d), WORDS)
+    in_packets = cheapest(plans, Adversary(traitors=d), Price.of(packets=1))
     assert in_words.best is not None
     assert in_packets.best is not None
     assert in_words.best.assessment.plan.protocol == better
@@ -435,10 +435,10 @@ def test_phase_king_needs_fewer_messages_from_three_traitors_on(d: int, better: 
 
 
 def test_too_small_a_phase_king_army_falls_to_the_fewest_lies() -> None:
-    found = assess(Plan.of("phase-king", generals=3, faults=1), Enemy(traitors=1))
+    found = assess(Plan.of("phase-king", generals=3, faults=1), Adversary(traitors=1))
     assert found.verdict == "broken"
     assert found.attack is not None
     assert (found.attack.cost, found.attack.seats) == (4, (0,))
     replays(found.attack)
-    assert assess(Plan.of("phase-king", generals=4, faults=1), Enemy(traitors=1)).verdict == "holds"
-    assert assess(Plan.of("phase-king", generals=4, faults=0), Enemy(traitors=1)).verdict == "broken"
+    assert assess(Plan.of("phase-king", generals=4, faults=1), Adversary(traitors=1)).verdict == "holds"
+    assert assess(Plan.of("phase-king", generals=4, faults=0), Adversary(traitors=1)).verdict == "broken"

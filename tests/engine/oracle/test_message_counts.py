@@ -3,7 +3,7 @@
 import pytest
 
 from engine.oracle.message_counts import KING_VARIANT, min_generals, total_messages
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan, bill, count_traffic
 
@@ -26,12 +26,12 @@ def test_the_formula_counts_what_a_run_sends(protocol: str, generals: int, trait
 @pytest.mark.parametrize("protocol", ["oral-messages", "phase-king"])
 def test_the_minimum_army_holds_and_one_general_fewer_does_not(protocol: str) -> None:
     least = min_generals(protocol, 1)
-    assert assess(PLANS[protocol](least, 1), Enemy(traitors=1)).verdict == "holds"
-    assert assess(PLANS[protocol](least - 1, 1), Enemy(traitors=1)).verdict == "broken"
+    assert assess(PLANS[protocol](least, 1), Adversary(traitors=1)).verdict == "holds"
+    assert assess(PLANS[protocol](least - 1, 1), Adversary(traitors=1)).verdict == "broken"
 
 
 def test_signed_messages_need_only_two_loyal_lieutenants() -> None:
     assert (
-        assess(PLANS["signed-messages"](min_generals("signed-messages", 2), 2), Enemy(traitors=2)).verdict
+        assess(PLANS["signed-messages"](min_generals("signed-messages", 2), 2), Adversary(traitors=2)).verdict
         == "holds"
     )

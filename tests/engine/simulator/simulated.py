@@ -15,7 +15,7 @@ from levels.typed.rulings import read
 def weathers_of(page, text):
     """The setups of each weather, and the orders."""
     program = read(page, text)
-    return [situations(program, each.setups) for each in page.weathers], program.orders
+    return [situations(program, each.setups) for each in page.weathers], program.handlers
 
 
 def random_run(world, seed, steps=40):

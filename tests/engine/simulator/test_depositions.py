@@ -26,7 +26,7 @@ def test_an_attack_by_hand_breaks_each_bug_but_not_the_right_protocol(name):
     def is_broken(text):
         program = read(page, tidied(text))
         return follow(
-            Position.start(program.within(setup), program.orders), parse_script(bug["attack"])
+            Position.start(program.within(setup), program.handlers), parse_script(bug["attack"])
         ).is_broken
 
     assert is_broken(text_of(name))
@@ -38,7 +38,7 @@ def test_the_strategy_finds_a_run_that_the_referee_confirms(name):
     weathers, orders = weathers_of(page_for(level_of(name)), tidied(text_of(name)))
     with compiled_attacker(weathers[0][0], orders, lambda: False, lambda _: None) as attacker:
         jobs = [job for job in schedule.targeted(weathers[-1], 2) if job.strategy == "depositions"]
-        assert attacker.shortened(attacker._first_failure(jobs)).plan
+        assert attacker.shortened(attacker._first_failure(jobs)).path
 
 
 @pytest.mark.soak

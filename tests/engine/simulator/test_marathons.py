@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.search.fault_models import edge_weather
+from engine.checker.search.fault_models import edge_group
 from engine.simulator import schedule
 from engine.simulator.compiled import compiled_attacker
 from levels.typed.rulings import rule, tidied
@@ -23,7 +23,7 @@ WRAPS = (Path(__file__).with_name("protocols") / "one-gate-wrong-byte-wraps.txt"
 def marathons(page, text):
     """The first failure in the marathons of the last weather, with its edge cases, and the attacker."""
     weathers, orders = weathers_of(page, tidied(text))
-    setups = [weathers[-1][0], *edge_weather(weathers[-1], orders)]
+    setups = [weathers[-1][0], *edge_group(weathers[-1], orders)]
     with compiled_attacker(weathers[0][0], orders, lambda: False, lambda _: None) as attacker:
         jobs = [job for setup in setups for job in schedule._marathons(setup)]
         return attacker._first_failure(jobs, is_longer=True), attacker, setups
@@ -31,14 +31,14 @@ def marathons(page, text):
 
 def has_a_budget(id):
     setup = page_for(id).weathers[-1].setups[0]
-    return bool(setup.service or setup.enemy.crashes)
+    return bool(setup.service or setup.faults.crashes)
 
 
 @pytest.mark.parametrize("id", soak_except(PAGES, "ticket-office"))
 def test_the_runs_reach_the_bounds_of_a_page(id):
     page = page_for(id)
     failure, attacker, setups = marathons(page, page.solutions[0])
-    enemy = setups[0].enemy
+    enemy = setups[0].faults
     assert failure is None
     assert attacker.reach.clients == max(len(each.service.requests) if each.service else 0 for each in setups)
     assert attacker.reach.crashes == enemy.crashes

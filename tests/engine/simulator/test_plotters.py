@@ -50,8 +50,8 @@ MISTAKES = {
 def test_a_traitorous_sender_finds_a_subtle_mistake(name):
     page, text = MISTAKES[name]
     weathers, orders = weathers_of(page, text)
-    setups = [each for each in weathers[-1] if "Anna" in each.enemy.traitors]
-    choices = {each.enemy.traitors for each in weathers[-1]}
+    setups = [each for each in weathers[-1] if "Anna" in each.faults.traitors]
+    choices = {each.faults.traitors for each in weathers[-1]}
     share = 2 * LONGER_STEPS * sum("Anna" in each for each in choices) // len(choices)  # As in a verdict.
     assert short_runs(orders, setups, share)
 

@@ -31,7 +31,7 @@ TOP = f"on PING(value):\n    x = value\n{HELPERS}"
 
 def machine_for(text):
     program = parsed(text)
-    return TypedMachine(program.within(PAGE.scored), program.orders)
+    return TypedMachine(program.within(PAGE.scored), program.handlers)
 
 
 def compare(texts):
@@ -55,7 +55,7 @@ def compare(texts):
         state, place = machine.begin(0), list(machine.setup.roles["city"].variables).index(ERROR)
         for kind, reply in zip(KINDS, replies, strict=True):
             machine._run.cache_clear()  # A cached run is not charged again.
-            before, lines = machine.meter.used, machine.run_block(0, state, kind, {})
+            before, lines = machine.meter.used, machine.run_handler(0, state, kind, {})
             state = lines[-1].variables if lines else state
             if error := state[place]:
                 # Python counts a loop's turns by their lines, so it may call a one-line loop endless sooner.

@@ -8,7 +8,7 @@ import pytest
 
 from engine.checker.replay.counterexample import replayed, simulated_world
 from engine.checker.replay.run import FailingRunError, ReplayedRun, follow
-from engine.checker.search.fault_models import is_calm
+from engine.checker.search.fault_models import is_fault_free
 from engine.checker.world.linearizability import Operation, is_linearizable
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.values import unboxed
@@ -75,8 +75,8 @@ def as_values(step):
 def test_random_runs(name):
     page, text = samples()[name]
     program, random = read(page, tidied(text)), Random(name)
-    weathers = [situations(program, each.setups) for each in page.weathers if not is_calm(each.setups[0])]
-    machine, jobs = TypedMachine(weathers[0][0], program.orders), []
+    weathers = [situations(program, each.setups) for each in page.weathers if not is_fault_free(each.setups[0])]
+    machine, jobs = TypedMachine(weathers[0][0], program.handlers), []
     for weather in weathers:
         own = schedule.glance(weather)
         jobs += {each.strategy: each for each in random.sample(own, len(own))}.values()
@@ -87,7 +87,7 @@ def test_random_runs(name):
     _, *replies = observed([greeting_for(translated(machine)), *({**each, "count": 4} for each in messages)])
     assert any(replies)
     for job, runs in zip(jobs, replies, strict=True):
-        world = simulated_world(job.setup, program.orders)
+        world = simulated_world(job.setup, program.handlers)
         for found in runs:
             plan, run, taken = path_from(found["plan"], machine), _Recorded(world), []
             with suppress(FailingRunError):

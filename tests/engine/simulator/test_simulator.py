@@ -111,7 +111,7 @@ def test_recovery_agrees_with_the_exact_search_on_which_states_are_stuck(name):
             try:
                 for process in sorted(dead):
                     rest.do(Act(process, DEATH))
-                finishes = not recovery.outcome(rest, patience=1)
+                finishes = not recovery.outcome(rest, factor=1)
             except FailingRunError:
                 finishes = False
             assert finishes == (progress.outcome(locals, dead) is Outcome.FINISHES), (seed, dead)
@@ -123,7 +123,7 @@ def test_recovery_agrees_with_the_exact_search_on_which_states_are_stuck(name):
 def test_a_shrunk_run_needs_each_of_its_steps_and_crashes(name):
     found, orders = found_without_a_playbook(name)
     world = simulated_world(found.setup, orders)
-    plan = list(found.plan)
+    plan = list(found.path)
     run, outcome = replayed(world, plan)
     assert outcome > 0
     for at, step in enumerate(plan):

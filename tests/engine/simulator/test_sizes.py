@@ -103,7 +103,7 @@ def test_a_bug_behind_a_size_is_refuted_by_a_run_of_the_real_code(name):
 def test_a_failure_can_have_more_lies_than_any_proof_and_still_be_saved(name):
     trace, _ = attacked(name, sized.text_of(name, ANY + 5))
     setups = [trace.world.setup]
-    saved = from_data(to_data(Verdict(False, 0, trace), setups), setups, trace.world.machine.orders)
+    saved = from_data(to_data(Verdict(False, 0, trace), setups), setups, trace.world.machine.handlers)
     assert saved.attack.states[-1].lies > ANY
     assert saved.attack.failure.goal == trace.failure.goal
 
@@ -135,7 +135,7 @@ def test_a_win_names_the_size_that_it_depends_on_wherever_its_line_has_moved():
     program = read(page, text)
     setups = (program.within(page.scored),)
     won = Verdict(True, 0, results=("tested",), needed_sizes=(1000,))
-    saved = from_data(json.loads(json.dumps(to_data(won, setups))), setups, program.orders)
+    saved = from_data(json.loads(json.dumps(to_data(won, setups))), setups, program.handlers)
     words = " ".join(report(Ruling(page, text, program, passed=1, verdict=saved, setups=setups)))
     assert (
         "This protocol depends on the 1,000 in line 2 being large enough. With 3 in its place it fails" in words

@@ -45,7 +45,7 @@ def test_the_referee_confirms_a_burst_of_requests(monkeypatch):
     found, _ = attacked(
         page_for(name), deep_bugs.text_of(name), lambda own, weather: own.shortened(longer(own, weather))
     )
-    assert len(found.plan) < 30
+    assert len(found.path) < 30
 
 
 @pytest.mark.soak

@@ -27,7 +27,7 @@ def test_leases_that_expire_unused_are_left_out(wasted):
     for decision in parse_script("\n".join(script)):
         now = decide(now, decision)
     found = Counterexample(now.setup, path_of_acts(now.world, now.run.acts))
-    with compiled_attacker(now.setup, program.orders, lambda: False, lambda _: None) as attacker:
-        events = [each.event for each in attacker.shortened(found).plan]
-    kinds = [each if isinstance(each, str) else each.letter.kind for each in events]
+    with compiled_attacker(now.setup, program.handlers, lambda: False, lambda _: None) as attacker:
+        events = [each.event for each in attacker.shortened(found).path]
+    kinds = [each if isinstance(each, str) else each.payload.kind for each in events]
     assert (kinds.count("GRANT"), kinds.count("timer")) == (2, 1)

@@ -11,7 +11,7 @@ import pytest
 
 from engine.simulator import deno_host
 from engine.simulator.host import WORKER_BYTES, workers_for
-from engine.simulator.workers import EnemyUnavailableError, Workers
+from engine.simulator.workers import SimulatorUnavailableError, Workers
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("scripts")]
 FOREVER = {"milliseconds": 10**9}
@@ -82,13 +82,16 @@ def test_an_exception_is_raised_in_place_of_its_reply():
         replies = workers.results([{"milliseconds": 50}, {"throws": True}])
         next(replies)
         with pytest.raises(
-            EnemyUnavailableError, match=r"(?s)bug in Strategikon.*RangeError: a bug.*worker\.js"
+            SimulatorUnavailableError, match=r"(?s)bug in Strategikon.*RangeError: a bug.*worker\.js"
         ):
             next(replies)
 
 
 def test_an_exception_in_the_greeting_is_raised():
-    with pool(greeting={"throws": True}) as workers, pytest.raises(EnemyUnavailableError, match="no greeting"):
+    with (
+        pool(greeting={"throws": True}) as workers,
+        pytest.raises(SimulatorUnavailableError, match="no greeting"),
+    ):
         list(workers.results([{}]))
 
 
@@ -96,7 +99,7 @@ def test_a_killed_child_is_reported_and_then_replaced(children):
     with pool(1) as workers:
         list(workers.results([{}]))
         children[0].kill()
-        with pytest.raises(EnemyUnavailableError, match=r"stopped unexpectedly .* Try again"):
+        with pytest.raises(SimulatorUnavailableError, match=r"stopped unexpectedly .* Try again"):
             list(workers.results([FOREVER]))
         assert len(list(workers.results([{}]))) == 1
 
@@ -104,7 +107,7 @@ def test_a_killed_child_is_reported_and_then_replaced(children):
 def test_a_missing_deno_is_reported_with_the_fix(monkeypatch):
     monkeypatch.setitem(sys.modules, "deno", None)
     monkeypatch.setenv("PATH", "")
-    with pytest.raises(EnemyUnavailableError, match=r"not installed.*pip install"):
+    with pytest.raises(SimulatorUnavailableError, match=r"not installed.*pip install"):
         evaluate("")
 
 
@@ -129,7 +132,7 @@ def test_an_unsuitable_deno_on_the_path_is_named(monkeypatch, tmp_path, script, 
     (tmp_path / "deno").chmod(0o700)
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setitem(sys.modules, "deno", None)
-    with pytest.raises(EnemyUnavailableError, match=problem):
+    with pytest.raises(SimulatorUnavailableError, match=problem):
         evaluate("")
 
 
@@ -141,7 +144,7 @@ resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 resource.setrlimit(resource.RLIMIT_AS, (2**31, 2**31))
 try:
     list(pool.results([{{"code": ""}}]))
-except workers.EnemyUnavailableError as error:
+except workers.SimulatorUnavailableError as error:
     print(error)"""
     message = subprocess.check_output([sys.executable, "-c", code, scripts], encoding="utf-8")
     assert "`ulimit -v` limits its address space to 2 GiB" in message
@@ -150,7 +153,7 @@ except workers.EnemyUnavailableError as error:
 
 def test_a_broken_deno_is_reported_with_the_fix(monkeypatch, scripts):
     monkeypatch.setattr(deno_host, "find_deno", lambda: str(scripts / "worker.js"))
-    with pytest.raises(EnemyUnavailableError, match=r"cannot start.*pip install"):
+    with pytest.raises(SimulatorUnavailableError, match=r"cannot start.*pip install"):
         evaluate("")
 
 
@@ -215,7 +218,7 @@ def test_a_child_that_keeps_growing_is_stopped_below_its_memory_limit(scripts):
 import resource
 try:
     list(pool.results([{{"code": "const all = []; for (;;) all.push(new Array(100).fill(all.length));"}}]))
-except workers.EnemyUnavailableError as error:
+except workers.SimulatorUnavailableError as error:
     assert "out of memory" in str(error)
     print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024)"""
     assert int(subprocess.check_output([sys.executable, "-c", code, scripts])) < min(WORKER_BYTES, 400e6)

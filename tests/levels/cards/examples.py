@@ -38,7 +38,7 @@ def nights(level):
 
 def against(setup, enemy, **changes):
     """A setup with only this enemy, and no narrow parts even if it is the same as before."""
-    return replace(setup, enemy=enemy, narrow=(), searched=None, **changes)
+    return replace(setup, faults=enemy, narrow=(), searched=None, **changes)
 
 
 def random_orders(night, rng):

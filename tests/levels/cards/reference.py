@@ -66,7 +66,7 @@ class Reference:
         """With a clock, letters age by `tick`, and `State.sand` has the time that is left of each timer."""
         self.tick = tick
         self.is_timed = any(re.search(r"\bnow\b", goal.fails.source) for goal in setup.goals)
-        self.setup, self.orders, self.enemy = setup, orders, setup.enemy
+        self.setup, self.orders, self.enemy = setup, orders, setup.faults
         self.loyal = [name for name in setup.cast if name not in self.enemy.traitors]
         self.reads, self.may = cache(self.reads), cache(self.may)
         self.run, self.fails, self.lies = cache(self.run), cache(self.fails), cache(self.lies)
@@ -96,7 +96,7 @@ class Reference:
             names = [to for to in names if to != name or self.setup.loopback]
             sent.extend(Letter(name, to, kind, tuple(sorted(fields.items()))) for to in names)
 
-        names = {**FUNCTIONS, **self.setup.constants, **{kind: kind for kind in self.setup.letters}}
+        names = {**FUNCTIONS, **self.setup.constants, **{kind: kind for kind in self.setup.messages}}
         names.update((*variables, *given), me=name, send=send, stop=stop)
         names.update(start_timer=lambda: timer.append(True), cancel_timer=lambda: timer.append(False))
         for card, setting in self.lines(name, event):
@@ -180,7 +180,7 @@ class Reference:
                 for values in [*product(*map(self.value, fields.values())), *copies * self.setup.whole]:
                     content = dict(zip(fields, values, strict=True))
                     letters = [content]
-                    if "seals" in self.setup.letters[kind]:
+                    if "seals" in self.setup.messages[kind]:
                         chains = list(self.chains(traitor, content, seen))
                         bare = self.setup.anonymous or self.setup.unsealed
                         chains += [chain[:-1] for chain in chains if bare] + [
@@ -294,7 +294,7 @@ class Reference:
         return self.fails("at-the-end", state.people, state.down, state.used.crashes, state.now)
 
     def broken(self, state):
-        jammed = len(state.road) + len(state.later) > self.setup.road
+        jammed = len(state.road) + len(state.later) > self.setup.capacity
         return jammed or self.fails("never", state.people, state.down, state.used.crashes, state.now)
 
     def starves(self, calm):

@@ -13,7 +13,7 @@ from engine.checker.search.asynchronous.safety import ALL, Safety
 from engine.checker.search.asynchronous.steps import Act, Steps
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.text.file import text_of
 from levels.cards.text.program import check
@@ -55,7 +55,7 @@ def outcome_of(night, attack):
 
 
 def compared(night, reductions, count):
-    setup, rng, outcomes = replace(night.setups[0], prompt=False, road=10_000), Random(count), Counter()
+    setup, rng, outcomes = replace(night.setups[0], prompt=False, capacity=10_000), Random(count), Counter()
     for orders in dict.fromkeys(random_orders(night, rng) for _ in range(count)):
         try:
             expected = AsynchronousReference(setup, orders).outcome()
@@ -89,8 +89,8 @@ def test_each_reduction_is_sound_alone(reduction, night, count):
 @pytest.mark.parametrize("reduction", sorted(ALL - {"symmetry", "hurrying"}))
 def test_each_reduction_saves_states(reduction):
     night, visited = NIGHTS["relay-1"], []
-    orders = night.wrong["store later"] | {Block("writer", "start"): (Line("wait"),)}
-    orders |= {Block("writer", "OK"): tuple(map(Line, ("fresh", "count", "next")))}
+    orders = night.wrong["store later"] | {HandlerId("writer", "start"): (Line("wait"),)}
+    orders |= {HandlerId("writer", "OK"): tuple(map(Line, ("fresh", "count", "next")))}
     for reductions in (frozenset([reduction]), frozenset()):
         steps = Steps(World(night.setups[0], orders), {})
         safety = Safety(steps, lambda work: None, reductions)
@@ -185,7 +185,7 @@ def test_a_death_that_only_a_goal_notices_is_tried():
 
 def test_a_block_that_goes_over_a_bound_at_once_is_still_tried():
     night = relay_with(("writer = 2", "writer = 1"))[3]
-    orders = night.solution | {Block("writer", "start"): tuple(map(Line, ("put", "skip", "put")))}
+    orders = night.solution | {HandlerId("writer", "start"): tuple(map(Line, ("put", "skip", "put")))}
     assert search_of(night.setups[0], orders).attack_within_bounds().failure.goal == "stuck"
 
 
@@ -197,8 +197,8 @@ def test_work_that_is_undone_in_the_middle_of_a_loop_is_a_failure():
         ("sure = current; current = min(2, current + 1)", "sure = 0"),
     )[0]
     orders = night.solution | {
-        Block("writer", "start"): (Line("wait"),),
-        Block("writer", "OK"): (Line("next"),),
+        HandlerId("writer", "start"): (Line("wait"),),
+        HandlerId("writer", "OK"): (Line("next"),),
     }
     assert search_of(night.setups[0], orders).attack_within_bounds().ending == "loop"
 

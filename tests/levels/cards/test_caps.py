@@ -8,10 +8,10 @@ from engine.checker.search.rounds.tallies import only_tallies
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Vocabulary, parse_expression, parse_statements
-from engine.language.setup import ANY, Block, Enemy, Goal, Line, Orders, Role, Setup
+from engine.language.setup import ANY, FaultModel, Goal, HandlerId, Handlers, Line, Role, Setup
 from tests.soak import soak
 
-WORDS = Vocabulary({"Anna", "VALUES", "value"}, {"urn"}, {"urn"}, letters={"NOTE": ("value",)})
+WORDS = Vocabulary({"Anna", "VALUES", "value"}, {"urn"}, {"urn"}, messages={"NOTE": ("value",)})
 IN_TURN = "if value == len(urn): urn = urn + (0,)"
 ANY_ORDER = "urn = sorted(urn + (0,))"
 
@@ -29,13 +29,13 @@ def night(cards, fails, lies=0, road=8):
         {event: (parse_statements(code, WORDS),) for event, code in cards.items()},
         {"Anna": "Anna", "VALUES": tuple(range(lies))},
         (Goal("wrong", "at-the-end", parse_expression(fails, WORDS)),),
-        Enemy(reorders=True, traitors=("Bruno",), lies=ANY, duplicates=False),
+        FaultModel(reorders=True, traitors=("Bruno",), lies=ANY, duplicates=False),
         rounds=1,
-        road=road,
+        capacity=road,
         loopback=True,
         whole=True,
     )
-    return setup, Orders() | {Block("clerk", event): (Line(event),) for event in cards}
+    return setup, Handlers() | {HandlerId("clerk", event): (Line(event),) for event in cards}
 
 
 @pytest.mark.parametrize(
@@ -61,6 +61,6 @@ def test_many_copies_of_a_letter_are_not_taken_for_another_letter():
     cards = {"start": "send(Anna, NOTE, value=1); send(Anna, NOTE, value=2)", "NOTE": "pass"}
     world = World(*night(cards, "False", road=120))
     start, graph = world.initial(), Graph(world)
-    one, other = world.after(start, world.moves(start)[0]).road
+    one, other = world.after(start, world.moves(start)[0]).in_flight
     jams = [graph.node(start, (one,) * copies) for copies in range(2 * 120 + 2)]
     assert graph.node(start, (other,)) not in jams

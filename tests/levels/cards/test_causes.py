@@ -8,7 +8,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.edits import edits
 from levels.cards.explain.diagnosis import alters_run, explain, facts_of
 from levels.cards.tricks import possible_part
@@ -66,12 +66,12 @@ def assert_each_fact_happens_in_its_step(night, failing):
 def history(world, moves):
     run = play(world, possible_part(world, moves))
     # A letter to a traitor is never on the road: he has `seen` it at once.
-    return [(world.variables(e), [*map(world.envelope, e.road)], e.timers, e.seen) for e in run.states]
+    return [(world.variables(e), [*map(world.envelope, e.in_flight)], e.timers, e.seen) for e in run.states]
 
 
 def assert_some_edit_of_a_marked_line_changes_the_run(night, failing):
     for attack in failing:
-        setup, orders = attack.world.setup, attack.world.orders
+        setup, orders = attack.world.setup, attack.world.handlers
         for told in (explain(night, attack), explain(replace(night, diagnoses=()), attack)):
             if told.line is not None and told.block in night.open:
                 own = (e for e in edits(night, orders) if (e.block, e.at) == (told.block, told.line))
@@ -82,7 +82,7 @@ def assert_some_edit_of_a_marked_line_changes_the_run(night, failing):
 
 @pytest.mark.soak
 def test_a_useless_line_is_not_marked_even_if_a_crash_follows_it():
-    night, block = NIGHTS["paymaster-4"], Block("server", "PAY")
+    night, block = NIGHTS["paymaster-4"], HandlerId("server", "PAY")
     orders = night.solution | {block: tuple(map(Line, ("listed", "pay", "last", "write", "done")))}
     attack = night.verdict(orders).attack
     assert [alters_run(attack, block, at) for at in (1, 2)] == [True, False]

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.certify import lint
 from levels.format.campaign import shipped
 from levels.format.load import loads
@@ -223,7 +223,7 @@ def test_a_letter_to_oneself_arrives_in_format_2_only():
 
 def test_a_letter_to_oneself_arrives_in_the_live_cluster():
     night = nights_of(loads(changed(TO_SELF, format=2)))[0]
-    session = open_cluster(night, night.solution | {Block("guest", "COME"): ()})
+    session = open_cluster(night, night.solution | {HandlerId("guest", "COME"): ()})
     session.play(moves.RunTo(90))
     assert session.run.now.states[0].variables == (True,)
 
@@ -234,7 +234,7 @@ def test_verdicts_with_letters_to_oneself_agree_with_the_second_method():
     )
     night, rng = nights_of(level)[0], Random(2)
     tried = [random_orders(night, rng) for _ in range(30)]
-    found = [attack and attack.tricks for attack in (night.verdict(each).attack for each in tried)]
+    found = [attack and attack.fault_count for attack in (night.verdict(each).attack for each in tried)]
     assert found == [Reference(night.setups[0], each).fewest_tricks() for each in tried]
     assert len(set(found)) > 1
 
@@ -249,5 +249,5 @@ def test_verdicts_with_letters_to_oneself_agree_with_the_second_method():
 )
 def test_a_run_accounts_for_the_letters_that_nobody_reads(change, night, line):
     night = nights_of(loads(changed(change)))[night]
-    attack = night.verdict(night.solution | {Block("host", "timer"): (Line("call"),)}).attack
+    attack = night.verdict(night.solution | {HandlerId("host", "timer"): (Line("call"),)}).attack
     assert line in [each.strip() for each in run_text(NightRun(night, attack))]

@@ -10,7 +10,7 @@ from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.state import Cut
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Enemy, Line
+from engine.language.setup import FaultModel, HandlerId, Line
 from levels.cards.text.file import text_of
 from levels.cards.text.program import check
 from levels.cards.text.writing import assumptions
@@ -127,7 +127,9 @@ def test_nights_of_a_level_that_state_the_same_rule_and_details_have_the_same_en
 def test_the_details_state_the_limit_on_lies_that_the_search_has_and_the_win_reports():
     limited = []
     for name, night in MODELLED.items():
-        searched = [each.searched.enemy.lies for each in night.setups if each.searched and each.enemy.traitors]
+        searched = [
+            each.searched.faults.lies for each in night.setups if each.searched and each.faults.traitors
+        ]
         if night.faults.traitors and night.faults.lies == "any":
             limit = f"up to {min(searched)} lies"
             assert f"The search covers every run with {limit}" in " ".join(details_of(night)), name
@@ -155,7 +157,7 @@ def test_fault_models_that_differ_are_described_differently():
 
 def test_nights_with_the_same_rule_have_the_same_enemy():
     def powers(night):
-        return {(each.enemy, *(code.source for code in each.targets.values())) for each in night.setups}
+        return {(each.faults, *(code.source for code in each.targets.values())) for each in night.setups}
 
     pairs = [(a, b) for a, b in pairwise(NIGHTS.values()) if assumptions(a) == assumptions(b)]
     alike = [(a, b) for a, b in pairs if a.setups[0].cast == b.setups[0].cast]
@@ -188,7 +190,7 @@ def test_a_mistake_in_a_fault_model_is_explained(faults, more, message):
 def test_a_narrow_enemy_has_no_power_that_the_rule_lacks():
     night = night_with('lost = 1, lost_only = ["PAY"], first = [{ captures = 3, holds = 2, reorders = true }]')
     [narrow] = night.setups[0].narrow
-    assert (narrow.enemy.captures, narrow.enemy.holds, narrow.enemy.reorders) == (1, 0, False)
+    assert (narrow.faults.captures, narrow.faults.holds, narrow.faults.reorders) == (1, 0, False)
     assert narrow.targets["capture"].source == "kind == 'PAY'"
 
 
@@ -196,11 +198,11 @@ def test_a_narrow_enemy_never_grants_a_win():
     night = night_with('lost = "any", first = [{ captures = 1 }]')
     orders = night.wrong["one retry"]
     assert night.setups[0].narrow
-    assert night.verdict(orders).attack.tricks == 2
+    assert night.verdict(orders).attack.fault_count == 2
 
 
 def test_every_input_and_every_traitor_is_tried():
-    situations = {(each.enemy.traitors, each.constants["WISH"]) for each in NIGHTS["urn-2"].setups}
+    situations = {(each.faults.traitors, each.constants["WISH"]) for each in NIGHTS["urn-2"].setups}
     lieutenants = {
         ((name,), wish) for name in ("Primus", "Secundus", "Tertius") for wish in ("attack", "retreat")
     }
@@ -244,7 +246,7 @@ commander, on start():
     assert checked("open-sesame", 2, orders.replace("last = 0", "pass")).verdict.holds
     attack = checked("open-sesame", 2, orders).verdict.attack
     assert attack.failure.goal == "goths"
-    assert 4 < attack.tricks <= 8
+    assert 4 < attack.fault_count <= 8
 
 
 @pytest.mark.parametrize("check", ["seals != (Caesar,)", "Spy in seals", "len(seals) != 1"])
@@ -363,23 +365,25 @@ def test_the_attacker_chooses_where_a_held_letter_lands(faults):
     run = play(World(night.setups[0], night.wrong["three copies, no receipt"]))
     run = next(each for each in tricks(run) if each.move.kind == "hold").applied_to(run)
     landings = [each.at for each in tricks(run) if each.move.kind == "release"]
-    assert {len(run.states[at].road) for at in landings} == {1, 2}
+    assert {len(run.states[at].in_flight) for at in landings} == {1, 2}
 
 
 def test_a_setup_with_another_enemy_faces_only_that_enemy():
     night = nights_of(shipped().level("half-the-army"))[0]
     assert night.verdict(night.solution).holds is False
-    assert verdict([replace(night.setups[0], enemy=Enemy(traitors=("Caesar",), lies=2))], night.solution).holds
+    assert verdict(
+        [replace(night.setups[0], faults=FaultModel(traitors=("Caesar",), lies=2))], night.solution
+    ).holds
 
 
 def test_a_stronger_enemy_is_not_held_to_the_bounds_of_the_old_one():
     setup = nights_of(shipped().level("granary"))[-1].setups[0]
-    assert replace(setup, road=9).searched is setup.searched is not None
-    assert replace(setup, enemy=Enemy(delays=20)).searched is None
+    assert replace(setup, capacity=9).searched is setup.searched is not None
+    assert replace(setup, faults=FaultModel(delays=20)).searched is None
 
 
 @pytest.mark.soak
 def test_a_refused_captain_may_still_send_his_key_back():
     night = nights_of(shipped().level("granary"))[-1]
-    polite = {Block("captain", "REFUSED"): (Line("back", 0), Line("ask", 0))}
+    polite = {HandlerId("captain", "REFUSED"): (Line("back", 0), Line("ask", 0))}
     assert night.verdict(night.solution | polite).holds

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.certify import problems_of
 from levels.format.io.errors import LevelErrors
@@ -21,7 +21,7 @@ from tui.view.certification import certify
 
 pytestmark = pytest.mark.slow
 
-CLERK = Block("server", "PAY")
+CLERK = HandlerId("server", "PAY")
 
 
 @pytest.mark.parametrize(
@@ -137,8 +137,8 @@ def test_a_file_with_a_line_missing_is_refused_or_gets_verdicts(level):
 
 def test_a_card_is_offered_only_where_the_letter_has_its_fields():
     night = nights("paymaster")[2]
-    assert Line("stale") in night.offered(Block("client", "DONE"))
-    assert {line.card for line in night.offered(Block("client", "timer"))} == {"ask", "turn", "cross"}
+    assert Line("stale") in night.offered(HandlerId("client", "DONE"))
+    assert {line.card for line in night.offered(HandlerId("client", "timer"))} == {"ask", "turn", "cross"}
 
 
 def test_the_players_orders_carry_over_without_the_retired_cards():
@@ -165,14 +165,14 @@ def test_solutions_hold_wrong_designs_fail_and_there_are_no_shortcuts(level):
     ],
 )
 def test_a_night_that_is_not_as_its_author_believes_is_reported(old, new, path, message):
-    problems = problems_of(nights_in(source("old-paymaster", old, new))[0], Orders())
+    problems = problems_of(nights_in(source("old-paymaster", old, new))[0], Handlers())
     assert message in {each.path: each.message for each in problems}[("night", 0, *path)]
 
 
 def test_a_card_that_fails_when_it_runs_is_never_a_win_and_is_reported_at_its_code():
     first = nights_in(source("paymaster", "flag = True", "flag = paid[5]"))[0]
     assert first.verdict(first.solution).holds is None
-    assert [each.path for each in problems_of(first, Orders())] == [("cards", "flag", "code")]
+    assert [each.path for each in problems_of(first, Handlers())] == [("cards", "flag", "code")]
 
 
 TWO_PHASE_COMMIT = Path(__file__).parents[3] / "docs/examples/two-phase-commit.toml"

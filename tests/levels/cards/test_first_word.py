@@ -1,6 +1,6 @@
 """A traitor can write at any moment: before anything has happened, and after the last step."""
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards.certify import problems_of
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
@@ -50,7 +50,7 @@ def lie(session, receiver, hour):
 
 
 def test_the_level_can_be_won():
-    assert not list(problems_of(nights_of(LEVEL)[0], Orders()))
+    assert not list(problems_of(nights_of(LEVEL)[0], Handlers()))
 
 
 def test_two_lies_win_a_run_that_has_no_step():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.certification.reference_play import _stage
 from levels.course.assignment import without_solution
 from levels.format.io.errors import LevelErrors
@@ -42,7 +42,7 @@ def with_lesson(condition, *, last=False):
 )
 def test_a_condition_reads_the_lines_in_the_order_of_their_first_use(condition, cards, fits):
     night = with_lesson(condition).stages[0].task.night
-    orders = Orders() | {Block("host", "timer"): tuple(map(Line, cards.split()))}
+    orders = Handlers() | {HandlerId("host", "timer"): tuple(map(Line, cards.split()))}
     assert (night.lesson_for(orders) is not None) is fits
 
 

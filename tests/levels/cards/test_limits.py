@@ -14,7 +14,7 @@ from engine.language.parse.syntax import (
     parse_template,
 )
 from engine.language.run.interpreter import Meter, evaluate, execute, fill
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards.explain.diagnosis import explain
 from levels.cards.text.file import text_of
 from levels.cards.text.program import check
@@ -24,7 +24,7 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import supper
 from tests.soak import times_scale
 
-WORDS = Vocabulary({"me"}, variables={"x", "y"}, letters={"PING": ("value",)})
+WORDS = Vocabulary({"me"}, variables={"x", "y"}, messages={"PING": ("value",)})
 
 
 @pytest.mark.soak
@@ -101,7 +101,7 @@ def test_the_diagnoses_of_a_run_share_a_limit():
         "[[diagnosis]]\ngoal = ['worried']\nsays = 'No.'\nwhen = '[1 for a in \"%s\" for b in \"%s\" if 0]'\n"
     )
     night = nights_of(supper("[[diagnosis]]", (costly % ("a" * 90, "b" * 90)) * 60 + "[[diagnosis]]"))[0]
-    attack = night.verdict(night.opening(Orders())).attack
+    attack = night.verdict(night.opening(Handlers())).attack
     assert "too much work" in explain(night, attack).cause
 
 

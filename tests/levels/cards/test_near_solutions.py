@@ -66,12 +66,12 @@ def larger(name, setup):
     """One more lie, early timeout and ballot than the night's search has, and a road with room for them."""
     first, role = next(iter(setup.cast.items()))
     bounds = {**setup.bounds, first: setup.bounds[role] + 1} if setup.bounds else {}
-    setup = replace(setup, constants={**setup.constants, **more(name)}, road=32, bounds=bounds)
+    setup = replace(setup, constants={**setup.constants, **more(name)}, capacity=32, bounds=bounds)
     if not setup.searched:
         return setup
-    enemy = setup.searched.enemy
+    enemy = setup.searched.faults
     enemy = replace(enemy, lies=enemy.lies + bool(enemy.lies), delays=enemy.delays + bool(enemy.delays))
-    return replace(setup, searched=replace(setup.searched, enemy=enemy))
+    return replace(setup, searched=replace(setup.searched, faults=enemy))
 
 
 def situations(night):
@@ -79,9 +79,9 @@ def situations(night):
     first = {}
     for setup in night.setups:
         first.setdefault(
-            (*(setup.cast[each] for each in setup.enemy.traitors), *setup.cast), setup.enemy.traitors
+            (*(setup.cast[each] for each in setup.faults.traitors), *setup.cast), setup.faults.traitors
         )
-    return [each for each in night.setups if each.enemy.traitors in first.values() or "Radar" in each.cast]
+    return [each for each in night.setups if each.faults.traitors in first.values() or "Radar" in each.cast]
 
 
 def search(setups, orders, limits):
@@ -106,7 +106,7 @@ def search(setups, orders, limits):
 
 
 def falls_at_random(world, runs):
-    if world.enemy.asynchronous:
+    if world.faults.asynchronous:
         return AsynchronousSearch(world, LIMITS, 0).long_attack(4, 100)
     return random_attack(world, LIMITS, runs, 100)
 
@@ -133,8 +133,8 @@ def asynchronous_effects(machine, process, before, event, given):
 
     A crash for good is no more than losing the rest of the letters.
     """
-    assert (machine.setup.enemy.asynchronous, machine.setup.enemy.restarts) == (True, False)
-    lines = list(machine.run_block(process, before, event, dict(given)))
+    assert (machine.setup.faults.asynchronous, machine.setup.faults.restarts) == (True, False)
+    lines = list(machine.run_handler(process, before, event, dict(given)))
     commands = [each for line in lines for each in line.commands]
     sends = {each for each in commands if isinstance(each, Send)}
     return (

@@ -10,7 +10,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.search.verdicts import verdict
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
@@ -33,7 +33,7 @@ from tui.view.stages.scenes.orders.run import NightRun
 
 pytestmark = pytest.mark.slow
 
-CLERK = Block("server", "PAY")
+CLERK = HandlerId("server", "PAY")
 EVERY_NIGHT = [night for level in TEXTS for night in nights(level)]
 each_night = pytest.mark.parametrize("night", EVERY_NIGHT, ids=lambda night: night.title)
 
@@ -67,7 +67,7 @@ def test_the_player_can_make_an_attack_and_the_board_accounts_for_every_letter_a
             assert_the_player_can_make(attack)
         told, last = NightRun(night, attack), attack.states[-1]
         waiting = [each.envelope for each in told.journeys if each.is_pending]
-        assert sorted(waiting) == sorted(map(attack.world.envelope, (*last.road, *last.later, *last.held)))
+        assert sorted(waiting) == sorted(map(attack.world.envelope, (*last.in_flight, *last.later, *last.held)))
         captures = sum(move.kind == "capture" for move in attack.moves)
         assert [told.fate_text(each) for each in told.journeys].count("captured") == captures
         if attack.world.setup.rounds:
@@ -175,7 +175,7 @@ def test_a_win_shows_the_price_of_its_protocol(at, goal):
     night = nights("paymaster")[at]
     [shown] = victory_runs(night, night.solution, None)
     assert (shown.failure.goal, shown.states[-1].crashes) == (goal, 1)
-    assert Line("write") in shown.world.orders[CLERK]
+    assert Line("write") in shown.world.handlers[CLERK]
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from functools import cache
 
 import pytest
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards import orders_code
 from levels.cards.certify import problems_of
 from levels.cards.orders_code import code_of, puzzle_text
@@ -26,7 +26,7 @@ from levels.store.transcript import Header
 LEVEL = shipped().level("paymaster")
 NIGHTS = nights_of(LEVEL)
 UNPROVEN = NIGHTS[2], NIGHTS[2].wrong["only the last number"]
-FIRST = NIGHTS[0], NIGHTS[0].opening(Orders())
+FIRST = NIGHTS[0], NIGHTS[0].opening(Handlers())
 
 
 @cache
@@ -45,7 +45,7 @@ def attacked(text, *labels):
 def test_a_code_keeps_its_meaning():
     line = "BREAKIT-0J4K2-MZ827-RFMMH-S8R5N-069W3"
     [night] = nights_of(open_sent(f"try this:\n> {line[:17].lower()}\n> {line[17:]} :)", None))
-    assert (night.opening(Orders()), night.par) == (FIRST[1], Par(1, proven=True))
+    assert (night.opening(Handlers()), night.par) == (FIRST[1], Par(1, proven=True))
 
 
 def test_a_puzzle_has_no_solution_hint_or_lesson_of_its_level():
@@ -83,12 +83,12 @@ def test_an_asynchronous_search_proves_no_par():
 
 def test_check_corrects_a_par():
     [night] = nights_of(loads(text_of(*FIRST).replace("par = 1", "par = 2")))
-    assert [each.message for each in problems_of(night, Orders())] == ["write par = 1 and proven = true"]
+    assert [each.message for each in problems_of(night, Handlers())] == ["write par = 1 and proven = true"]
     with pytest.raises(LevelErrors, match="to use “par”, write attack_wins"):
         loads(text_of(*FIRST).replace("attack_wins = true", ""))
 
 
-@pytest.mark.parametrize(("orders", "why"), [(NIGHTS[0].solution, "hold"), (Orders(), "nobody interferes")])
+@pytest.mark.parametrize(("orders", "why"), [(NIGHTS[0].solution, "hold"), (Handlers(), "nobody interferes")])
 def test_orders_that_hold_or_fail_by_themselves_are_refused_at_both_ends(orders, why, monkeypatch):
     with pytest.raises(NoPuzzleError, match=why):
         code_of(LEVEL, NIGHTS[0], orders)
@@ -130,7 +130,7 @@ def test_a_damaged_code_is_refused():
 def test_a_code_for_an_earlier_version_opens():
     level = earlier_versions("march-at-dawn")[0]
     night = nights_of(level)[0]
-    assert open_sent(code_of(level, night, night.opening(Orders())).line, None).counts_tricks
+    assert open_sent(code_of(level, night, night.opening(Handlers())).line, None).counts_tricks
 
 
 @pytest.mark.soak
@@ -147,6 +147,6 @@ def test_every_night_makes_a_puzzle_with_the_same_attack(id_):
             except NoPuzzleError:
                 continue
             [puzzle] = nights_of(open_sent(code.line, None))
-            assert puzzle.opening(Orders()) == orders
+            assert puzzle.opening(Handlers()) == orders
             assert puzzle.verdict(orders).attack.moves == night.verdict(orders).attack.moves
-            assert not list(problems_of(puzzle, Orders()))
+            assert not list(problems_of(puzzle, Handlers()))

@@ -9,7 +9,7 @@ from engine.checker.search import graph
 from engine.checker.search.graph import clients, crashes_can_wait, twins
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.format.io.toml_source import source_of
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights_in, random_orders
@@ -106,11 +106,13 @@ def test_the_run_that_is_shown_has_its_crash_early():
 @pytest.mark.soak
 def test_a_crash_after_a_reply_takes_no_step_of_its_own(monkeypatch):
     night = SCRIBES[4]
-    orders = night.solution | {Block("scribe", "WRITE"): (Line("loyal"), *night.solution["scribe", "WRITE"])}
+    orders = night.solution | {
+        HandlerId("scribe", "WRITE"): (Line("loyal"), *night.solution["scribe", "WRITE"])
+    }
     attack = verdict(night.setups[-1:], orders).attack
     switch_off(monkeypatch)
     unreduced = verdict(night.setups[-1:], orders).attack
-    assert (attack.tricks, len(attack.moves)) == (1, len(unreduced.moves))
+    assert (attack.fault_count, len(attack.moves)) == (1, len(unreduced.moves))
 
 
 def switch_off(monkeypatch):
@@ -132,13 +134,13 @@ def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):
     night, rng = SCRIBES[at], Random(at + count)
     setups = [*night.setups]
     if at == 0:
-        dying = replace(setups[0].enemy, crashes=1, victims=("S1", "S2", "S3"), restarts=False)
-        setups.append(replace(setups[0], enemy=dying))
+        dying = replace(setups[0].faults, crashes=1, victims=("S1", "S2", "S3"), restarts=False)
+        setups.append(replace(setups[0], faults=dying))
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
 
     def tricks():
         attacks = [verdict([setup], orders).attack for orders in sample for setup in setups]
-        return [each and each.tricks for each in attacks]
+        return [each and each.fault_count for each in attacks]
 
     reduced = tricks()
     switch_off(monkeypatch)

@@ -52,7 +52,7 @@ def restored(verdict, night, orders):
 
 def described(night, verdict):
     run = verdict.attack
-    where = run and (run.world.enemy, run.world.setup.constants, run.world.focus)
+    where = run and (run.world.faults, run.world.setup.constants, run.world.focus)
     attack = run and (where, run.moves, run.ending, explain(night, run).text, list(tricks(run)))
     return verdict.holds, verdict.states, verdict.grew, attack
 
@@ -84,7 +84,7 @@ def searches(tmp_path, monkeypatch):
 
     def logged(night, orders, limits):
         with log.open("a") as file:
-            print(night.number, limits.states, sorted(orders.blocks), file=file)
+            print(night.number, limits.states, sorted(orders.bodies), file=file)
         return search(night, orders, limits)
 
     def taken():

@@ -11,7 +11,7 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import Vocabulary, parse_statements
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 
 NIGHT = nights_of(shipped().level("two-traitors"))[1]
 ARMY = ("Decius", "Felix", "Nero")
-DAWN = Block("lieutenant", "dawn")
+DAWN = HandlerId("lieutenant", "dawn")
 
 
 def small(traitors, *, on_time=True, **changes):
@@ -33,7 +33,7 @@ def small(traitors, *, on_time=True, **changes):
         cast={name: role for name, role in setup.cast.items() if name in ("Caesar", *ARMY)},
         constants={**setup.constants, "ARMY": ARMY},
         goals=tuple(each for each in setup.goals if each.id == "split"),
-        enemy=replace(setup.enemy, traitors=traitors, victims=(), **{} if on_time else {"lies": 3}),
+        faults=replace(setup.faults, traitors=traitors, victims=(), **{} if on_time else {"lies": 3}),
         targets=setup.targets if on_time else {},
         narrow=(),
         **changes,
@@ -52,7 +52,7 @@ def test_both_searches_need_the_same_number_of_lies(seed, samples):
             assert only_tallies(World(setup, orders))
             searches = [kind(World(setup, orders), DEFAULT_LIMITS, 0) for kind in (TallySearch, SimplestSearch)]
             quick, plain = (
-                attack and (attack.failure.goal, attack.tricks) for attack in (s.run() for s in searches)
+                attack and (attack.failure.goal, attack.fault_count) for attack in (s.run() for s in searches)
             )
             assert quick == plain, orders
             assert not any(each.stopped for each in searches)
@@ -78,7 +78,7 @@ def test_a_card_that_depends_on_the_order_of_letters_gets_the_ordinary_search(co
 
 
 def test_lies_can_jam_the_road():
-    found = verdict([small(("Caesar", "Nero"), road=3)], NIGHT.solution | {DAWN: (Line("decide", 3),)})
+    found = verdict([small(("Caesar", "Nero"), capacity=3)], NIGHT.solution | {DAWN: (Line("decide", 3),)})
     assert found.attack.failure.goal == JAM
 
 

@@ -11,7 +11,7 @@ from engine.checker.world.state import Move
 from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
 from engine.language.run.interpreter import text_of
-from engine.language.setup import Block, Enemy, Line, Orders
+from engine.language.setup import FaultModel, HandlerId, Handlers, Line
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
@@ -49,14 +49,14 @@ def replayed_tricks(setup, orders, attack):
     elif attack.ending == "violation":
         assert named(world.violation(run.now)) == named(attack.failure)
     elif attack.ending == "quiet":
-        assert all(world.tricks(run.now, move) for move in world.moves(run.now))
+        assert all(world.fault_count(run.now, move) for move in world.moves(run.now))
         assert named(world.unmet(run.now)) == named(attack.failure)
     else:
-        order = sorted if setup.enemy.reorders else list
-        keys = [each._replace(road=order(each.road), timers=set(each.timers)) for each in states]
+        order = sorted if setup.faults.reorders else list
+        keys = [each._replace(in_flight=order(each.in_flight), timers=set(each.timers)) for each in states]
         first = keys.index(keys[-1])
         assert named(attack.failure) in map(named, filter(None, map(world.unmet, states[first:-1])))
-    return sum(map(world.tricks, states, attack.moves, strict=False))
+    return sum(map(world.fault_count, states, attack.moves, strict=False))
 
 
 def compared(setup, orders):
@@ -83,7 +83,7 @@ def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
     rng, results = Random(count), set()
     for _ in range(count):
         night = rng.choice(PAYMASTER)
-        enemy = Enemy(
+        enemy = FaultModel(
             captures=rng.choice((None, 0, 1, 2)),
             delays=rng.randrange(3),
             reorders=rng.random() < 0.5,
@@ -91,8 +91,8 @@ def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
             victims=rng.choice((("Anna",), ("Clerk",), ("Anna", "Clerk"))),
             restarts=rng.random() < 0.8,
         )
-        orders = random_orders(night, rng) | {Block("client", "restart"): (Line("ask"), Line("turn"))}
-        results.add(compared(replace(night.setups[0], enemy=enemy), orders))
+        orders = random_orders(night, rng) | {HandlerId("client", "restart"): (Line("ask"), Line("turn"))}
+        results.add(compared(replace(night.setups[0], faults=enemy), orders))
     assert results == {True, False}
 
 
@@ -103,10 +103,10 @@ def test_so_do_rounds_with_traitors_and_seals(at, count):
     # The second method is slow, so the quick case gives the traitors at most two letters.
     most = 2 if count < 10 else 3
     setups = [
-        replace(each, enemy=replace(each.enemy, lies=min(most, each.enemy.lies))) for each in night.setups
+        replace(each, faults=replace(each.faults, lies=min(most, each.faults.lies))) for each in night.setups
     ]
     results = {compared(rng.choice(setups), random_orders(night, rng)) for _ in range(count)}
-    results |= {compared(each, night.solution) for each in setups[:2]} | {compared(setups[0], Orders())}
+    results |= {compared(each, night.solution) for each in setups[:2]} | {compared(setups[0], Handlers())}
     assert results == {True, False}
 
 
@@ -116,8 +116,8 @@ def test_so_do_held_letters_and_latecomers_among_timers(count):
     rng, results = Random(count), set()
     for _ in range(count):
         night = rng.choice(PAYMASTER[:4])
-        enemy = Enemy(captures=rng.choice((None, 0, 1)), holds=rng.randrange(3), delays=rng.randrange(2))
-        setup = replace(night.setups[0], enemy=enemy, latecomers=rng.choice(((), ("Anna",), ("Clerk",))))
+        enemy = FaultModel(captures=rng.choice((None, 0, 1)), holds=rng.randrange(3), delays=rng.randrange(2))
+        setup = replace(night.setups[0], faults=enemy, latecomers=rng.choice(((), ("Anna",), ("Clerk",))))
         results.add(compared(setup, random_orders(night, rng)))
     assert results == {True, False}
 
@@ -160,7 +160,7 @@ def test_so_do_the_other_levels(level, count):
 
 @pytest.mark.parametrize("night", [*PAYMASTER, *URN], ids=lambda night: night.title)
 def test_without_an_enemy_the_general_models_reach_the_same_variables(night):
-    world = World(replace(night.setups[0], enemy=Enemy()), night.solution)
+    world = World(replace(night.setups[0], faults=FaultModel()), night.solution)
     model = (Rounds if world.setup.rounds else Asynchronous)(world.machine, (None,) * world.machine.processes)
     assert list(Run(model).finish_honestly().now.states) == world.variables(play(world).states[-1])
 

@@ -13,7 +13,7 @@ from engine.checker.search.verdicts import verdict
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
-from engine.language.setup import Enemy
+from engine.language.setup import FaultModel
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.cards.explain.diagnosis import explain
 from levels.format.campaign import shipped
@@ -37,7 +37,7 @@ NIGHTS = {
 PLAIN = [
     name
     for name, night in NIGHTS.items()
-    if night.setups[0].enemy.duplicates and not (night.attack_wins or night.setups[0].enemy.asynchronous)
+    if night.setups[0].faults.duplicates and not (night.attack_wins or night.setups[0].faults.asynchronous)
 ]
 """The enemy without duplicates is compared in `test_tallies`, on a smaller army."""
 MOST_STATES = 3_000
@@ -53,7 +53,7 @@ def level_of(name, **_):
 
 def assert_is_a_failing_run(night, attack):
     """The attack is a run of the one transition relation in a new world, and it can be shown."""
-    world = World(attack.world.setup, attack.world.orders)
+    world = World(attack.world.setup, attack.world.handlers)
     state = world.initial()
     for move in attack.moves:
         state = world.apply(state, [each.label for each in world.choice(state).options].index(move.label))
@@ -68,14 +68,16 @@ def assert_is_a_failing_run(night, attack):
 def compared(night, setup, orders, most_states=MOST_STATES):
     """Whether the orders hold, after checking that both methods agree. None if the plain one gives up."""
     if any(role.ignores for role in setup.roles.values()):
-        setup = replace(setup, road=60)  # Ignored letters leave only the engine's road, so a jam would differ.
+        setup = replace(
+            setup, capacity=60
+        )  # Ignored letters leave only the engine's road, so a jam would differ.
     try:
         tick = gcd(5, setup.clock.max_delay) if setup.clock else 1
         expected = Reference(setup, orders, tick).fewest_tricks(most_states) is None
     except TooLargeError:
         return None
     found = verdict([setup], orders)
-    assert found.holds is expected, (setup.enemy, orders)
+    assert found.holds is expected, (setup.faults, orders)
     if found.attack:
         assert_is_a_failing_run(night, found.attack)
     return expected
@@ -85,12 +87,12 @@ def within_bounds(night, rng):
     """One of a night's situations. The plain search is slow, so it gets fewer lies, and only two scribes."""
     setup = rng.choice(night.setups)
     setup = setup.narrowed(setup.searched) if setup.searched else replace(setup, narrow=())
-    enemy = replace(setup.enemy, lies=min(setup.enemy.lies, rng.choice((1, 1, 2, 3))))
+    enemy = replace(setup.faults, lies=min(setup.faults.lies, rng.choice((1, 1, 2, 3))))
     if "S3" in setup.cast and len(enemy.victims) == 3:
         cast = {name: role for name, role in setup.cast.items() if name != "S3"}
         setup = replace(setup, cast=cast, constants={**setup.constants, "SCRIBES": ("S1", "S2")})
         enemy = replace(enemy, victims=("S1", "S2"), crashes=rng.choice((0, 0, 1)))
-    return replace(setup, enemy=enemy)
+    return replace(setup, faults=enemy)
 
 
 @pytest.mark.parametrize("count", [4, exhaustive(level_of, 60)])
@@ -115,7 +117,7 @@ def test_so_does_a_night_that_needs_a_larger_search(name):
 
 def random_enemy(setup, rng):
     any_time, reorders = rng.random() < 0.4, rng.random() < 0.4
-    return Enemy(
+    return FaultModel(
         captures=rng.choice((0, 0, 1, None)),
         delays=rng.randrange(3) * any_time,
         holds=rng.randrange(2) * (not setup.rounds),
@@ -139,8 +141,10 @@ def test_so_do_random_fault_models(name, count):
     for _ in range(count):
         setup = replace(night.setups[0], narrow=(), searched=None, targets={})
         alone = setup.latecomers * rng.randrange(2)
-        enemy = replace(random_enemy(setup, rng), traitors=setup.enemy.traitors, lies=min(1, setup.enemy.lies))
-        outcomes[compared(night, replace(setup, enemy=enemy, alone=alone), random_orders(night, rng))] += 1
+        enemy = replace(
+            random_enemy(setup, rng), traitors=setup.faults.traitors, lies=min(1, setup.faults.lies)
+        )
+        outcomes[compared(night, replace(setup, faults=enemy, alone=alone), random_orders(night, rng))] += 1
     assert outcomes[False]
     assert outcomes[True] or count < 10
 
@@ -151,8 +155,8 @@ def test_so_does_a_clock(max_delay, count):
     night, rng, outcomes = NIGHTS["night-watch-5"], Random(count), Counter()
     for _ in range(count):
         setup = rng.choice(night.setups)
-        enemy = replace(setup.enemy, crashes=rng.randrange(2), reorders=rng.random() < 0.7)
-        setup = replace(setup, enemy=enemy, clock=replace(setup.clock, max_delay=max_delay))
+        enemy = replace(setup.faults, crashes=rng.randrange(2), reorders=rng.random() < 0.7)
+        setup = replace(setup, faults=enemy, clock=replace(setup.clock, max_delay=max_delay))
         outcomes[compared(night, setup, random_orders(night, rng))] += 1
     assert outcomes[None] < outcomes.total()
 

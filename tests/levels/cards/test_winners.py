@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.language.setup import Block
+from engine.language.setup import HandlerId
 from levels.cards.winners import audit as candidates
 from levels.cards.winners.audit import audit
 from levels.format.campaign import file_of
@@ -98,7 +98,7 @@ def test_without_a_budget_nothing_is_said_to_hold():
 @pytest.mark.soak
 def test_it_finds_the_wrong_elections_that_win_one_consul():
     nights = nights_in("one-consul")
-    night = replace(nights[2], open=(Block("senator", "ELECT"),), wrong={})
+    night = replace(nights[2], open=(HandlerId("senator", "ELECT"),), wrong={})
     found = audit(night, nights, tries=800, states=1_200_000)
     fallen = [lines_of(night, each.orders) for siege in found.sieges for each in siege.fallen]
     voters = [each["senator.ELECT"] for each in fallen]

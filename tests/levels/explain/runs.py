@@ -21,7 +21,7 @@ class Run:
     def __init__(self, text, page=PAGE, setup=0, **rules):
         self.page, self.program = page, read(page, tidied(text))
         setups = situations(self.program, page.weathers[-1].setups)
-        self.world = World(replace(setups[setup % len(setups)], **rules), self.program.orders)
+        self.world = World(replace(setups[setup % len(setups)], **rules), self.program.handlers)
         self.states, self.moves = [self.world.initial()], []
 
     @property

@@ -124,7 +124,7 @@ def everything(narrator):
 
 def with_first_letter_lost(text):
     run = Run(text)
-    while not run.states[-1].road or run.states[-1].agenda:
+    while not run.states[-1].in_flight or run.states[-1].agenda:
         run.make(run.options[0])
     return run.make(next(each for each in run.options if each.kind == "capture")).finished()
 

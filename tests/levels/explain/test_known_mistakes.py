@@ -91,7 +91,7 @@ def test_a_fault_free_failure_has_only_the_clients_that_it_needs():
     run = ruling.verdict.attack
     assert sum(move.kind == "request" for move in run.moves) == 2
     assert narrator_of(ruling).text.startswith("Ash's board is left at 1, but the changes add up to 2.")
-    saved = from_data(to_data(ruling.verdict, ruling.setups), ruling.setups, ruling.program.orders)
+    saved = from_data(to_data(ruling.verdict, ruling.setups), ruling.setups, ruling.program.handlers)
     assert (saved.attack.moves, saved.attack.failure.goal) == (run.moves, run.failure.goal)
 
 

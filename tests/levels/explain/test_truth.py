@@ -62,10 +62,10 @@ def copied_seals(story):
     traitors, made, count = {story.names[each] for each in story.trace.world.traitors}, set(), 0
     for step in story.steps:
         if step.letter and not step.letter.scene:
-            copies = {e for e in seals_in(step.letter.envelope.letter.values) if e.signer not in traitors}
+            copies = {e for e in seals_in(step.letter.envelope.payload.values) if e.signer not in traitors}
             assert copies <= made
             count += len(copies)
-        sent = (seal for each in step.sent for seal in seals_in(each.envelope.letter.values))
+        sent = (seal for each in step.sent for seal in seals_in(each.envelope.payload.values))
         made.update(each for each in sent if each.signer == story.names[step.process])
     return count
 

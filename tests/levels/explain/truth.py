@@ -128,7 +128,7 @@ class Checker:
     @claim(r"^In STEPS, .*, and sends ([A-Z_]+)(?:\(.*\))? to (\w+)")
     def letter_sent(self, steps, kind, receiver):
         envelopes = (each.envelope for each in self.steps(steps)[0].sent)
-        return (kind, receiver) in {(each.letter.kind, self.name(each.receiver)) for each in envelopes}
+        return (kind, receiver) in {(each.payload.kind, self.name(each.receiver)) for each in envelopes}
 
     @claim(r"^(\w+) (crashes|times out|stops for good) in STEPS")
     def fault(self, who, verb, steps):
@@ -141,13 +141,13 @@ class Checker:
     @claim(r"^(?:\w+'s )?([A-Z_]+)\b.*, sent in STEPS, (is lost|never arrives|is not read|is stopped by)")
     def letter_lost(self, kind, steps, _):
         return all(
-            any(e.envelope.letter.kind == kind and not self.story.is_read(e) for e in each.sent)
+            any(e.envelope.payload.kind == kind and not self.story.is_read(e) for e in each.sent)
             for each in self.steps(steps)
         )
 
     @claim(r"^([A-Z_]+)\b.*, sent in STEPS, (is|changes nothing when) read in STEPS")
     def letter_arrives(self, kind, sent, verb, steps):
-        letters = [each.envelope for each in self.steps(sent)[-1].sent if each.envelope.letter.kind == kind]
+        letters = [each.envelope for each in self.steps(sent)[-1].sent if each.envelope.payload.kind == kind]
         return all(e.letter.envelope in letters and (verb == "is" or is_idle(e)) for e in self.steps(steps))
 
     @claim(r"^(\w+) sends no (?:other )?([A-Z_]+) to (\w+)")
@@ -155,7 +155,7 @@ class Checker:
         numbers = next(each.question.steps for each in self.finding.parts if each.question)
         sent = (e.envelope for each in self.story.steps if each.number in numbers for e in each.sent)
         return (who, kind, receiver) not in {
-            (self.name(e.sender), e.letter.kind, self.name(e.receiver)) for e in sent
+            (self.name(e.sender), e.payload.kind, self.name(e.receiver)) for e in sent
         }
 
     @claim(r"([A-Z_]{2,}), and (\w+) gets none(?: after step (\d+))?(?: up to step (\d+))?")

@@ -14,7 +14,7 @@ from levels.course.grading.ownership.submissions import Submission
 from levels.course.grading.replaying.grader import Grader
 from levels.course.homework import select_homework
 from levels.course.pack import open_pack
-from levels.format.io.files import decode
+from levels.format.io.text_encoding import decode
 from levels.game.opening import open_session
 from levels.store import transcript
 from levels.store.home import Home

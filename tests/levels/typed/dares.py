@@ -34,5 +34,5 @@ def checked_target(line: str) -> Target:
     trace = position_after(target, target.solution).trace
     assert trace.failure
     data = to_data(Verdict(False, 0, attack=trace), [target.setup])
-    assert from_data(data, [target.setup], target.starter.orders)
+    assert from_data(data, [target.setup], target.starter.handlers)
     return target

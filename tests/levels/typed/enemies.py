@@ -7,7 +7,7 @@ import pytest
 
 from engine.checker.search.verdicts import Verdict
 from engine.judge.driver import check
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.course.pack import open_pack
 from levels.format.load import loads
 from levels.typed import rulings
@@ -37,7 +37,7 @@ class Enemies:
         self.asked.append(key := EXACT if options.exact else WITH_PROOF if options.full_proof else USUAL)
         answer = self._answers[key]
         if answer == MISSING:
-            raise EnemyUnavailableError(NO_DENO)
+            raise SimulatorUnavailableError(NO_DENO)
         if answer == REFUTES:
             return check(weathers, orders, limits, replace(options, exact=True, full_proof=True))
         return answer(limits, options) if callable(answer) else answer

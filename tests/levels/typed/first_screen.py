@@ -62,7 +62,7 @@ class FirstScreen:
 
     def reads(self, number, who, letter, again):
         step = self.run.step(number, who)
-        assert _is_letter(letter, step.envelope.letter)
+        assert _is_letter(letter, step.envelope.payload)
         assert not again or step.envelope in (each.envelope for each in self.before(step))
 
     def gets(self, number, who, request):
@@ -132,7 +132,7 @@ class FirstScreen:
         elif text != "nothing else":
             said = re.findall(rf"{_LETTER} to (\w+) in (?:round|step) (\d+)", text)
             for (letter, to, when), (number, step) in zip(said, real.items(), strict=True):
-                assert _is_letter(letter, step.envelope.letter)
+                assert _is_letter(letter, step.envelope.payload)
                 assert (to, int(when)) == (step.who, self.run.trace.states[step.at].round or number)
 
     def goes_back(self, number, who, name, old, new):

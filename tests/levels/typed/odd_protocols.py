@@ -48,7 +48,7 @@ def odd_protocol(page: Page, use: Use, statements: str = "") -> str:
         text = (text if heading in text else f"{heading}\n{text}").replace(
             heading, f"{heading}\n    oddity = 0"
         )
-    outputs = "|".join({"reply", *(deed for role in page.scored.roles.values() for deed in role.deeds)})
+    outputs = "|".join({"reply", *(deed for role in page.scored.roles.values() for deed in role.outputs)})
     if use == "outputs":
         text = re.sub(rf"(?m)^( +(?:{outputs})\((?:.*, )?)\w+\)$", r"\1odd())", text)
     if use == "raises":

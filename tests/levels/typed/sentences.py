@@ -50,7 +50,7 @@ class Step:
         lines = whole.until(self.move.crash).lines if whole else ()
         self.prevented = whole.lines[len(lines) :] if whole else ()
         self.envelope = whole.envelope if whole and self.move.kind not in ("request", "timeout") else None
-        self.request = whole.envelope.letter if self.move.kind == "request" else None
+        self.request = whole.envelope.payload if self.move.kind == "request" else None
         self.held = [self.named(each) for each in (world.variables(state)[process], *(e[0] for e in lines))]
         self.after = self.named(world.variables(trace.states[at + 1])[process])
         self.commands = [each for line in lines for each in line.commands]
@@ -111,7 +111,7 @@ class Run:
         assert self.endless() == [self.steps[each] for each in range(int(first), int(last or first) + 1)]
 
     def is_quiet(self):
-        assert not self.trace.states[-1].road
+        assert not self.trace.states[-1].in_flight
         assert not self.trace.states[-1].timers
 
     def is_cut(self):

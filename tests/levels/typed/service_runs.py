@@ -125,8 +125,10 @@ def _move(world: World, state, action: str) -> Move:
     if verb == "timeout":
         move = Move(verb, [world.owner_of(each) for each in state.timers].index(process))
     elif verb.isupper():
-        envelopes = enumerate(map(world.envelope, state.road))
-        move = Move("deliver", max(at for at, e in envelopes if (e.receiver, e.letter.kind) == (process, verb)))
+        envelopes = enumerate(map(world.envelope, state.in_flight))
+        move = Move(
+            "deliver", max(at for at, e in envelopes if (e.receiver, e.payload.kind) == (process, verb))
+        )
     else:
         letters = list(state.history.requests.values())[-1:]
         if verb != "retry":
@@ -142,7 +144,7 @@ def scripted(text: str, script: str, weather: str = "Storm", page=None) -> Narra
     page = page or page_for("chronicle")
     program = read(page, tidied(text))
     setup = next(each for each in page.weathers if each.title == weather).setups[0]
-    world = World(program.within(setup), program.orders)
+    world = World(program.within(setup), program.handlers)
     states, moves = [world.initial()], []
 
     def make(move):
@@ -153,7 +155,7 @@ def scripted(text: str, script: str, weather: str = "Storm", page=None) -> Narra
 
     def settle():
         while not world.violation(states[-1]) and (
-            states[-1].agenda or (states[-1].road and not setup.enemy.asynchronous)
+            states[-1].agenda or (states[-1].in_flight and not setup.faults.asynchronous)
         ):
             make(world.moves(states[-1])[0])
 

@@ -14,7 +14,7 @@ from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.readable import field_texts, readable
 from engine.language.seals import Seal
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from engine.language.values import FrozenDict, brief
 from levels.explain.mistakes import kind_of_mistake
 from levels.explain.narrator import Narrator
@@ -76,21 +76,21 @@ def vote(signer, plan):
 
 
 def lie(to, kind, *values):
-    return int(to[1]) - 1, Letter(kind, values)
+    return int(to[1]) - 1, Payload(kind, values)
 
 
 def narrator(script, ending="violation"):
     """The loyal generals begin, and G3 wishes to attack. Then come the lies and timeouts of the script."""
     program = read(PAGE, CODE)
-    setups = (each for each in PAGE.weathers[-1].setups if each.enemy.traitors == ("G1",))
+    setups = (each for each in PAGE.weathers[-1].setups if each.faults.traitors == ("G1",))
     world = World(
-        program.within(next(e for e in setups if e.constants == PAGE.scored.constants)), program.orders
+        program.within(next(e for e in setups if e.constants == PAGE.scored.constants)), program.handlers
     )
     world.invented = tuple(dict.fromkeys(each for _, each in script if each != "timer"))
     acts = [Act(process, "start") for process in (1, 2, 3)]
     acts += (Act(to, e if e == "timer" else world.envelope_number(Envelope(0, to, e))) for to, e in script)
     replay = Replay(world)
-    replay.continue_calmly(acts)
+    replay.continue_without_faults(acts)
     failure = world.violation(replay.states[-1]) or world.unmet(replay.states[-1])
     return Narrator(PAGE, Story(program, Trace(world, (*replay.moves,), (*replay.states,), ending, failure)))
 

@@ -9,7 +9,7 @@ import pytest
 
 from engine.judge import driver
 from engine.simulator import schedule
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.course.export import own_mark
 from levels.course.homework import open_homework, select_homework
 from levels.format.campaign import shipped
@@ -204,7 +204,7 @@ def test_challenge_prints_one_json_object_with_the_full_proof(enemies, capsys):
 )
 def test_the_exact_search_never_gives_a_tested_win(text, code, verdict, options, monkeypatch, capsys):
     def missing(*_, **__):
-        raise EnemyUnavailableError("Run `pip install deno`.")
+        raise SimulatorUnavailableError("Run `pip install deno`.")
 
     monkeypatch.setattr(driver, "compiled_attacker", missing)
     monkeypatch.setattr(rulings, "_searched", {})

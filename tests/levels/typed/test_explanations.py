@@ -95,7 +95,7 @@ def test_the_steps_that_are_shown_make_a_complete_run(name):
         if letter := step.letter:
             assert letter.scene in story.steps[: step.number - 1]
             sends = [each for line in letter.scene.lines for each in line.commands if isinstance(each, Send)]
-            assert Send(step.process, letter.envelope.letter) in sends
+            assert Send(step.process, letter.envelope.payload) in sends
     deeds = [
         story.deeds_in(p, each) for p, each in enumerate(story.trace.world.variables(story.trace.states[-1]))
     ]
@@ -245,7 +245,7 @@ bank, on PAY(items):
     assert "DONE overtakes NEWS in step 3" in narrator_of(ruling).cause
     # The same run, of a protocol that goes wrong in either order.
     program = read(page, tidied(text.replace("CONDITION", "has_news and False")))
-    world = World(program.within(ruling.verdict.attack.world.setup), program.orders)
+    world = World(program.within(ruling.verdict.attack.world.setup), program.handlers)
     told = Narrator(page, Story(program, play(world, ruling.verdict.attack.moves)))
     assert "calls tick_off(nobody)" in told.cause
     assert "overtakes" not in told.cause

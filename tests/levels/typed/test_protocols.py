@@ -71,7 +71,7 @@ def test_the_search_with_all_reductions_agrees_with_the_small_one_and_the_simula
     ruling = rule(page_for(name), tidied(text_of(name)))
     monkeypatch.setattr(exact_search, "SMALL_SEARCH", 0)
     for weather, result in list(ruling.results.items())[1:]:
-        prover = Prover(ruling.program.orders, SearchLimits())
+        prover = Prover(ruling.program.handlers, SearchLimits())
         found = prover.full_search(list(map(ruling.program.within, weather.setups)), may_stop_early=False)
         assert isinstance(found, Counterexample if result == "fails" else Proved), weather.title
 
@@ -92,7 +92,7 @@ def test_a_failing_run_has_only_the_steps_that_matter():
 def test_a_failure_is_shown_in_the_mildest_weather(name, weather):
     ruling = rule(PAGE, tidied(text_of(name)))
     assert ruling.weather.title == weather
-    assert ruling.verdict.attack.world.enemy == ruling.weather.setups[0].enemy
+    assert ruling.verdict.attack.world.faults == ruling.weather.setups[0].faults
 
 
 def test_letters_that_never_stop_get_no_score():

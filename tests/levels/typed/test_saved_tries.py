@@ -79,12 +79,12 @@ def test_a_forged_or_damaged_result_is_ignored():
 def test_a_run_that_stops_before_the_work_is_done_refutes_nothing(ending):
     text = tidied(ALL_TO_ALL)
     program = rulings.read(PAGE, text)
-    world = World(program.within(PAGE.weathers[0].setups[0]), program.orders)
+    world = World(program.within(PAGE.weathers[0].setups[0]), program.handlers)
     goal, item = world.unmet(world.initial())
     attack = {"world": 0, "narrow": False, "moves": ["event 0"], "ending": ending}
     data = {"holds": False, "states": 0, "grew": "", "passed": 0, "results": ["fails"]}
     result = json.dumps(data | {"attack": attack | {"failure": repr((goal, item.name))}})
-    assert from_data(json.loads(result), [world.setup], program.orders).attack
+    assert from_data(json.loads(result), [world.setup], program.handlers).attack
     assert saved_ruling(PAGE, SavedTry(0, text, result)) is None
 
 

@@ -167,7 +167,7 @@ def test_a_protocol_that_is_silent_floods_or_grows_gets_a_run(code):
 
 def test_the_calm_run_of_a_win_can_be_shown():
     program = read(PAGE, tidied(ONE_SCRIBE))
-    told = Narrator(PAGE, Story(program, judged_run(World(program.within(PAGE.scored), program.orders))))
+    told = Narrator(PAGE, Story(program, judged_run(World(program.within(PAGE.scored), program.handlers))))
     assert not told.text
     assert all(each.replies and not each.replies[0].conflicts for each in told.clients.rows)
     assert_can_be_shown(told)

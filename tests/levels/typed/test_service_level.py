@@ -53,7 +53,7 @@ def changed(changes: dict[str, str]) -> str:
 
 def cost(text):
     program = read(PAGE, text)
-    return service_cost(scored_run(World(program.within(PAGE.scored), program.orders)))
+    return service_cost(scored_run(World(program.within(PAGE.scored), program.handlers)))
 
 
 # Scores.
@@ -68,7 +68,7 @@ def test_a_leader_is_quicker_and_a_register_recovers_sooner():
 
 def test_the_failover_of_one_register_has_fewer_letters_but_larger_ones():
     program = read(PAGE, REGISTER)
-    cost = service_cost(scored_run(World(program.within(PAGE.scored), program.orders)))
+    cost = service_cost(scored_run(World(program.within(PAGE.scored), program.handlers)))
     assert cost.failover_letters == 2 * (2 + 1)  # Each phase goes to both others, and only one answers.
     assert cost.failover_size > cost.size
 

@@ -148,7 +148,7 @@ def replay(student, question):
         lines[question["line"] - 1] = lines[question["line"] - 1].replace(question["old"], question["new"])
         program = read(page, "\n".join(lines))
         setups = [each for weather in page.weathers for each in situations(program, weather.setups)]
-        orders, calm = program.orders, situations(program, page.weathers[0].setups)
+        orders, calm = program.handlers, situations(program, page.weathers[0].setups)
     assert not any(judged_run(World(each, orders)).failure for each in calm)
     assert from_data(question["attack"], setups, orders).attack.failure.goal == question["goal"] != ERROR
     if question["code"]:

@@ -112,7 +112,7 @@ def assert_run_is_drawn(you):
         if entry.is_aside or not is_step:
             continue
         move = trace.moves[entry.step]
-        is_move = trace.world.tricks(trace.states[entry.step], move) or move.kind == "release"
+        is_move = trace.world.fault_count(trace.states[entry.step], move) or move.kind == "release"
         is_named = entry.step in (*found.named, found.step)
         if entry.kind != "time" and (is_move or is_named or deed_in(run, entry.step)):
             assert is_drawn or (fold and is_full), f"{entry} is left out:\n{shown}"
@@ -139,7 +139,7 @@ def assert_evidence(you):
     # The verdict's own words are a second witness, which does not rely on the list of steps.
     queue = "\n".join(each.partition("│─")[0][:44] for each in board_lines(you))
     for kind, number in re.findall(r"\b([A-Z]{3,}) (\d+)\b", found.text):
-        if any(each.envelope.letter.kind == kind for each in board.runs[0].journeys):
+        if any(each.envelope.payload.kind == kind for each in board.runs[0].journeys):
             needed = 2 if f"{kind} {number} came again" in found.text else 1
             assert len(re.findall(rf"{kind}[^A-Z\d]+{number}\b", queue)) >= needed, shown
 

@@ -53,10 +53,10 @@ def happened(trace):
     """Receiver -> (sender, letter, fate) in order, and the letters that were sent but never had their turn."""
     world, turns, waiting, held = trace.world, defaultdict(list), Counter(), Counter()
     for state, move in zip(trace.states, trace.moves, strict=False):
-        if (letters := world.letters_for(state, move)) and move.kind != "copy":
+        if (letters := world.messages_for(state, move)) and move.kind != "copy":
             envelope = world.envelope(letters[move.subject])
             fate = {"capture": "lost", "hold": "held"}.get(move.kind, "read")
-            turns[envelope.receiver].append((envelope.sender, envelope.letter, fate))
+            turns[envelope.receiver].append((envelope.sender, envelope.payload, fate))
             waiting[envelope] -= move.kind not in ("lie", "hold")
             held[envelope] += (move.kind == "hold") - (move.kind == "release" and held[envelope] > 0)
         elif move.kind == "copy":
@@ -95,7 +95,7 @@ def assert_true(night, trace, is_open=False):
             shown = [each for each in own if each.fate != "unread"]
             assert [(columns.index(e.sender), e.fate) for e in shown] == [(e[0], e[2]) for e in expected]
             pairs = zip(shown, expected, strict=True)
-            assert all(says(one, letter, world.setup.letters) for one, (_, letter, _) in pairs), shown
+            assert all(says(one, letter, world.setup.messages) for one, (_, letter, _) in pairs), shown
             # A letter that is still held has been drawn as that.
             rest = Counter(columns.index(each.sender) for each in own if each.fate == "unread")
             assert (

@@ -51,7 +51,7 @@ DEEP = "customer, on start():\n" + "".join(f"{' ' * n}if bills:\n" for n in rang
 def calm(text, level="first-page"):
     page = page_for(level)
     program = read(page, tidied(text))
-    return Narrator(page, Story(program, play(World(program.within(page.scored), program.orders))))
+    return Narrator(page, Story(program, play(World(program.within(page.scored), program.handlers))))
 
 
 def screen(told, number):

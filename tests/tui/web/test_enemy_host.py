@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from engine.simulator.host import SCRIPTS, EnemyUnavailableError
+from engine.simulator.host import SCRIPTS, SimulatorUnavailableError
 from tui.web.page.enemy_host import link
 
 
@@ -35,7 +35,7 @@ export const path = "./b.js";
 def test_an_import_cycle_is_reported(tmp_path):
     (tmp_path / "a.js").write_text('import "./b.js";')
     (tmp_path / "b.js").write_text('import "./a.js";')
-    with pytest.raises(EnemyUnavailableError, match=r"a\.js -> b\.js -> a\.js"):
+    with pytest.raises(SimulatorUnavailableError, match=r"a\.js -> b\.js -> a\.js"):
         linked(tmp_path / "a.js")
 
 

@@ -18,7 +18,7 @@ from textual.widgets import TextArea
 from textual.widgets.text_area import Edit, EditResult, Selection
 
 from engine.language.parse.outline import HEADING
-from levels.format.io.files import with_plain_newlines
+from levels.format.io.text_encoding import with_plain_newlines
 from tui.app.look.theme import ink_for
 from tui.view.debugger.wrapping import highlighted
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from textwrap import fill
 from typing import TextIO
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.cards.text.file import night_of, read_text
 from levels.cards.text.program import LIMITS, check
 from levels.cards.text.writing import assumptions, command_for, create, file_text
@@ -55,7 +55,7 @@ def write_starter(level: Level, file: str, number: int | None, *, as_json: bool,
     """It has only the orders that the night gives to everybody."""
     night = night_of(level, number)
     fixed = {block: night.solution[block] for block in night.headings if block not in night.open}
-    if not create(Path(file), file_text(level, night, night.opening(Orders()) | fixed, file).encode()):
+    if not create(Path(file), file_text(level, night, night.opening(Handlers()) | fixed, file).encode()):
         raise file_error(file, "already exists; choose another name, or omit --starter to check it")
     if as_json:
         print_json({"challenge": level.id, "file": clean(file)}, out)

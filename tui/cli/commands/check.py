@@ -11,7 +11,7 @@ from multiprocessing import get_context
 from pathlib import Path
 from typing import TextIO
 
-from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
+from engine.simulator.host import JUDGE_BYTES, SimulatorUnavailableError
 from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.certification.borrowed import in_copy, with_solutions
@@ -121,7 +121,7 @@ def _check(
             from tui.cli.commands.winners import print_winners
 
             print_winners(file, style, states, out)
-    except EnemyUnavailableError as error:
+    except SimulatorUnavailableError as error:
         _print_error(style, whole_file_error(file, error.in_one_line), out, err)
         code = 2
     except Exception as error:

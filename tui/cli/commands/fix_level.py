@@ -8,7 +8,8 @@ from pathlib import Path
 from levels.certification.certificate import Certificate, Finding, Limits
 from levels.certification.reference_play import reference_of
 from levels.format.io.errors import LevelErrors
-from levels.format.io.files import decode, encoding_of, newline_of, replace_bytes
+from levels.format.io.files import replace_bytes
+from levels.format.io.text_encoding import decode, encoding_of, newline_of
 from levels.format.io.toml_source import Source, source_of
 from levels.format.level import Level
 from levels.format.load import level_in, loads

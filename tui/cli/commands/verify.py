@@ -7,8 +7,9 @@ from typing import Any, Final, TextIO
 
 from engine.model.signatures.evidence import verify_evidence
 from levels.format.io.errors import whole_file_error
-from levels.format.io.files import decode, reason
+from levels.format.io.files import reason
 from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import decode
 from tui.cli.commands.output import print_json
 
 MAX_BYTES: Final = 10_000_000

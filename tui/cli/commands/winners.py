@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any, Final, TextIO
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.util.grammar import quantity
 from levels.cards.explain.diagnosis import explain
 from levels.cards.winners.audit import CANDIDATES, STATES, Audit, Siege, audit, is_built
@@ -43,7 +43,7 @@ def print_winners(file: str, style: str, states: int | None, out: TextIO) -> Non
             print("", *map(clean, (*_report(found), *_edits_report(edits))), sep="\n", file=out)
 
 
-def lines_of(night: Night, orders: Orders) -> dict[str, list[str]]:
+def lines_of(night: Night, orders: Handlers) -> dict[str, list[str]]:
     """The open blocks, as a level file writes them."""
     return {
         str(block): [
@@ -137,5 +137,5 @@ def _outcome(siege: Siege) -> str:
     return f"{fall:,} falling, {siege.undecided:,} undecided (goals: {goals})"
 
 
-def _in_one_line(night: Night, orders: Orders) -> str:
+def _in_one_line(night: Night, orders: Handlers) -> str:
     return "; ".join(f"{block} = [{', '.join(lines)}]" for block, lines in lines_of(night, orders).items())

@@ -111,7 +111,7 @@ class Chart:
             left + (cell_len(name) - 1) // 2 for left, name in zip(self._lefts, self._names, strict=False)
         ]
         self._width = self._lanes[-1] + 2
-        self._colours = dict(zip(self._story.program.letters, cycle(_COLOURS)))
+        self._colours = dict(zip(self._story.program.messages, cycle(_COLOURS)))
         arrivals = (each for letter in selected.sent for each in letter.arrivals)
         self._linked = {*arrivals, selected.letter and selected.letter.scene}
 
@@ -217,7 +217,7 @@ class Chart:
         self, scene: StoryStep, letter: Sent, words: str
     ) -> tuple[list[tuple[int, str, str]], InkLine]:
         glyphs, start, end = self._glyphs, self._lanes[letter.envelope.sender], self._lanes[scene.process]
-        colour = self._colours[letter.envelope.letter.kind] if letter.scene else "lie"
+        colour = self._colours[letter.envelope.payload.kind] if letter.scene else "lie"
         shaft = glyphs.rule * (abs(end - start) - 1)
         arrow = (
             (start, f"├{shaft[1:]}{glyphs.right}") if start < end else (end + 1, f"{glyphs.left}{shaft[1:]}┤")

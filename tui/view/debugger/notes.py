@@ -124,7 +124,7 @@ def verdict_line(ruling: Ruling) -> str:
     page, setup = ruling.page, ruling.page.weathers[-1].setups[0]
     if ruling.tested:
         return "Tested, not proved: no run that was tried breaks it."
-    if any(map(bounds, page.weathers)) or setup.enemy.lies:
+    if any(map(bounds, page.weathers)) or setup.faults.lies:
         return "Proved within the search's limits: no such run breaks it."
     inputs = " with the level's inputs" if page.file.page.inputs or page.is_service else ""
     return f"Proved: no run{inputs} breaks it."

@@ -63,7 +63,7 @@ def result_text(weather: Weather, result: Result) -> str:
         limit = ", which is no proof"
     elif result == "proved" and bounds(weather):
         limit = ", within the bounds"
-    elif result == "proved" and weather.setups[0].enemy.lies:
+    elif result == "proved" and weather.setups[0].faults.lies:
         limit = ", for a finite set of lies"
     return f"{weather.title}: {result}{limit}."
 
@@ -123,7 +123,7 @@ def longer_offer(ruling: Ruling) -> str:
         left = join_names([each.title for each in ruling.tested])
     elif any(map(bounds, ruling.page.weathers)):
         left = "longer runs"
-    elif setup.enemy.traitors:
+    elif setup.faults.traitors:
         left = "other lies"
     elif setup.simulation.inputs:
         left = "other inputs"
@@ -187,7 +187,7 @@ def _record_note(ruling: Ruling) -> str:
             "Only the goal was checked, not that the sending ends. For a score in letters, resend only what "
             "is unanswered, and then stop the timer."
         )
-    never_stops = ruling.calm and not ruling.calm.failure and ruling.calm.states[-1].road
+    never_stops = ruling.calm and not ruling.calm.failure and ruling.calm.states[-1].in_flight
     if not ruling.scores and ruling.page.is_service and not never_stops:
         return "It has no score, because it does not finish the scored run."
     is_timed = ruling.calm and any(move.kind == "timeout" for move in ruling.calm.moves)

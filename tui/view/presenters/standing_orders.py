@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
-from engine.checker.live.cards import BELL, WAKE, LiveOrders
-from engine.language.setup import Letter
+from engine.checker.live.cards import BELL, WAKE, LiveCards
+from engine.language.setup import Payload
 from engine.model.journal import Entry
 from tui.view.cluster.details import Details, Look
 from tui.view.draw.lines import InkLine, Span
@@ -32,8 +32,8 @@ class OrdersDetails(Details):
         ]
 
     @property
-    def _machine(self) -> LiveOrders:
-        assert isinstance(self.model.machine, LiveOrders)
+    def _machine(self) -> LiveCards:
+        assert isinstance(self.model.machine, LiveCards)
         return self.model.machine
 
     def look(self, process: int) -> Look:
@@ -56,7 +56,7 @@ class OrdersDetails(Details):
 
     def fields(self, process: int, value: Any) -> dict[str, Any]:
         """What the level names, without the cluster's own bookkeeping."""
-        if isinstance(value, Letter):
+        if isinstance(value, Payload):
             return {"letter": self._machine.words(value)}
         waiting = ", ".join(self._machine.words(each.payload) for each in value.held)
         extra = {"now": self.look(process).note, "to send next round": waiting, "error": value.error}

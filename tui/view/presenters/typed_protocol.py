@@ -8,7 +8,7 @@ from typing import Any, Final
 from engine.checker.live.cards import BELL, Local
 from engine.checker.live.machine import LiveProtocol
 from engine.language.readable import abbreviated, has_seals, readable, shortened, shortened_together
-from engine.language.setup import CLIENT, DONE, READ, Letter
+from engine.language.setup import CLIENT, DONE, READ, Payload
 from engine.model.cluster.moment import Caption, Change, Violation
 from engine.model.events import Message, Receive, Restart, Start, Timeout
 from engine.util.grammar import upper
@@ -77,14 +77,14 @@ class ProtocolDetails(OrdersDetails):
         return {name: value for name, value in after.items() if before[name] != value}
 
     def fields(self, process: int, value: Any) -> dict[str, Any]:
-        if isinstance(value, Letter):
-            names = self._machine.setup.letters[value.kind]
+        if isinstance(value, Payload):
+            names = self._machine.setup.messages[value.kind]
             return {"kind": value.kind, **dict(zip(names, map(readable, value.values), strict=True))}
-        extra = {"deeds": ", ".join(self._machine.deeds(process, value)), "error": value.error}
+        extra = {"deeds": ", ".join(self._machine.outputs(process, value)), "error": value.error}
         extra["printed"] = "; ".join(value.step.printed) if value.step else ""
         return dict(self._machine.facts(process, value)) | {name: text for name, text in extra.items() if text}
 
-    def badge(self, payload: Letter) -> Span:
+    def badge(self, payload: Payload) -> Span:
         return _start_of(payload.kind, _BADGE), super().badge(payload)[1]
 
     def brief(self, message: Message) -> str:
@@ -102,7 +102,7 @@ class ProtocolDetails(OrdersDetails):
     def _replies(self, replies: Iterable[tuple[Any, ...]]) -> list[str]:
         return shortened_together([", ".join(map(readable, each)) for each in replies], _CELL // 2)
 
-    def _request(self, request: Letter) -> str:
+    def _request(self, request: Payload) -> str:
         """Its ticket, and its operation or values."""
         service, (ticket, *values) = self._machine.setup.service, request.values
         assert service is not None
@@ -199,8 +199,8 @@ class ProtocolDetails(OrdersDetails):
             return
         yield from (f"prints “{each}”" for each in after.step.printed)
         yield from map(as_call, after.step.outputs)
-        known = self._machine.deeds(change.process, before)
-        yield from (each for each in self._machine.deeds(change.process, after) if each not in known)
+        known = self._machine.outputs(change.process, before)
+        yield from (each for each in self._machine.outputs(change.process, after) if each not in known)
         for name, value in self._assigned(change).items():
             if has_seals(value):
                 place, text = changed_entry(name, self._variables(change.process, before)[name], value)

@@ -10,8 +10,8 @@ from typing import Any, Final
 
 from engine.simulator.host import (
     SCRIPTS,
-    EnemyUnavailableError,
     Reply,
+    SimulatorUnavailableError,
     simulator_bug,
     workers_for,
 )
@@ -50,11 +50,11 @@ class BrowserHost:
 
         # Without JSPI, Python could wait for a worker only in shared memory, which needs special headers.
         if jobs_block_input():
-            raise EnemyUnavailableError(NO_JSPI)
+            raise SimulatorUnavailableError(NO_JSPI)
         try:
             worker = js.Worker.new(_url_of("browser_host.js"), type="module", name=_url_of("worker.js"))
         except (AttributeError, JsException) as error:
-            raise EnemyUnavailableError(NO_WORKER) from error
+            raise SimulatorUnavailableError(NO_WORKER) from error
         number = next(self._numbers)
         worker.onmessage = worker.onerror = listener = create_proxy(partial(self._on_event, number))
         self._workers[number] = worker, listener
@@ -80,11 +80,13 @@ class BrowserHost:
         if event.type == "error":
             event.preventDefault()  # Or the page would take it for a crash of the game.
             reply = (
-                simulator_bug(event.message) if hasattr(event, "message") else EnemyUnavailableError(NO_WORKER)
+                simulator_bug(event.message)
+                if hasattr(event, "message")
+                else SimulatorUnavailableError(NO_WORKER)
             )
         else:
             reply = simulator_bug(event.data.error) if hasattr(event.data, "error") else event.data.reply
-        if isinstance(reply, EnemyUnavailableError):
+        if isinstance(reply, SimulatorUnavailableError):
             self._end(number)
         self._replies.append((number, reply))
         self._has_reply.set()

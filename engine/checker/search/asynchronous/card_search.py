@@ -67,15 +67,17 @@ class AsynchronousSearch:
     def simple_attack(self) -> Trace | None:
         """The run with the fewest faults, if it needs no held message and at most two early timers."""
         world = self._world
-        narrow = replace(world.setup, enemy=replace(world.enemy, asynchronous=False, any_time=False, delays=2))
+        narrow = replace(
+            world.setup, faults=replace(world.faults, asynchronous=False, any_time=False, delays=2)
+        )
         limits = replace(self._limits, states=min(NARROW_STATES, self._limits.states))
-        search = SimplestSearch(World(narrow, world.orders), limits, self._earlier)
+        search = SimplestSearch(World(narrow, world.handlers), limits, self._earlier)
         attack = search.run()
         self.visited += search.visited
         if self._limits.stopped:
             raise LimitError
-        # This enemy can always jam the road, or keep two processes duelling, so neither is a failure.
-        if not attack or (attack.tricks and attack.failure and attack.failure.goal == JAM):
+        # This adversary can always jam the network, or keep two processes duelling, so neither is a failure.
+        if not attack or (attack.fault_count and attack.failure and attack.failure.goal == JAM):
             return None
         with suppress(ValueError):
             return trace if (trace := play(world, attack.moves)).failure else None
@@ -138,8 +140,8 @@ def long_runs(steps: Steps, runs: int = RUNS, seed: int = 0) -> Iterator[tuple[l
     for number in range(runs):
         rng, run = Random(seed + number), _Run(steps)
         outage = rng.randrange(1 + number // 3) if number % 3 == 1 else None
-        # A run that keeps some kinds of letter out does not finish early. One in three keeps to the same kind.
-        kinds = list(steps.world.setup.letters)
+        # A run that keeps some kinds of message out does not finish early. One in three keeps to the same kind.
+        kinds = list(steps.world.setup.messages)
         siege = [kinds[number // 3 % len(kinds)]] if kinds and number % 3 == 2 else None
         first_crash = rng.choice((0, rng.randrange(LENGTH // PHASE), LENGTH)) if siege is None else LENGTH
         for phase in range(LENGTH // PHASE):
@@ -192,16 +194,16 @@ class _Run:
             act = Act(rng.choice(waiting), TIMER)
         elif self._fresh or self._old:
             if not self._fresh or (self._old and rng.random() < 0.15):
-                letter = rng.choice(self._old)
+                message = rng.choice(self._old)
             else:
-                self._old.append(letter := self._fresh.pop(rng.randrange(len(self._fresh))))
-            if world.envelope(letter).letter.kind in muted or rng.random() < 0.15:
+                self._old.append(message := self._fresh.pop(rng.randrange(len(self._fresh))))
+            if world.envelope(message).payload.kind in muted or rng.random() < 0.15:
                 return
-            act = Act(steps.receivers[letter], letter)
+            act = Act(steps.receivers[message], message)
         else:
             return
         may_crash = (
-            may_crash and act.process in steps.victims and steps.crashes(self.locals) < world.enemy.crashes
+            may_crash and act.process in steps.victims and steps.crashes(self.locals) < world.faults.crashes
         )
         if may_crash and rng.random() < 0.05:
             variables = steps.locals[self.locals[act.process]].variables

@@ -1,4 +1,4 @@
-"""The exact search for one input of a typed protocol, against an asynchronous enemy."""
+"""The exact search for one input of a typed protocol, against an asynchronous adversary."""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
@@ -6,7 +6,7 @@ from functools import cached_property
 from itertools import cycle, product
 from typing import Final, NamedTuple
 
-from engine.checker.liveness.fault_free import MAX_LETTERS, MAX_TIMEOUTS, PATIENCE
+from engine.checker.liveness.fault_free import EXTENSION, MAX_MESSAGES, MAX_TIMEOUTS
 from engine.checker.liveness.progress import BulkProgress, Doomed, Outcome, Progress, united
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch, LimitError
 from engine.checker.search.asynchronous.failing_runs import performed
@@ -28,7 +28,7 @@ _UNFINISHED: Final = (Outcome.FAILS, Outcome.ENDLESS)
 
 class _Path(NamedTuple):
     locals: Locals
-    road: int
+    in_flight: int
     acts: tuple[Act, ...]
 
 
@@ -56,11 +56,11 @@ class ExactSearch(AsynchronousSearch):
         self._earlier = -self.visited
 
     def wait_longer(self) -> None:
-        """Give each fault-free run `PATIENCE` times as long. Call this before any search."""
-        self._progress = self._patient_progress()
+        """Give each fault-free run `EXTENSION` times as long. Call this before any search."""
+        self._progress = self._extended_progress()
 
-    def _patient_progress(self) -> Progress:
-        return Progress(self._free, self._spend, PATIENCE * MAX_TIMEOUTS, PATIENCE * MAX_LETTERS)
+    def _extended_progress(self) -> Progress:
+        return Progress(self._free, self._spend, EXTENSION * MAX_TIMEOUTS, EXTENSION * MAX_MESSAGES)
 
     def _stuck(self, locals: Locals, outcomes: Collection[Outcome]) -> tuple[Doomed, Outcome] | None:
         """The first fault-free run from a state that ends in one of these ways."""
@@ -143,40 +143,40 @@ class ExactSearch(AsynchronousSearch):
 
     def length(self, acts: list[Act]) -> int:
         """The number of steps in an attack, including the fault-free run that follows it."""
-        return len(acts) + len(self._calm_after(acts))
+        return len(acts) + len(self._fault_free_after(acts))
 
-    def _calm_after(self, acts: list[Act]) -> list[Act]:
-        return self._calm_after_state(performed(self._free, acts)[1])
+    def _fault_free_after(self, acts: list[Act]) -> list[Act]:
+        return self._fault_free_after_state(performed(self._free, acts)[1])
 
-    def _calm_after_state(self, locals: Locals) -> list[Act]:
+    def _fault_free_after_state(self, locals: Locals) -> list[Act]:
         """The acts of a fault-free run that fails, if there is one."""
-        calm = list[Act]()
+        fault_free = list[Act]()
         if not self._free.violation(locals) and (found := self._stuck(locals, _UNFINISHED)):
-            self._progress.outcome(locals, found[0], calm)
-        return calm
+            self._progress.outcome(locals, found[0], fault_free)
+        return fault_free
 
     def shorter_attacks(self, length: int) -> Iterator[tuple[list[Act], int]]:
         """Breadth-first search. Yields each attack that is shorter than the best so far, with its length."""
         steps, first = self._free, _Path(self._free.initial, 0, ())
         roads = {first.locals: [0]}
-        for locals, road, acts in (queue := [first]):
+        for locals, in_flight, acts in (queue := [first]):
             if len(acts) + 1 >= length:
                 break
-            urgent, may_crash = steps.urgent(locals), steps.crashes(locals) < self._world.enemy.crashes
+            urgent, may_crash = steps.urgent(locals), steps.crashes(locals) < self._world.faults.crashes
             actors = range(len(locals)) if urgent is None else [urgent]
             choices = (
                 s
                 for p in actors
-                for e in steps.useful_events(locals[p], road)
+                for e in steps.useful_events(locals[p], in_flight)
                 for s in steps.choices(locals[p], e)
             )
             for step in sorted(choices, key=lambda each: each.act.crash is not None):
                 act = step.act
-                path = _Path(steps.taken(locals, step), road | step.bits, (*acts, act))
+                path = _Path(steps.taken(locals, step), in_flight | step.bits, (*acts, act))
                 known = roads.setdefault(path.locals, [])
                 self._spend(1)
-                if (may_crash or act.crash is None) and all(path.road & ~each for each in known):
+                if (may_crash or act.crash is None) and all(path.in_flight & ~each for each in known):
                     if not known and self.fails(path.locals) and (own := self.length([*path.acts])) < length:
                         yield list(path.acts), (length := own)
-                    known.append(path.road)
+                    known.append(path.in_flight)
                     queue.append(path)

@@ -93,8 +93,10 @@ class Exploration:
         everything, steps = [_ANY_RUN] * len(self._first), self.steps
         for process, contexts in self._contexts.items():
             everything = [own | sum(contexts.values()) * (p != process) for p, own in enumerate(everything)]
-            for letter in filter(self._of_event.__contains__, bits_of(steps.outboxes[process])):
-                self._of_event[letter] |= sum(bit for own, bit in contexts.items() if steps.marks[letter] & own)
+            for message in filter(self._of_event.__contains__, bits_of(steps.outboxes[process])):
+                self._of_event[message] |= sum(
+                    bit for own, bit in contexts.items() if steps.marks[message] & own
+                )
         new = {
             state: own for state, own in zip(self._first, everything, strict=True) if self.states[state] != own
         }
@@ -110,14 +112,16 @@ class Exploration:
                 needed.append(known.setdefault(own.written, 2 << sum(map(len, self._contexts.values()))))
             else:
                 needed.append(contexts & sum(known.values()))
-        fitting = ((letter, self._of_event.get(letter, 0)) for letter in bits_of(steps.inboxes[process]))
-        possible = sum(1 << letter for letter, fits in fitting if all(map(fits.__and__, needed)))
-        kinds = {kind: letters for kind, inbox in steps.kinds[process].items() if (letters := inbox & possible)}
+        fitting = ((message, self._of_event.get(message, 0)) for message in bits_of(steps.inboxes[process]))
+        possible = sum(1 << message for message, fits in fitting if all(map(fits.__and__, needed)))
+        kinds = {
+            kind: messages for kind, inbox in steps.kinds[process].items() if (messages := inbox & possible)
+        }
         kinds = {own.due: -1} if own.due else {} if own.down else kinds | ({TIMER: -1} if own.timer else {})
         used = steps.world.machine.used_by
         return [
-            (kind, letters, -1 if process in steps.victims else fields(used(process, kind)), self._rows[kind])
-            for kind, letters in kinds.items()
+            (kind, messages, -1 if process in steps.victims else fields(used(process, kind)), self._rows[kind])
+            for kind, messages in kinds.items()
         ]
 
     def _expand(self, state: int, news: int, changed: set[int], queue: list[int]) -> None:
@@ -125,14 +129,14 @@ class Exploration:
         states, of_event, contexts, count = self.states, self._of_event, self.states[state], 1
         is_changed = state in changed
         changed.discard(state)
-        for kind, letters, used, rows in self._plan(state & HEADER, contexts):
-            if not (is_changed or (letters > 0 and letters & news)):
+        for kind, messages, used, rows in self._plan(state & HEADER, contexts):
+            if not (is_changed or (messages > 0 and messages & news)):
                 continue
-            if letters & ~(row := rows[state & used]).tried:
-                self._fill(row, state, kind, letters)
+            if messages & ~(row := rows[state & used]).tried:
+                self._fill(row, state, kind, messages)
             count += len(row.edges)
             for event, bit, change, sent, _ in row.edges:
-                if not letters & bit:
+                if not messages & bit:
                     continue
                 both = contexts & of_event[event]
                 if both & ~(known := states.get(after := state ^ change, 0)):
@@ -140,19 +144,19 @@ class Exploration:
                     if after not in changed:
                         changed.add(after)
                         queue.append(after)
-                for letter in sent:
-                    of_event[letter] |= both
+                for message in sent:
+                    of_event[message] |= both
         self._spend(count // _EDGES_PER_STEP)
 
-    def _fill(self, row: _Row, state: int, kind: str, letters: int) -> None:
-        local, new, row.tried = self.packing.local(state), letters & ~row.tried, letters | row.tried
-        self._spend(new.bit_count() if letters > 0 else 1)
+    def _fill(self, row: _Row, state: int, kind: str, messages: int) -> None:
+        local, new, row.tried = self.packing.local(state), messages & ~row.tried, messages | row.tried
+        self._spend(new.bit_count() if messages > 0 else 1)
         before = len(row.edges)
-        for event in self.steps.useful_letters(local, new) if letters > 0 else [kind]:
+        for event in self.steps.useful_messages(local, new) if messages > 0 else [kind]:
             bit = 1 << event if isinstance(event, int) else -1
             try:
                 for step in self.steps.choices(local, event):
-                    label = self._labels((step.act, step.sent, self.steps.deed_order(local, step)))
+                    label = self._labels((step.act, step.sent, self.steps.output_order(local, step)))
                     row.edges.append(
                         Edge(event, bit, state ^ self.packing.packed(step.after), step.sent, label)
                     )
@@ -163,7 +167,7 @@ class Exploration:
 
     def edges(self, state: int) -> list[Edge]:
         plan = self._plan(state & HEADER, self.states[state])
-        return [e for _, letters, used, rows in plan for e in rows[state & used].edges if letters & e.bit]
+        return [e for _, messages, used, rows in plan for e in rows[state & used].edges if messages & e.bit]
 
     def graph(self, representatives: dict[int, int] | None = None) -> LocalGraph:
         """The explored graph. If `representatives` are given, each state is replaced by its representative."""

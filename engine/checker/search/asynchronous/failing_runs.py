@@ -18,17 +18,17 @@ MAX_WORK: Final = 300_000
 
 def performed(steps: Steps, acts: Sequence[Act]) -> tuple[list[Act], Locals]:
     """Perform each act that is possible, up to the first violation. Return those acts and the final state."""
-    locals, road, done = steps.initial, 0, []
+    locals, in_flight, done = steps.initial, 0, []
     for act in acts:
         process, event, crash = act
         if steps.violation(locals):
             break
-        if steps.urgent(locals) in (None, process) and event in steps.events(locals[process], road):
-            if crash is not None:  # Without the acts before it, its block may stop sooner.
+        if steps.urgent(locals) in (None, process) and event in steps.events(locals[process], in_flight):
+            if crash is not None:  # Without the acts before it, its handler may stop sooner.
                 cause = process, steps.locals[locals[process]].variables, event, 0
                 act = act._replace(crash=min(crash, steps.world.line_count(cause)))
             step = steps.step(locals[process], event, act.crash)
-            locals, road = steps.taken(locals, step), road | step.bits
+            locals, in_flight = steps.taken(locals, step), in_flight | step.bits
             done.append(act)
     return done, locals
 
@@ -48,9 +48,9 @@ def shrunk(
             if len(fewer) < len(acts) and fails(end):
                 acts, locals = fewer, end
         for at in [at for at, act in enumerate(acts) if act.crash is not None and size == 1][::-1]:
-            calmer, end = performed(steps, [*acts[:at], acts[at]._replace(crash=None), *acts[at + 1 :]])
-            if len(calmer) > at and fails(end):
-                acts, locals = calmer, end
+            milder, end = performed(steps, [*acts[:at], acts[at]._replace(crash=None), *acts[at + 1 :]])
+            if len(milder) > at and fails(end):
+                acts, locals = milder, end
         size = size // 2 or int(len(acts) < before)
     return acts, locals
 
@@ -79,28 +79,28 @@ def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Tra
         return steps.urgent(locals) is None and progress.failure(locals) is not None
 
     acts, locals = shrunk(steps, acts, fails)
-    found, replay, calm = progress.failure(locals), Replay(world := steps.world), list[Act]()
+    found, replay, fault_free = progress.failure(locals), Replay(world := steps.world), list[Act]()
     assert found is not None
-    progress.outcome(locals, found[0], calm)
+    progress.outcome(locals, found[0], fault_free)
     replay.moves_for(acts)
     replay.lose_the_rest()
     if found[1] is Outcome.ENDLESS:
-        return _beginning(world, replay, calm)
+        return _beginning(world, replay, fault_free)
     if not found[0] and (trace := play(world, replay.moves)).failure:
         return trace
-    if (trace := play(world, replay.moves_for(calm))).failure:
+    if (trace := play(world, replay.moves_for(fault_free))).failure:
         return trace
-    # The timers have come round in another order, which escapes. The enemy can keep to its own for ever.
+    # The timers have come round in another order, which escapes. The adversary can keep to its own for ever.
     undone = next(filter(None, map(world.unmet, reversed(replay.states))))
     return Trace(world, tuple(replay.moves), tuple(replay.states), "loop", undone)
 
 
-def _beginning(world: World, replay: Replay, calm: Sequence[Act]) -> Trace:
+def _beginning(world: World, replay: Replay, fault_free: Sequence[Act]) -> Trace:
     """An endless run up to its first few timeouts, at a moment when work is undone."""
-    timeouts = [at for at, act in enumerate(calm) if act.event == TIMER]
-    ends = *timeouts[SHOWN_TIMEOUTS:], len(calm)
+    timeouts = [at for at, act in enumerate(fault_free) if act.event == TIMER]
+    ends = *timeouts[SHOWN_TIMEOUTS:], len(fault_free)
     for start, end in pairwise((0, *ends)):
-        replay.moves_for(calm[start:end])
+        replay.moves_for(fault_free[start:end])
         if undone := world.violation(replay.states[-1]) or world.unmet(replay.states[-1]):
             break
     return Trace(world, tuple(replay.moves), tuple(replay.states), "cut", undone)

@@ -32,7 +32,7 @@ def local_graph(steps: Steps, spend: Callable[[int], None], merges: bool) -> Loc
     return explored.graph(representatives(explored, spend) if merges else None)
 
 
-def relevant_letters(graph: LocalGraph) -> dict[int, int]:
+def relevant_messages(graph: LocalGraph) -> dict[int, int]:
     """State -> the messages that it, or any later state of its process, reacts to."""
     relevant, before = {}, defaultdict[int, set[int]](set)
     for local, events in graph.items():
@@ -111,11 +111,11 @@ class Symmetry:
     """A renaming of processes, with what it does to their states and messages."""
 
     def __init__(
-        self, processes: Sequence[int], locals: Mapping[int, int], letters: Mapping[Event, int]
+        self, processes: Sequence[int], locals: Mapping[int, int], messages: Mapping[Event, int]
     ) -> None:
-        self.processes, self._locals, self._letters = tuple(processes), locals, letters
+        self.processes, self._locals, self._messages = tuple(processes), locals, messages
         self._sources = [self.processes.index(each) for each in range(len(processes))]
-        self.road = cache(self._road)
+        self.in_flight = cache(self._in_flight)
 
     def locals(self, locals: Locals) -> Locals:
         return tuple([self._locals[locals[each]] for each in self._sources])
@@ -123,17 +123,17 @@ class Symmetry:
     def options(self, options: Options) -> Options:
         return tuple([frozenset(map(self._locals.__getitem__, options[each])) for each in self._sources])
 
-    def _road(self, road: int) -> int:
-        return sum(1 << self._letters[each] for each in bits_of(road))
+    def _in_flight(self, in_flight: int) -> int:
+        return sum(1 << self._messages[each] for each in bits_of(in_flight))
 
     def act(self, act: Act) -> Act:
-        return Act(self.processes[act.process], self._letters.get(act.event, act.event), act.crash)
+        return Act(self.processes[act.process], self._messages.get(act.event, act.event), act.crash)
 
     def then(self, other: Symmetry) -> Symmetry:
         return Symmetry(
             [other.processes[each] for each in self.processes],
             {local: other._locals[each] for local, each in self._locals.items()},
-            {letter: other._letters[each] for letter, each in self._letters.items()},
+            {message: other._messages[each] for message, each in self._messages.items()},
         )
 
 
@@ -155,7 +155,7 @@ def _candidates(steps: Steps) -> Iterator[tuple[int, int]]:
 
     They are neighbours in the cast with the same role, no goal reads them, and both or neither can crash.
     """
-    names, roles, victims = steps.world.machine.names, steps.world.machine.role_ids, steps.world.enemy.victims
+    names, roles, victims = steps.world.machine.names, steps.world.machine.role_ids, steps.world.faults.victims
     for one, other in combinations(range(len(names)), 2):
         is_next = roles[one] == roles[other] and roles[one] not in roles[one + 1 : other]
         are_alike = is_next and (names[one] in victims) == (names[other] in victims)
@@ -171,14 +171,14 @@ def _swap(steps: Steps, graph: LocalGraph, one: int, other: int) -> Symmetry | N
     processes = [{one: other, other: one}.get(each, each) for each in range(len(steps.initial))]
     sent = {step.bits for events in graph.values() for choices in events.values() for step in choices}
     numbers = {steps.world.envelope(number): number for bits in sent for number in bits_of(bits)}
-    letters: dict[Event, int] = {
+    messages: dict[Event, int] = {
         number: numbers.get(each._replace(sender=processes[each.sender], receiver=processes[each.receiver]), -1)
         for each, number in numbers.items()
     }
-    if -1 in letters.values():
+    if -1 in messages.values():
         return None
     images = {local: steps.initial[process] for local, process in zip(steps.initial, processes, strict=True)}
-    swap = Symmetry(processes, images, letters)
+    swap = Symmetry(processes, images, messages)
     for local in (queue := list(images)):
         own, mirrored = graph[local], graph[images[local]]
         is_swapped = steps.locals[local].process in (one, other)
@@ -186,13 +186,13 @@ def _swap(steps: Steps, graph: LocalGraph, one: int, other: int) -> Symmetry | N
         if len(own) != len(mirrored) or shown(local) != shown(images[local]):
             return None
         for event, choices in own.items():
-            twins = mirrored.get(letters.get(event, event))
-            if twins is None or [(s.act.crash, swap.road(s.bits)) for s in choices] != [
+            twins = mirrored.get(messages.get(event, event))
+            if twins is None or [(s.act.crash, swap.in_flight(s.bits)) for s in choices] != [
                 (s.act.crash, s.bits) for s in twins
             ]:
                 return None
             for step, twin in zip(choices, twins, strict=True):
-                if steps.deed_order(local, step) != steps.deed_order(images[local], twin):
+                if steps.output_order(local, step) != steps.output_order(images[local], twin):
                     return None
                 if step.after not in images:
                     queue.append(step.after)

@@ -1,4 +1,4 @@
-"""Visits every state that an asynchronous enemy can reach within the bounds, to find a broken "never" goal.
+"""Visits every state that an asynchronous adversary can reach within the bounds, to find a broken "never" goal.
 
 A state is each process's own, and the set of messages sent so far. Six reductions keep their number small.
 None of them knows the protocol, and each can be switched off to test it.
@@ -12,7 +12,7 @@ from operator import or_
 from typing import Final, Literal, NamedTuple, get_args
 
 from engine.checker.search.asynchronous.failing_runs import performed
-from engine.checker.search.asynchronous.relevance import Symmetry, local_graph, relevant_letters, symmetries
+from engine.checker.search.asynchronous.relevance import Symmetry, local_graph, relevant_messages, symmetries
 from engine.checker.search.asynchronous.steps import Act, Locals, Options, Step, Steps, bits_of, replaced
 from engine.language.setup import RESTART, START
 
@@ -46,23 +46,23 @@ class Cover:
 
     def __init__(self) -> None:
         self.size = 0
-        self._with_option, self._with_letter = defaultdict[int, int](int), defaultdict[int, int](int)
-        self._letters = cache(lambda road: tuple(bits_of(road))[::-1])
+        self._with_option, self._with_message = defaultdict[int, int](int), defaultdict[int, int](int)
+        self._messages = cache(lambda in_flight: tuple(bits_of(in_flight))[::-1])
 
-    def add(self, options: Iterable[int], road: int) -> None:
+    def add(self, options: Iterable[int], in_flight: int) -> None:
         bit, self.size = 1 << self.size, self.size + 1
         for local in options:
             self._with_option[local] |= bit
-        for letter in self._letters(road):
-            self._with_letter[letter] |= bit
+        for message in self._messages(in_flight):
+            self._with_message[message] |= bit
 
-    def covers(self, locals: Locals, road: int, first: int = 0) -> bool:
+    def covers(self, locals: Locals, in_flight: int, first: int = 0) -> bool:
         """Whether any entry, from number `first` on, covers this state."""
         entries = -1
         for local in locals:
             entries &= self._with_option[local]
-        for letter in self._letters(road) if entries.bit_length() > first else ():
-            if (entries := entries & self._with_letter[letter]).bit_length() <= first:
+        for message in self._messages(in_flight) if entries.bit_length() > first else ():
+            if (entries := entries & self._with_message[message]).bit_length() <= first:
                 break
         return entries.bit_length() > first
 
@@ -71,7 +71,7 @@ class Reached(NamedTuple):
     """A state, and the last acts on the way to it."""
 
     locals: Locals
-    road: int
+    in_flight: int
     acts: Acts = ()
     before: Reached | None = None
 
@@ -125,7 +125,7 @@ class Safety:
         self._merged, self.has_graph = graph if merges else {}, bool(graph)
         self._urgent = (RESTART, START) if steps.counts_crashes else (START,)
         """The events that come before any other. Unlimited restarts may wait, which `run` puts right."""
-        self._relevant = relevant_letters(graph) if "relevance" in reductions else {}
+        self._relevant = relevant_messages(graph) if "relevance" in reductions else {}
         self._symmetries = symmetries(steps, graph) if "symmetry" in reductions else []
         self.visited = 0
         self._start_afresh()
@@ -189,10 +189,10 @@ class Safety:
 
     def _reaches(self, state: Reached) -> list[_Reach]:
         """What each process can do from a state."""
-        steps, road = self._steps, state.road
-        old = road | ~self._masks(state.locals)[0]
+        steps, in_flight = self._steps, state.in_flight
+        old = in_flight | ~self._masks(state.locals)[0]
         boxes = zip(state.locals, steps.inboxes, steps.outboxes, strict=True)
-        return [self._reach(local, road & inbox, old & outbox) for local, inbox, outbox in boxes]
+        return [self._reach(local, in_flight & inbox, old & outbox) for local, inbox, outbox in boxes]
 
     def _masks_of(self, locals: Locals) -> tuple[int, list[tuple[int, int]]]:
         """The relevant messages, and each process that may act, with those that are relevant to the others."""
@@ -200,14 +200,14 @@ class Safety:
         actors = range(len(locals)) if urgent is None else [urgent]
         return reduce(or_, relevant), [(p, reduce(or_, relevant[:p] + relevant[p + 1 :], 0)) for p in actors]
 
-    def _reach_of(self, local: int, road: int, old: int) -> _Reach:
-        """Explore what one process can do with the messages in `road`. Sending an `old` one changes nothing."""
+    def _reach_of(self, local: int, in_flight: int, old: int) -> _Reach:
+        """Explore what one process can do with those `in_flight`. Sending an `old` one changes nothing."""
         steps, found, postponing = self._steps, _Reach({local: ()}, {}), "postponing" in self._reductions
         found.midway = {}
         for here in (queue := [local]):
             self._spend(len(found.silent[here]))
             is_loud = steps.locals[here].due in self._urgent or not postponing
-            for step in self._steps_from(here, road):
+            for step in self._steps_from(here, in_flight):
                 if step.bits & ~old or is_loud or steps.visible(step.after) != steps.visible(local):
                     found.loud.setdefault((step.after, step.bits), (*found.silent[here], step.act))
                     for between in steps.midway(here, step):
@@ -217,12 +217,12 @@ class Safety:
                     queue.append(step.after)
         return found
 
-    def _steps_from(self, local: int, road: int) -> list[Step]:
+    def _steps_from(self, local: int, in_flight: int) -> list[Step]:
         if self._merged:
             self._spend(len(events := self._merged[local]) // 4)
-            due = [(e, own) for e, own in events.items() if isinstance(e, str) or road >> e & 1]
+            due = [(e, own) for e, own in events.items() if isinstance(e, str) or in_flight >> e & 1]
             return [step for event, own in due for step in own or self._steps.choices(local, event)]
-        self._spend(len(possible := self._steps.useful_events(local, road)))
+        self._spend(len(possible := self._steps.useful_events(local, in_flight)))
         return [step for event in possible for step in self._steps.choices(local, event)]
 
     def _due(self, locals: Locals) -> int | None:
@@ -234,7 +234,7 @@ class Safety:
         """The first state that breaks a goal, in breadth-first order."""
         broken, steps = self._first_violation(), self._steps
         if broken and RESTART not in self._urgent and not steps.violation(performed(steps, broken.run())[1]):
-            # It needs a restart to wait, such as one that undoes a deed. In a real run, none does.
+            # It needs a restart to wait, such as one that undoes an output. In a real run, none does.
             self._urgent = (RESTART, START)
             self._start_afresh()
             return self._first_violation()
@@ -263,7 +263,7 @@ class Safety:
             for (between, after), acts in reaches[process].midway.items():
                 locals = replaced(state.locals, process, between)
                 if violation(locals) and not violation(replaced(locals, process, after)):
-                    return Reached(locals, state.road, acts, state)
+                    return Reached(locals, state.in_flight, acts, state)
         return None
 
     def _successors(self, state: Reached, reaches: list[_Reach]) -> list[Reached]:
@@ -272,35 +272,37 @@ class Safety:
         With the "hurrying" reduction, a step that adds messages without changing its process is the only one
         taken.
         """
-        steps, (locals, road, _, _), found = self._steps, state, []
-        may_crash = not steps.counts_crashes or steps.crashes(locals) < steps.world.enemy.crashes
+        steps, (locals, in_flight, _, _), found = self._steps, state, []
+        may_crash = not steps.counts_crashes or steps.crashes(locals) < steps.world.faults.crashes
         relevant, hurries = self._relevant.get, "hurrying" in self._reductions
         for process, others in self._masks(locals)[1]:
             self._spend(len(loud := reaches[process].loud))
             for (after, sent), acts in loud.items():
                 if may_crash or acts[-1].crash is None:
-                    moved, letters = (
+                    moved, messages = (
                         replaced(locals, process, after),
-                        (road | sent) & (others | relevant(after, -1)),
+                        (in_flight | sent) & (others | relevant(after, -1)),
                     )
-                    if hurries and after == locals[process] and letters & ~road:
-                        return [Reached(moved, letters, acts, state)]
-                    if (moved, letters) not in self._seen:
-                        found.append(Reached(moved, letters, acts, state))
+                    if hurries and after == locals[process] and messages & ~in_flight:
+                        return [Reached(moved, messages, acts, state)]
+                    if (moved, messages) not in self._seen:
+                        found.append(Reached(moved, messages, acts, state))
         return found
 
     def _new(self, states: list[Reached]) -> Iterator[tuple[Reached, int]]:
         """Record and yield the new states, each with the number of the next entry in its `Cover`."""
         for state in states:
-            if (key := (state.locals, state.road)) not in self._seen:
+            if (key := (state.locals, state.in_flight)) not in self._seen:
                 self._seen.add(key)
                 if not self._is_covered(state, 0):
                     cover = self._images_of(state.locals)[0][2]
-                    self._seen.update((each.locals(key[0]), each.road(key[1])) for each in self._symmetries)
+                    self._seen.update(
+                        (each.locals(key[0]), each.in_flight(key[1])) for each in self._symmetries
+                    )
                     if "subsumption" in self._reductions:
                         options = list(chain.from_iterable(each.silent for each in self._reaches(state)))
                         self._spend(len(options) * (1 + cover.size // 4096) // 16)
-                        cover.add(options, state.road)
+                        cover.add(options, state.in_flight)
                     yield state, cover.size
 
     def _is_covered(self, state: Reached, first: int) -> bool:
@@ -310,8 +312,8 @@ class Safety:
         """
         images = self._images_of(state.locals)
         for symmetry, locals, cover in images:
-            road = symmetry.road(state.road) if symmetry else state.road
-            if (not first or cover is images[0][2]) and cover.covers(locals, road, first):
+            in_flight = symmetry.in_flight(state.in_flight) if symmetry else state.in_flight
+            if (not first or cover is images[0][2]) and cover.covers(locals, in_flight, first):
                 return True
         return False
 

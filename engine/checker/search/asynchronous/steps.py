@@ -8,12 +8,12 @@ from typing import Any, NamedTuple
 from engine.checker.world.acts import DEATH as DEATH
 from engine.checker.world.acts import Act as Act
 from engine.checker.world.acts import Event as Event
-from engine.checker.world.reactions import AfterDeed
+from engine.checker.world.reactions import AfterOutput
 from engine.checker.world.state import Envelope, Failure, Numbering, State
 from engine.checker.world.transitions import World
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import ANY, RESTART, START, TIMER, Block, Letter
+from engine.language.setup import ANY, RESTART, START, TIMER, HandlerId, Payload
 
 Locals = tuple[int, ...]
 """The state of each process."""
@@ -74,7 +74,7 @@ class Steps:
         self.outboxes = [0] * world.machine.processes
         """For each process, the messages to it and from it that any step has sent so far."""
         self.receivers: dict[Event, int] = {}
-        self._contents = Numbering[tuple[int, Letter]]()
+        self._contents = Numbering[tuple[int, Payload]]()
         self.marks: dict[int, int] = {}
         """Each envelope's bit in `Local.written`. Those with the same sender and message share it."""
         self.writable: list[dict[str, int]] = [{} for _ in self.inboxes]
@@ -83,16 +83,18 @@ class Steps:
         self.choices, self._judged = cache(self._choices), cache(self._judge)
         self._conflicts = cache(self._has_conflict)
         self._kind_of = cache(self._bounded_kind)
-        self.counts_crashes = world.enemy.crashes != ANY
+        self.counts_crashes = world.faults.crashes != ANY
         self.kinds: list[dict[str, int]] = [{} for _ in self.inboxes]
         """For each process, the part of its inbox that has each kind of message."""
-        self._idle = IdleLetters(world)
+        self._idle = IdleMessages(world)
         start = world.initial()
         self.initial = tuple(
             self.number(Local(p, own, down=True) if p in start.down else Local(p, own, self._due(p, START)))
             for p, own in enumerate(start.locals)
         )
-        victims = frozenset(map(world.machine.names.index, world.enemy.victims if world.enemy.crashes else ()))
+        victims = frozenset(
+            map(world.machine.names.index, world.faults.victims if world.faults.crashes else ())
+        )
         self.late_victims = frozenset(filter(self._is_silence_enough, victims))
         """The processes whose death matters only for liveness.
 
@@ -105,7 +107,7 @@ class Steps:
         machine, goals = self.world.machine, self.world.setup.goals
         names = {machine.names[process], f"{machine.role_ids[process]}s", "crashes"}
         seen = any(code.reads & names for goal in goals for code in (goal.fails, goal.each) if code)
-        return not (self.world.enemy.restarts or seen)
+        return not (self.world.faults.restarts or seen)
 
     def number(self, local: Local) -> int:
         return self._numbers(local)
@@ -125,29 +127,31 @@ class Steps:
         return acts
 
     def _due(self, process: int, event: str) -> str:
-        return event if self.world.orders[Block(self.world.machine.role_ids[process], event)] else ""
+        return event if self.world.handlers[HandlerId(self.world.machine.role_ids[process], event)] else ""
 
-    def events(self, local: int, road: int) -> list[Event]:
+    def events(self, local: int, in_flight: int) -> list[Event]:
         """What a process can react to, if these messages have been sent."""
         own = self.locals[local]
         if own.due or own.down:
             return [own.due] if own.due else []
-        return [*bits_of(road & self.inboxes[own.process]), *([TIMER] if own.timer else [])]
+        return [*bits_of(in_flight & self.inboxes[own.process]), *([TIMER] if own.timer else [])]
 
-    def useful_events(self, local: int, road: int) -> list[Event]:
+    def useful_events(self, local: int, in_flight: int) -> list[Event]:
         """Like `events`, but it may leave out messages that change nothing."""
         own = self.locals[local]
         if own.due or own.down:
-            return self.events(local, road)
-        return [*self.useful_letters(local, road), *([TIMER] if own.timer else [])]
+            return self.events(local, in_flight)
+        return [*self.useful_messages(local, in_flight), *([TIMER] if own.timer else [])]
 
-    def useful_letters(self, local: int, road: int) -> list[Event]:
+    def useful_messages(self, local: int, in_flight: int) -> list[Event]:
         own = self.locals[local]
         if not self.world.setup.typed or (own.process in self.victims and local == self.initial[own.process]):
-            return list(bits_of(road & self.inboxes[own.process]))
+            return list(bits_of(in_flight & self.inboxes[own.process]))
         values, inboxes = self.world.values_of(own.variables), self.kinds[own.process].items()
         parts = (
-            self._idle.active(own.process, values, kind, road & box) for kind, box in inboxes if road & box
+            self._idle.active(own.process, values, kind, in_flight & box)
+            for kind, box in inboxes
+            if in_flight & box
         )
         return list(bits_of(sum(parts)))
 
@@ -175,14 +179,14 @@ class Steps:
                 spare |= new * bool(kind & written & ~self.locals[local].written)
                 written |= new
         if crash is not None:
-            crashes, down = crashes + self.counts_crashes, not self.world.enemy.restarts
+            crashes, down = crashes + self.counts_crashes, not self.world.faults.restarts
             due = "" if down else self._due(process, RESTART)
         running = running and event != TIMER if timer is None else timer
         posted |= bits if self._optimistic and written else 0
         after = self.number(Local(process, variables, due, running, crashes, down, written, spare, posted))
         return Step(Act(process, event, crash), after, sent, bits)
 
-    def _between_deeds(self, local: int, step: Step) -> tuple[AfterDeed, ...]:
+    def _between_outputs(self, local: int, step: Step) -> tuple[AfterOutput, ...]:
         """The moments between the outputs of one step.
 
         A step with a crash needs none, because the same step without the crash has them all.
@@ -190,21 +194,21 @@ class Steps:
         process, event, crash = step.act
         if crash is not None or not self.world.setup.typed or self.visible(step.after) == self.visible(local):
             return ()
-        return self.world.between_deeds((process, self.locals[local].variables, event, 0))
+        return self.world.between_outputs((process, self.locals[local].variables, event, 0))
 
     def midway(self, local: int, step: Step) -> list[int]:
         """The states that a process passes through between the outputs of a step. Only goals look at them."""
         own = self.locals[local]
         return [
-            self.number(own._replace(variables=each.variables)) for each in self._between_deeds(local, step)
+            self.number(own._replace(variables=each.variables)) for each in self._between_outputs(local, step)
         ]
 
-    def deed_order(self, local: int, step: Step) -> tuple[str, ...]:
+    def output_order(self, local: int, step: Step) -> tuple[str, ...]:
         """The names of the outputs that lead to the `midway` states of a step.
 
         With the states before and after the step, they decide what the goals see in between.
         """
-        return tuple(each.deed for each in self._between_deeds(local, step))
+        return tuple(each.output for each in self._between_outputs(local, step))
 
     def taken(self, locals: Locals, step: Step) -> Locals:
         """Everybody's state after a step, or at the moment within it at which a goal is broken."""
@@ -215,15 +219,15 @@ class Steps:
         return replaced(locals, process, step.after)
 
     def _meet(self, envelope: int) -> None:
-        sender, receiver, letter = self.world.envelope(envelope)
-        kind = letter.kind
+        sender, receiver, message = self.world.envelope(envelope)
+        kind = message.kind
         self.receivers[envelope], bit = receiver, 1 << envelope
         self.inboxes[receiver] |= bit
         self.outboxes[sender] |= bit
         self.kinds[receiver][kind] = self.kinds[receiver].get(kind, 0) | bit
         self.marks[envelope] = 0
         if self.bounds[sender]:
-            self.marks[envelope] = mark = 1 << self._contents((sender, letter))
+            self.marks[envelope] = mark = 1 << self._contents((sender, message))
             counted = self._kind_of(self.world.envelope(envelope))
             self.writable[sender][counted] = self.writable[sender].get(counted, 0) | mark
 
@@ -233,19 +237,19 @@ class Steps:
         A typed protocol may give all its messages one name, and tell them apart by a value. So two messages are
         of one kind only if a process that has just been created runs the same lines for both.
         """
-        machine, (sender, _, letter) = self.world.machine, envelope
+        machine, (sender, _, message) = self.world.machine, envelope
         if not isinstance(machine, TypedMachine):
-            return letter.kind
-        given = {"round": 0, **machine.fields_of(sender, letter)}
-        runs = (machine.effects(p, machine.begin(p), letter.kind, given)[0] for p in range(machine.processes))
-        return f"{letter.kind} {sorted({each.line for run in runs for each in run})}"
+            return message.kind
+        given = {"round": 0, **machine.fields_of(sender, message)}
+        runs = (machine.effects(p, machine.begin(p), message.kind, given)[0] for p in range(machine.processes))
+        return f"{message.kind} {sorted({each.line for run in runs for each in run})}"
 
     def _choices(self, local: int, event: Event) -> tuple[Step, ...]:
         """The steps within the bounds that an event can cause, without those that change nothing."""
         own = self.locals[local]
         cause = own.process, own.variables, event, 0
         idle = isinstance(event, int) and self.world.effects(cause, None)[:3] == (own.variables, (), None)
-        may_crash = own.process in self.victims and own.crashes < self.world.enemy.crashes
+        may_crash = own.process in self.victims and own.crashes < self.world.faults.crashes
         if idle and not may_crash:
             return ()
         steps = [self.step(local, event, None)]
@@ -265,8 +269,8 @@ class Steps:
         return tuple(step for key, step in reversed(different.items()) if key != (local, 0))
 
     def _has_conflict(self, written: int) -> bool:
-        letters = [self._contents.values[mark][1] for mark in bits_of(written)]
-        return len({(each.kind, _without_words(each.values)) for each in letters}) < len(letters)
+        messages = [self._contents.values[mark][1] for mark in bits_of(written)]
+        return len({(each.kind, _without_words(each.values)) for each in messages}) < len(messages)
 
     def _is_within_bounds(self, own: Local, step: Step) -> bool:
         new, most = self.locals[step.after].written & ~own.written, self.bounds[own.process]
@@ -309,33 +313,33 @@ def replaced(locals: Locals, process: int, local: int) -> Locals:
 # A handler that ignores an old message has usually read one variable. It ignores that message in every state in
 # which that variable has the same value.
 
-_Letters = dict[Variables, int]
+_Messages = dict[Variables, int]
 """The values of some variables -> messages, as bits."""
 
 
-class IdleLetters:
+class IdleMessages:
     def __init__(self, world: World) -> None:
         self._world, self._given = world, cache(self._given_by)
-        self._idle = defaultdict[tuple[int, str], dict[tuple[int, ...], _Letters]](dict)
+        self._idle = defaultdict[tuple[int, str], dict[tuple[int, ...], _Messages]](dict)
         """The ignored messages for each process and kind, by the indexes of the variables that were read."""
-        self._active = defaultdict[tuple[int, str], _Letters](dict)
+        self._active = defaultdict[tuple[int, str], _Messages](dict)
 
-    def active(self, process: int, values: Variables, kind: str, letters: int) -> int:
-        """The subset of `letters`, which are all of one kind, that a process with these values reacts to."""
+    def active(self, process: int, values: Variables, kind: str, messages: int) -> int:
+        """The subset of `messages`, which are all of one kind, that a process with these values reacts to."""
         machine, idle, known = self._world.machine, self._idle[process, kind], self._active[process, kind]
         active = known.get(used := _at(values, machine.used_by(process, kind)), 0)
         for places, ignored in idle.items():
-            letters &= ~ignored.get(_at(values, places), 0)
-        for letter in bits_of(letters & ~active):
-            if (read := machine.idle_places(process, values, kind, self._given(letter))) is None:
-                active = known[used] = active | 1 << letter
+            messages &= ~ignored.get(_at(values, places), 0)
+        for message in bits_of(messages & ~active):
+            if (read := machine.idle_places(process, values, kind, self._given(message))) is None:
+                active = known[used] = active | 1 << message
             else:
                 ignored, key = idle.setdefault(read, {}), _at(values, read)
-                ignored[key] = ignored.get(key, 0) | 1 << letter
-        return letters & active
+                ignored[key] = ignored.get(key, 0) | 1 << message
+        return messages & active
 
-    def _given_by(self, letter: int) -> dict[str, Any]:
-        sender, _, content = self._world.envelope(letter)
+    def _given_by(self, message: int) -> dict[str, Any]:
+        sender, _, content = self._world.envelope(message)
         return {"round": 0, **self._world.machine.fields_of(sender, content)}
 
 

@@ -17,7 +17,7 @@ from engine.checker.world.state import Move, State
 from engine.checker.world.transitions import World
 from engine.language.parse.expressions import has_effect
 from engine.language.parse.syntax import Invoke
-from engine.language.setup import DAWN, Letter, Setup, level_variables
+from engine.language.setup import DAWN, Payload, Setup, level_variables
 from engine.language.values import brief
 
 _STEPS_PER_STATE: Final = 16
@@ -38,11 +38,11 @@ class Proof:
     Inputs matter only to a process's first state, so they all share its work.
 
     Attributes:
-        letters: all that loyal processes have sent to each other.
+        messages: all that loyal processes have sent to each other.
     """
 
     def __init__(self, world: World, spend: Callable[[int], None]) -> None:
-        self.world, self.letters, self._spend = world, set[Letter](), spend
+        self.world, self.messages, self._spend = world, set[Payload](), spend
         start = world.initial()
         self._loyal = [p for p in range(len(start.locals)) if p not in (*world.traitors, *start.down)]
         self._lies = cache(self._useful_lies)
@@ -58,15 +58,15 @@ class Proof:
         start = world.initial()
         while start.agenda:
             start = world.after(start, Move("event"))
-        self.letters.update(world.envelope(each).letter for each in start.road)
+        self.messages.update(world.envelope(each).payload for each in start.in_flight)
 
-        def onward(states: Sequence[_Numbers], road: _Numbers, round_: int) -> bool:
+        def onward(states: Sequence[_Numbers], in_flight: _Numbers, round_: int) -> bool:
             """Whether all runs from the start of this round meet the goals.
 
             Once it is fixed what each process sends, each can be in any of its states.
             """
             self._spend(1)
-            if len(road) > world.setup.road:
+            if len(in_flight) > world.setup.capacity:
                 raise LimitError
             if round_ > world.setup.rounds:
                 afters = (dict(zip(self._loyal, each, strict=True)) for each in product(*states))
@@ -74,25 +74,25 @@ class Proof:
                 dawns = (State(each, down=start.down) for each in ends)
                 return not any(world.violation(each) or world.unmet(each) for each in dawns)
             own = zip(self._loyal, states, strict=True)
-            groups = (self._ends(p, starts, self._for(p, road), round_).items() for p, starts in own)
+            groups = (self._ends(p, starts, self._for(p, in_flight), round_).items() for p, starts in own)
             return all(
                 onward([ends for _, ends in choice], _NONE.union(*(sent for sent, _ in choice)), round_ + 1)
                 for choice in product(*groups)
             )
 
-        return onward([frozenset([start.locals[p]]) for p in self._loyal], frozenset(start.road), 1)
+        return onward([frozenset([start.locals[p]]) for p in self._loyal], frozenset(start.in_flight), 1)
 
-    def _for(self, process: int, letters: _Numbers) -> _Numbers:
-        return frozenset(each for each in letters if self.world.envelope(each).receiver == process)
+    def _for(self, process: int, messages: _Numbers) -> _Numbers:
+        return frozenset(each for each in messages if self.world.envelope(each).receiver == process)
 
     def _useful_lies(self, process: int, round_: int) -> list[int]:
         """The lies to a process, without those that its code drops before it looks at any variable."""
         world, start = self.world, self.world.initial()
         machine, first, useful = world.machine, world.values_of(start.locals[process]), []
         for lie in sorted(self._for(process, frozenset(world.lies(start)))):
-            sender, _, letter = world.envelope(lie)
-            given = {**machine.fields_of(sender, letter), "round": round_}
-            places = machine.idle_places(process, first, letter.kind, given)
+            sender, _, message = world.envelope(lie)
+            given = {**machine.fields_of(sender, message), "round": round_}
+            places = machine.idle_places(process, first, message.kind, given)
             if places is None or len(places) > 1:  # One is always that of the error.
                 useful.append(lie)
         return useful
@@ -108,7 +108,7 @@ class Proof:
             after = self._sorted(process, after)
         if not more or round_ == world.setup.rounds:
             return after, sent
-        self.letters.update(world.envelope(each).letter for each in more)
+        self.messages.update(world.envelope(each).payload for each in more)
         return after, sent.union(more)
 
     def _sort(self, process: int, local: int) -> int:
@@ -139,7 +139,7 @@ class Proof:
         new = found
         while new:
             self._spend(len(new) // _STEPS_PER_STATE)
-            again = {self._step(process, node, letter, round_) for node in new for letter in read}
+            again = {self._step(process, node, message, round_) for node in new for message in read}
             new = again.union(*[self._lied(process, node, round_) for node in new]) - found
             found |= new
         return found

@@ -10,7 +10,7 @@ from functools import cache
 from itertools import product
 from typing import Any, Final, NamedTuple
 
-from engine.checker.liveness.fault_free import calm_move, play
+from engine.checker.liveness.fault_free import fault_free_move, play
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted
 from engine.checker.search.graph import take_turns
@@ -23,7 +23,7 @@ from engine.language.setup import ANY, DAWN
 from engine.oracle.question import SearchLimits
 
 _BUDGETS: Final = (2, 4, 8, ANY)
-"""The most lies in each pass. Most wrong orders fail in an early one."""
+"""The most lies in each pass. Most wrong protocols fail in an early one."""
 _TOO_LONG: Final = "a run has too many steps to follow"
 
 Tally = tuple[tuple[tuple[int, object], ...], ...]
@@ -40,8 +40,8 @@ _Lies = tuple[_Lie, ...]
 
 def only_tallies(world: World) -> bool:
     """Whether `TallySearch` covers every run of this world."""
-    enemy, ignores = world.enemy, any(role.ignores for role in world.setup.roles.values())
-    if enemy.duplicates or not enemy.repeats or enemy.captures != 0 or enemy.crashes or ignores:
+    faults, ignores = world.faults, any(role.ignores for role in world.setup.roles.values())
+    if faults.duplicates or not faults.repeats or faults.captures != 0 or faults.crashes or ignores:
         return False
     return take_turns(world) and _collections(world) is not None
 
@@ -50,8 +50,8 @@ def _collections(world: World) -> frozenset[str] | None:
     """The variables that messages change. None unless each is only used as in `urn = sorted(urn + …)`."""
     codes = [
         world.setup.cards[card][setting]
-        for block, lines in world.orders.blocks
-        if block.event in world.setup.letters
+        for block, lines in world.handlers.bodies
+        if block.event in world.setup.messages
         for card, setting in lines
     ]
     variables = {name for role in world.setup.roles.values() for name in role.variables}
@@ -85,12 +85,16 @@ class TallySearch:
 
     def run(self) -> Trace | None:
         world = self._world
-        if (calm := play(world)).failure:
-            return calm
-        if calm.ending == "cut":
+        if (fault_free := play(world)).failure:
+            return fault_free
+        if fault_free.ending == "cut":
             self.stopped, self.grew = True, _TOO_LONG
             return None
-        bells = [state for state, move in zip(calm.states, calm.moves, strict=False) if move.kind == "bell"]
+        bells = [
+            state
+            for state, move in zip(fault_free.states, fault_free.moves, strict=False)
+            if move.kind == "bell"
+        ]
         self._last = bells[-1]
         lies = [
             _Lie(state.round, numbered_move(world, state, move).subject)
@@ -99,7 +103,7 @@ class TallySearch:
             if move.kind == "lie"
         ]
         try:
-            for budget in sorted({min(each, world.enemy.lies) for each in _BUDGETS}):
+            for budget in sorted({min(each, world.faults.lies) for each in _BUDGETS}):
                 if failing := self._fewest([each for each in lies if any(self._effect(*each))], budget):
                     return self._failing_run(failing)
         except LimitError, TypeError:  # The second if the items of a variable cannot be sorted.
@@ -107,21 +111,21 @@ class TallySearch:
             return None
         if self._most_lies >= ANY:
             self.stopped, self.grew = True, TOO_MANY_LIES
-        return self._jam(calm, lies)
+        return self._jam(fault_free, lies)
 
-    def _jam(self, calm: Trace, lies: Sequence[_Lie]) -> Trace | None:
+    def _jam(self, fault_free: Trace, lies: Sequence[_Lie]) -> Trace | None:
         """A run in which lies overfill the network, which holds at most two rounds' messages; or None.
 
         The search is left undecided if the messages may not fit, but do in the one run that is tried.
         """
         world, rounds = self._world, range(1, self._world.setup.rounds + 1)
-        sent = [max(len(each.road) for each in calm.states if each.round == at) for at in rounds]
-        for round_, letter in lies:
-            letters = [letter]
+        sent = [max(len(each.in_flight) for each in fault_free.states if each.round == at) for at in rounds]
+        for round_, message in lies:
+            messages = [message]
             for at in rounds[round_ - 1 : -1]:
-                letters = [answer for each in letters for answer in self._reaction(at, each)[1]]
-                sent[at] += len(letters)
-        if max(map(sum, zip(sent, [*sent[1:], 0], strict=True))) <= world.setup.road:
+                messages = [answer for each in messages for answer in self._reaction(at, each)[1]]
+                sent[at] += len(messages)
+        if max(map(sum, zip(sent, [*sent[1:], 0], strict=True))) <= world.setup.capacity:
             return None
         return self._failing_run(lies)
 
@@ -219,14 +223,14 @@ class TallySearch:
         values = list(world.values_of(self._last.locals[process]))
         for place in {at for at, _ in items}:
             values[place] = tuple(sorted([*values[place], *(item for at, item in items if at == place)]))
-        lines = world.machine.run_block(process, tuple(values), DAWN, {"round": world.setup.rounds})
+        lines = world.machine.run_handler(process, tuple(values), DAWN, {"round": world.setup.rounds})
         return world.visible_part(process, world.number_of(lines[-1].variables if lines else tuple(values)))
 
     def _run_with(self, lies: Sequence[_Lie]) -> Trace:
         """The run in which each of these lies comes at the start of its round."""
         world, waiting, moves = self._world, sorted(lies, reverse=True), list[Move]()
         state = world.initial()
-        while waiting and (move := calm_move(world, state)):
+        while waiting and (move := fault_free_move(world, state)):
             if not state.agenda and waiting[-1].round == state.round:
                 move = Move("lie", world.lies(state).index(waiting.pop().envelope))
                 if move not in world.moves(state):

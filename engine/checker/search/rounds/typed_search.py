@@ -19,7 +19,7 @@ from engine.checker.search.verdicts import Verdict, gc_paused
 from engine.checker.world.state import Kind, Move, State
 from engine.checker.world.trace import Trace, possible_moves
 from engine.checker.world.transitions import World
-from engine.language.setup import DAWN, START, Letter, Orders, Setup
+from engine.language.setup import DAWN, START, Handlers, Payload, Setup
 from engine.oracle.question import SearchLimits
 
 BUDGETS: Final = (0, 1, 2, 4, 8, 16, 32)
@@ -34,21 +34,21 @@ _LIE: Final = 10_000
 _LIES_PER_STATE: Final = 16
 """How many tried lies count as one state in the limits."""
 
-Letters = tuple[int, ...]
+Messages = tuple[int, ...]
 """Numbers of envelopes, sorted."""
 
 
 class _Way(NamedTuple):
-    """The plan for one process. Each lie adds to the `cost`, and an odd or late one adds a little more."""
+    """The path for one process. Each lie adds to the `cost`, and an odd or late one adds a little more."""
 
     cost: int = 0
-    plan: tuple[Move, ...] = ()
+    path: tuple[Move, ...] = ()
 
 
 _Ways = tuple[tuple[int, _Way], ...]
 """States of a process, each with a way to it. The cheapest come first."""
-_Reached = tuple[tuple[int, Letters], _Way]
-_Layer = dict[tuple[int, Letters], _Way]
+_Reached = tuple[tuple[int, Messages], _Way]
+_Layer = dict[tuple[int, Messages], _Way]
 """States within a round, each with the messages sent so far."""
 
 
@@ -70,7 +70,7 @@ class _Counter:
 
 @gc_paused()
 def verdict_in_rounds(
-    setups: Sequence[Setup], orders: Orders, limits: SearchLimits, small: bool = False
+    setups: Sequence[Setup], handlers: Handlers, limits: SearchLimits, small: bool = False
 ) -> Verdict:
     """Judge a typed protocol in synchronous rounds.
 
@@ -81,20 +81,20 @@ def verdict_in_rounds(
     attack with few lies comes before it, and a larger one follows if it fails. `small` stops after the first.
     """
     counter, proofs = _Counter(limits), dict[tuple[str, ...], Proof]()
-    searches = [_Search(World(setup, orders), counter.spend) for setup in setups]
+    searches = [_Search(World(setup, handlers), counter.spend) for setup in setups]
     worlds = [each.world for each in searches]
 
     def saturated() -> tuple[str, ...]:
-        return tuple(sorted({deed for world in worlds for deed in world.saturated_deeds}))
+        return tuple(sorted({output for world in worlds for output in world.saturated_outputs}))
 
     def is_proven(setup: Setup) -> bool:
-        if (traitors := setup.enemy.traitors) not in proofs:
-            proofs[traitors] = Proof(World(setup, orders), counter.spend)
-        worlds.append(world := World(setup, orders, whole=proofs[traitors].world))
+        if (traitors := setup.faults.traitors) not in proofs:
+            proofs[traitors] = Proof(World(setup, handlers), counter.spend)
+        worlds.append(world := World(setup, handlers, whole=proofs[traitors].world))
         return proofs[traitors].holds(world)
 
     def won(done: Iterable[Proof | _Search]) -> Verdict:
-        sent = (letter for each in done if each.world.traitors for letter in each.letters)
+        sent = (message for each in done if each.world.traitors for message in each.messages)
         if is_complete(setups[0].forged, sent):
             return Verdict(True, counter.states, saturated=saturated())
         return Verdict(None, counter.states, grew="a traitor has too many different letters to choose from")
@@ -139,27 +139,27 @@ def _failure(searches: Sequence[_Search], budgets: Sequence[int]) -> tuple[World
 
 
 def _replayed(world: World, ways: Sequence[_Way]) -> Trace:
-    plan, own = [Move("event")] * len(world.initial().agenda), [iter(way.plan) for way in ways]
+    path, own = [Move("event")] * len(world.initial().agenda), [iter(way.path) for way in ways]
     for _ in range(world.setup.rounds):
-        plan += (*(move for moves in own for move in takewhile(_BELL.__ne__, moves)), _BELL)
-    return play(world, possible_moves(world, plan))
+        path += (*(move for moves in own for move in takewhile(_BELL.__ne__, moves)), _BELL)
+    return play(world, possible_moves(world, path))
 
 
-def _sorted(letters: Iterable[int]) -> Letters:
-    return tuple(sorted(letters))
+def _sorted(messages: Iterable[int]) -> Messages:
+    return tuple(sorted(messages))
 
 
 class _Search:
     """The search for an attack with one choice of traitors and inputs.
 
     Attributes:
-        letters: all that loyal processes have sent to each other.
+        messages: all that loyal processes have sent to each other.
         is_cut: whether the budget has kept the last search from a state.
     """
 
     def __init__(self, world: World, spend: Callable[[int], None]) -> None:
         self.world, self._spend = world, spend
-        self.letters, self.is_cut = set[Letter](), False
+        self.messages, self.is_cut = set[Payload](), False
         self._step = cache(self._step_of)
         start = world.initial()
         self._loyal = [p for p in range(len(start.locals)) if p not in (*world.traitors, *start.down)]
@@ -169,7 +169,7 @@ class _Search:
             start = world.after(start, Move("event"))
         self._start, self._lies = start, {p: self._for(p, world.lies(start)) for p in self._loyal}
 
-    def _step_of(self, process: int, local: int, event: int | str, round_: int) -> tuple[int, Letters]:
+    def _step_of(self, process: int, local: int, event: int | str, round_: int) -> tuple[int, Messages]:
         """A process's state after an event, and the messages sent. Answers in the last round never arrive."""
         world, cause = self.world, (process, local, event, round_)
         if is_exhausted(world):
@@ -177,30 +177,30 @@ class _Search:
         after, sent, _, _ = world.effects(cause, None)
         if event != START and round_ == world.setup.rounds:
             return after, ()
-        self.letters.update(world.envelope(each).letter for each in sent)
+        self.messages.update(world.envelope(each).payload for each in sent)
         return after, sent
 
-    def _for(self, process: int, letters: Letters) -> Letters:
-        return tuple(each for each in letters if self.world.envelope(each).receiver == process)
+    def _for(self, process: int, messages: Messages) -> Messages:
+        return tuple(each for each in messages if self.world.envelope(each).receiver == process)
 
     def failures(self, budget: int) -> Iterator[Sequence[_Way]]:
         """For each end that breaks a goal, the way of each loyal process."""
         world, start, ends_of, self.is_cut = self.world, self._start, cache(self._ends_of), False
         self._budget, self._reached = budget, cache(self._reached_by)
 
-        def onward(ways: Sequence[_Ways], road: Letters, round_: int) -> Iterator[Sequence[_Way]]:
+        def onward(ways: Sequence[_Ways], in_flight: Messages, round_: int) -> Iterator[Sequence[_Way]]:
             """Yield the failures that can follow from the start of this round.
 
             Once it is fixed what each process sends, each can be in any of its states.
             """
-            if len(road) > world.setup.road:
+            if len(in_flight) > world.setup.capacity:
                 raise LimitError
             if round_ <= world.setup.rounds:
                 own = zip(self._loyal, ways, strict=True)
-                groups = (ends_of(p, starts, self._for(p, road), round_).items() for p, starts in own)
+                groups = (ends_of(p, starts, self._for(p, in_flight), round_).items() for p, starts in own)
                 for choice in product(*groups):
                     self._spend(1)
-                    sent = _sorted(chain.from_iterable(letters for letters, _ in choice))
+                    sent = _sorted(chain.from_iterable(messages for messages, _ in choice))
                     yield from onward([ends for _, ends in choice], sent, round_ + 1)
                 return
             for ends in product(*ways):
@@ -209,34 +209,34 @@ class _Search:
                 if world.violation(end) or world.unmet(end):
                     yield [way for _, way in ends]
 
-        return onward([((start.locals[p], _Way()),) for p in self._loyal], _sorted(start.road), 1)
+        return onward([((start.locals[p], _Way()),) for p in self._loyal], _sorted(start.in_flight), 1)
 
-    def _ends_of(self, process: int, starts: _Ways, inbox: Letters, round_: int) -> dict[Letters, _Ways]:
+    def _ends_of(self, process: int, starts: _Ways, inbox: Messages, round_: int) -> dict[Messages, _Ways]:
         """How a process can end a round, by the messages that it has sent. The last round ends with dawn."""
         reached = (each for layer in self._reached(process, starts, inbox, round_) for each in layer.items())
-        ends: dict[Letters, dict[int, _Way]] = {}
-        for (after, sent), (cost, plan) in sorted(reached, key=lambda each: each[1].cost):
+        ends: dict[Messages, dict[int, _Way]] = {}
+        for (after, sent), (cost, path) in sorted(reached, key=lambda each: each[1].cost):
             if round_ == self.world.setup.rounds:
                 after = self.world.visible_part(process, self._step(process, after, DAWN, round_)[0])
-            ends.setdefault(sent, {}).setdefault(after, _Way(cost, (*plan, _BELL)))
+            ends.setdefault(sent, {}).setdefault(after, _Way(cost, (*path, _BELL)))
         return {sent: tuple(ways.items()) for sent, ways in ends.items()}
 
-    def _reached_by(self, process: int, starts: _Ways, read: Letters, round_: int) -> list[_Layer]:
+    def _reached_by(self, process: int, starts: _Ways, read: Messages, round_: int) -> list[_Layer]:
         """The states that the messages in `read` lead to, in any order. Each layer mixes in one more lie."""
-        lies, seen = self._lies[process], set[tuple[int, Letters]]()
+        lies, seen = self._lies[process], set[tuple[int, Messages]]()
 
-        def following(layer: _Layer, kind: Kind, letter: int, price: int) -> Iterator[_Reached]:
-            for (here, sent), (cost, plan) in layer.items():
-                after, more = self._step(process, here, letter, round_)
+        def following(layer: _Layer, kind: Kind, message: int, price: int) -> Iterator[_Reached]:
+            for (here, sent), (cost, path) in layer.items():
+                after, more = self._step(process, here, message, round_)
                 if (key := (after, _sorted(sent + more) if more else sent)) not in seen:
-                    yield key, _Way(cost + price, (*plan, Move(kind, letter)))
+                    yield key, _Way(cost + price, (*path, Move(kind, message)))
 
-        fewer = {letter: read[:at] + read[at + 1 :] for at, letter in enumerate(read)}
-        before = {letter: self._reached(process, starts, rest, round_) for letter, rest in fewer.items()}
+        fewer = {message: read[:at] + read[at + 1 :] for at, message in enumerate(read)}
+        before = {message: self._reached(process, starts, rest, round_) for message, rest in fewer.items()}
         found: Iterable[_Reached] = () if read else (((local, ()), way) for local, way in starts)
         layers: list[_Layer] = []
         for told in range(self._budget + 1):
-            delivered = (following(own[told], "deliver", letter, 0) for letter, own in before.items())
+            delivered = (following(own[told], "deliver", message, 0) for message, own in before.items())
             layers.append(layer := dict(sorted(chain(found, *delivered), key=lambda each: -each[1].cost)))
             seen.update(layer)
             self._spend(len(layer) * (1 + len(lies) // _LIES_PER_STATE))

@@ -55,7 +55,7 @@ class Record(NamedTuple):
 class Survey:
     """Tracks collections by the names of their variables.
 
-    The variables of `declarations` are shared by all the handlers. `given` are the values of letters.
+    The variables of `declarations` are shared by all the handlers. `given` are the values of messages.
     """
 
     def __init__(self, tree: ast.Module, declarations: list[ast.stmt], given: set[str]) -> None:

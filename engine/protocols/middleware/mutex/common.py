@@ -68,7 +68,7 @@ class CriticalSection(Machine):
 
     @abstractmethod
     def on_message(
-        self, process: int, state: Any, sender: int, letter: MutexMessage
+        self, process: int, state: Any, sender: int, message: MutexMessage
     ) -> tuple[Any, tuple[Command, ...]]:
         """Handle a message."""
 
@@ -108,8 +108,8 @@ class CriticalSection(Machine):
             commands = (*commands, SetTimer(LEAVE))
         return state, commands
 
-    def to_all(self, process: int, letter: MutexMessage) -> tuple[Command, ...]:
-        return tuple(Send(p, letter) for p in range(self.processes) if p != process)
+    def to_all(self, process: int, message: MutexMessage) -> tuple[Command, ...]:
+        return tuple(Send(p, message) for p in range(self.processes) if p != process)
 
     def history_variables(self, states: tuple[Any, ...]) -> tuple[Any, ...]:
         inside = [p for p, state in enumerate(states) if state.stage == "inside"]

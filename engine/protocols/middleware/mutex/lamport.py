@@ -45,16 +45,16 @@ class LamportMutex(CriticalSection):
         return state, self.to_all(process, MutexMessage("request", state.stamp))
 
     def on_message(
-        self, process: int, state: Any, sender: int, letter: MutexMessage
+        self, process: int, state: Any, sender: int, message: MutexMessage
     ) -> tuple[Any, tuple[Command, ...]]:
         latest = list(state.latest)
-        latest[sender] = max(latest[sender], letter.at)
+        latest[sender] = max(latest[sender], message.at)
         state = replace(state, latest=tuple(latest))
-        if letter.what == "request":
-            queue = tuple(sorted((*state.queue, (letter.at, sender))))
+        if message.what == "request":
+            queue = tuple(sorted((*state.queue, (message.at, sender))))
             clock = state.clock + 1
             return replace(state, queue=queue, clock=clock), (Send(sender, MutexMessage("reply", clock)),)
-        if letter.what == "release":
+        if message.what == "release":
             return replace(state, queue=tuple(row for row in state.queue if row[1] != sender)), ()
         return state, ()
 

@@ -44,11 +44,11 @@ class RicartAgrawala(CriticalSection):
         return replace(state, replies=()), self.to_all(process, MutexMessage("request", state.stamp))
 
     def on_message(
-        self, process: int, state: Any, sender: int, letter: MutexMessage
+        self, process: int, state: Any, sender: int, message: MutexMessage
     ) -> tuple[Any, tuple[Command, ...]]:
-        if letter.what == "reply":
+        if message.what == "reply":
             return replace(state, replies=tuple(sorted({*state.replies, sender}))), ()
-        older = state.stage == "waiting" and (state.stamp, process) < (letter.at, sender)
+        older = state.stage == "waiting" and (state.stamp, process) < (message.at, sender)
         if state.stage == "inside" or older:
             return replace(state, deferred=tuple(sorted({*state.deferred, sender}))), ()
         return state, (Send(sender, MutexMessage("reply", state.clock)),)

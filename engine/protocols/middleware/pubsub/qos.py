@@ -86,13 +86,13 @@ class Hop:
     quality: int
     tries: int
 
-    def send(self, post: ConnectionState, peer: int, letter: Packet) -> HopResult:
+    def send(self, post: ConnectionState, peer: int, message: Packet) -> HopResult:
         """Send a message. With quality 1 or 2, also start its retransmission timer."""
         if self.quality == 0:
-            return post, (Send(peer, letter),)
-        out = _without(post.out, peer, letter.ident)
-        timer = SetTimer(Again(peer, letter.publisher, letter.number))
-        return replace(post, out=tuple(sorted((*out, Waiting(peer, letter, 1))))), (Send(peer, letter), timer)
+            return post, (Send(peer, message),)
+        out = _without(post.out, peer, message.ident)
+        timer = SetTimer(Again(peer, message.publisher, message.number))
+        return replace(post, out=tuple(sorted((*out, Waiting(peer, message, 1))))), (Send(peer, message), timer)
 
     def on_timeout(self, post: ConnectionState, key: Again) -> HopResult:
         """Handle a timeout: resend the unacknowledged message, or give up."""
@@ -106,12 +106,12 @@ class Hop:
         return replace(post, out=out), ()
 
     def on_packet(
-        self, post: ConnectionState, sender: int, letter: Packet
+        self, post: ConnectionState, sender: int, message: Packet
     ) -> tuple[ConnectionState, tuple[Command, ...], bool]:
         """Handle a packet. The returned flag says whether to treat it as a new publication."""
-        known = (sender, letter.ident)
-        ack = Packet("receipt", *letter.ident)
-        match letter.what:
+        known = (sender, message.ident)
+        ack = Packet("receipt", *message.ident)
+        match message.what:
             case "news" if self.quality == 0:
                 return post, (), True
             case "news" if self.quality == 1:
@@ -123,7 +123,7 @@ class Hop:
                 release = replace(ack, what="release")
                 # Only the first reply advances the handshake. Duplicates are answered but change nothing.
                 pending = any(
-                    each.peer == sender and each.letter.ident == letter.ident
+                    each.peer == sender and each.letter.ident == message.ident
                     for each in post.out
                     if each.letter.what == "news"
                 )
@@ -135,7 +135,7 @@ class Hop:
                 after = replace(post, known=tuple(each for each in post.known if each != known))
                 return after, (Send(sender, replace(ack, what="complete")),), False
             case _:
-                return replace(post, out=_without(post.out, sender, letter.ident)), (), False
+                return replace(post, out=_without(post.out, sender, message.ident)), (), False
 
 
 def _without(out: tuple[Waiting, ...], peer: int, ident: MessageId) -> tuple[Waiting, ...]:

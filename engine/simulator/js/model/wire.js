@@ -89,7 +89,7 @@ import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/valu
  * @property {boolean} hasSeals
  * @property {boolean} allowsBursts whether more than the usual number of clients may wait at once
  * @property {boolean} dropsBadLies
- * @property {{ word: Encoded, inputs: [string, Encoded][] }[]} candidates as in `candidates.py`
+ * @property {{ word: Encoded, inputs: [string, Encoded][] }[]} candidates as in `schedule.py`
  * @property {Encoded[]} forged the lies of the exact search
  * @property {number} repeatLimit
  * @property {number} crashLimit

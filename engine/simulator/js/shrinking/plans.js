@@ -1,5 +1,5 @@
 /**
- * A plan is a run that can be edited, and replayed with other faults, as in `plans.py`.
+ * A plan is a run that can be edited, and replayed with other faults, as in `world/path.py`.
  *
  * Each step names its message by the step that sent it, as in DEMi (Scott et al. 2016). So the plan survives
  * when an early attempt is cut out, and the number of every later attempt changes.

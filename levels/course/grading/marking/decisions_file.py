@@ -11,7 +11,8 @@ from levels.course.grading.reports.cells import cell
 from levels.course.identity import plain_words
 from levels.course.sheet import BAD_QUOTES, MAX_BYTES, Row, Sheet, csv_sheets
 from levels.format.io.errors import LevelErrors, file_error, line_errors, write_file
-from levels.format.io.files import Unreadable, decode, encoding_of, newline_of, read_bytes
+from levels.format.io.files import Unreadable, read_bytes
+from levels.format.io.text_encoding import decode, encoding_of, newline_of
 
 _COLUMNS: Final = ("student", "decision", "value", "comment", "name", "problem", "case")
 _TEMPLATE: Final = f"""\ufeff{",".join(_COLUMNS)}

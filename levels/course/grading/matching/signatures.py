@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.course.grading.matching.protocol_shape import digest_of, shape_of
 from levels.course.grading.replaying.failed_tries import MAX_TRIES
 from levels.format.page.page import Page
@@ -59,9 +59,9 @@ _LATEST: Final = 20
 class _Stage:
     """`failed` has the versions that were run and failed, with no hint since the run before."""
 
-    first: Orders | str
-    last: Orders | str
-    failed: set[Orders | str] = field(default_factory=set)
+    first: Handlers | str
+    last: Handlers | str
+    failed: set[Handlers | str] = field(default_factory=set)
 
 
 class EditHistory:
@@ -103,11 +103,11 @@ class EditHistory:
             if now.winners:
                 self._scoring.setdefault(len(now.records), now.last.text)
 
-    def _add(self, number: int, first: Orders | str, version: Orders | str, has_failed: bool) -> None:
+    def _add(self, number: int, first: Handlers | str, version: Handlers | str, has_failed: bool) -> None:
         first, version = (_code(each) if isinstance(each, str) else each for each in (first, version))
         stage = self._stages.setdefault(number, _Stage(first, first))
         if version != stage.last:
-            content = version if isinstance(version, str) else sorted(version.blocks)
+            content = version if isinstance(version, str) else sorted(version.bodies)
             stage.last, self._digest = version, digest_of((self._digest, number, content))
         if has_failed and not self._hinted and len(stage.failed) < MAX_TRIES:
             stage.failed.add(version)
@@ -129,11 +129,11 @@ def _code(text: str) -> str:
     return "\n".join(filter(None, ("".join(line.split()) for line in without_comments(text).split("\n"))))
 
 
-def _is_wrong_turn(version: Orders | str, stage: _Stage) -> bool:
+def _is_wrong_turn(version: Handlers | str, stage: _Stage) -> bool:
     first, last = stage.first, stage.last
     if isinstance(version, str) or isinstance(first, str) or isinstance(last, str):
         return not set(str(version).split()) <= set(f"{first} {last}".split())
-    for block, lines in version.blocks - first.blocks:
+    for block, lines in version.bodies - first.bodies:
         # Lines that have yet to be deleted aside, the block must be a subsequence of the final one.
         remaining = iter(last[block])
         if not all(line in remaining for line in lines if line in last[block] or line not in first[block]):

@@ -20,8 +20,9 @@ from typing import IO, Final
 from levels.course.grading.platforms.downloads import BLACKBOARD_RECEIPT, GRADESCOPE_METADATA, parse_path
 from levels.course.identity import Identity
 from levels.format.io.errors import file_error
-from levels.format.io.files import Unreadable, decode, read_bytes, reason
+from levels.format.io.files import Unreadable, read_bytes, reason
 from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import decode
 from levels.store.backup import is_backup
 from levels.store.transcript import MAX_BYTES, MAX_HEADER
 

@@ -9,7 +9,7 @@ from typing import Final
 from engine.checker.search.verdict_data import to_data
 from engine.checker.search.verdicts import Verdict
 from engine.checker.world.trace import Trace
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from engine.util.grammar import full_stop
 from levels.cards.explain.diagnosis import explain
 from levels.explain.mistakes import kind_of_mistake
@@ -59,7 +59,7 @@ class FailedTry:
 
     cause: str
     title: str
-    orders: Orders | str
+    orders: Handlers | str
     attack: str = ""
     size: int = 0
 
@@ -78,9 +78,9 @@ class NightTries:
 class _Seen:
     night: Night | None
     won: bool = False
-    failed: dict[Orders | str, Trace | Ruling | None] = field(default_factory=dict)
+    failed: dict[Handlers | str, Trace | Ruling | None] = field(default_factory=dict)
 
-    def add(self, orders: Orders | str, result: Trace | Ruling | None) -> None:
+    def add(self, orders: Handlers | str, result: Trace | Ruling | None) -> None:
         self.failed.pop(orders, None)
         self.failed[orders] = result
         if len(self.failed) > MAX_TRIES:
@@ -114,7 +114,7 @@ class Tries:
             if text and text != without_comments(task.initial().text):
                 seen.add(text, last)
 
-    def forget(self, skipped: Iterable[Orders | str]) -> None:
+    def forget(self, skipped: Iterable[Handlers | str]) -> None:
         """Leave out the tries that were not searched. To the replay, they looked undecided."""
         keys = {without_comments(each) if isinstance(each, str) else each for each in skipped}
         for seen in self._seen.values():
@@ -137,7 +137,7 @@ def _page_mistake(page: Page, story: Story) -> tuple[str, str]:
     return f"{kind} (goal: {failure.goal})", f"{full_stop(Narrator(page, story).consequence)} {kind}."
 
 
-def _failed_try(night: Night | None, orders: Orders | str, result: Trace | Ruling | None) -> FailedTry:
+def _failed_try(night: Night | None, orders: Handlers | str, result: Trace | Ruling | None) -> FailedTry:
     if isinstance(result, Ruling) and result.program and (trace := result.verdict.attack):
         cause, title = _page_mistake(result.page, Story(result.program, trace))
         lines, setups = sum(bool(line.strip()) for line in str(orders).split("\n")), result.setups
@@ -169,7 +169,7 @@ class LastTry:
     cause: str
     steps: tuple[str, ...] = ()
     night: int = 0
-    orders: Orders | None = None
+    orders: Handlers | None = None
     attack: str = ""
 
     def lines(self, steps: Iterable[str] = ()) -> Iterator[str]:
@@ -194,7 +194,7 @@ def last_protocol(ruling: Ruling) -> LastTry | None:
     return LastTry(heading, narrator.text, tuple(narrator.numbered_steps(folded=True)))
 
 
-def last_orders(night: Night, orders: Orders, verdict: Verdict) -> LastTry | None:
+def last_orders(night: Night, orders: Handlers, verdict: Verdict) -> LastTry | None:
     if verdict.holds:
         return None
     if verdict.error:

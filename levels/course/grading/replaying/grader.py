@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from engine.model.versions import RulesVersion
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.course.assignment_folder import played_versions, unrestricted
 from levels.course.grading.graded import Attempt, Graded, Suspicion, Verdict
 from levels.course.grading.homework import Homework
@@ -205,7 +205,7 @@ class Grader:
                 attempt = self._attempt(play, level, student, needs)
                 if attempt.verdict != "other-student":
                     break
-        except MemoryError, EnemyUnavailableError:
+        except MemoryError, SimulatorUnavailableError:
             raise
         except Exception as error:
             # Submissions can contain anything. A bug in the game must not cost other attempts their marks.

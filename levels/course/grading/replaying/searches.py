@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.search.verdicts import Verdict
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.course.grading.graded import Claim
 from levels.course.grading.replaying.failed_tries import LastTry, last_orders, last_protocol
 from levels.course.night_marks import has_fix
@@ -112,7 +112,7 @@ class Searches:
     def __init__(self, level: Level, needs: Needs, guard: Guard) -> None:
         self._level, self._needs, self._guard = level, needs, guard
         self.pending, self.incomplete = "", False
-        self.skipped: set[Orders | str] = set()
+        self.skipped: set[Handlers | str] = set()
 
     def result(self, at: int, position: Position) -> KnownResult | None:
         """See `levels.game.saved_runs.Results`."""
@@ -141,7 +141,7 @@ class CardSearches(Searches):
     def __init__(self, level: Level, moves: Sequence[Move], needs: Needs, guard: Guard) -> None:
         super().__init__(level, needs, guard)
         self._moves = moves
-        self._last: tuple[StandingOrders, Orders] | None = None
+        self._last: tuple[StandingOrders, Handlers] | None = None
 
     def result(self, at: int, position: Position) -> KnownResult | None:
         task, now = position.turns.model, position.run.now
@@ -164,7 +164,7 @@ class CardSearches(Searches):
             self.pending = self.pending or str(error)
             return self._skip(orders)
 
-    def _skip(self, orders: Orders) -> KnownResult:
+    def _skip(self, orders: Handlers) -> KnownResult:
         self.skipped.add(orders)
         return KnownResult(orders, _SKIPPED)
 
@@ -179,8 +179,8 @@ class CardSearches(Searches):
         return last_orders(task.night, orders, found) if found else None
 
 
-def _subject(task: StandingOrders, orders: Orders) -> object:
-    return task.night.number, sorted(orders.blocks)
+def _subject(task: StandingOrders, orders: Handlers) -> object:
+    return task.night.number, sorted(orders.bodies)
 
 
 def _final_ruling(page: Page, text: str, store: "VerdictStore | None") -> Ruling:

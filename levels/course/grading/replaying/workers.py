@@ -25,7 +25,7 @@ from typing import Any, Final
 
 from engine.language.run.interpreter import forget_handler_runs
 from engine.simulator.deno_host import cpu_seconds
-from engine.simulator.host import JUDGE_BYTES, EnemyUnavailableError
+from engine.simulator.host import JUDGE_BYTES, SimulatorUnavailableError
 from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.course.grading.graded import Graded
@@ -144,7 +144,7 @@ class _WorkerGuard(Guard):
         try:
             with self._running(_GradingStep(name, account), job.seconds):
                 yield
-        except EnemyUnavailableError as error:
+        except SimulatorUnavailableError as error:
             self.enemy_error = self.enemy_error or str(error)
             raise Interrupted(_as_clause(clean(str(error).partition("\n")[0]))) from error
 
@@ -419,7 +419,7 @@ def _limit_memory() -> None:
 
 
 def raise_enemy_error(files: Iterable[Graded]) -> None:
-    """Raise the first `EnemyUnavailableError` that grading these files met, if any."""
+    """Raise the first `SimulatorUnavailableError` that grading these files met, if any."""
     for file in files:
         if file._enemy_error:
-            raise EnemyUnavailableError(file._enemy_error)
+            raise SimulatorUnavailableError(file._enemy_error)

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
-from engine.language.setup import Orders
+from engine.language.setup import Handlers
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.replaying.failed_tries import UNDECIDED, FailedTry
@@ -57,7 +57,7 @@ class WrongOrders(NamedTuple):
 
     level: Level
     night: int
-    orders: Orders | str
+    orders: Handlers | str
     mistake: str
     students: int
 
@@ -126,7 +126,7 @@ class Misconceptions:
             night.winners |= {student} if tries.won else set()
             for failed in tries.failed:
                 orders = failed.orders
-                text = orders if isinstance(orders, str) else repr(sorted(orders.blocks))
+                text = orders if isinstance(orders, str) else repr(sorted(orders.bodies))
                 names_author = isinstance(orders, str) and not names.isdisjoint(_words(text))
                 rank = _Rank(attempt.course.digest != level.play_digest, names_author, failed.size, text)
                 night.causes.setdefault(failed.cause, _Cause()).add(student, rank, failed)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from html import escape
 from typing import Any, Final, NamedTuple
 
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.course.grading.graded import Graded
 from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.failed_tries import FailedTry
@@ -208,7 +208,7 @@ def _level_text(level: Level) -> str:
 def _data(mistake: Mistake) -> list[Any]:
     example: list[Any] = []
     if (found := mistake.example) and mistake.is_anonymous:
-        example = [found.orders if isinstance(found.orders, str) else sorted(found.orders.blocks), found.attack]
+        example = [found.orders if isinstance(found.orders, str) else sorted(found.orders.bodies), found.attack]
     return [mistake.title, mistake.students, mistake.stuck, example]
 
 
@@ -237,7 +237,7 @@ def _stored_mistake(data: Any) -> Mistake:
     return Mistake(clean(title), int(students), int(stuck), failed)
 
 
-def _orders(data: Any) -> Orders | str:
+def _orders(data: Any) -> Handlers | str:
     if isinstance(data, str):
         return tidied(data)
-    return Orders() | {Block(*block): tuple(Line(*each) for each in lines) for block, lines in data}
+    return Handlers() | {HandlerId(*block): tuple(Line(*each) for each in lines) for block, lines in data}

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import SearchLimits
@@ -40,7 +40,7 @@ def _min_size(liars: int, sealed: bool) -> int:
     least = MAX_ARMY
     for size in range(MAX_ARMY, liars + 1, -1):
         plan = Plan.of(protocol, generals=size, depth=liars)
-        verdict = assess(plan, Enemy(traitors=liars), SearchLimits(60_000)).verdict
+        verdict = assess(plan, Adversary(traitors=liars), SearchLimits(60_000)).verdict
         assert verdict in ("holds", "broken")
         if verdict == "broken":
             break

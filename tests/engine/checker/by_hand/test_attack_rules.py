@@ -202,13 +202,13 @@ def test_a_mistake_in_the_table(table, message):
 def random_attacks(page, text, count):
     program, rng = read(page, tidied(text)), Random(1)
     for weather in page.weathers[1:]:
-        start = Position.start(rng.choice(situations(program, weather.setups)), program.orders)
+        start = Position.start(rng.choice(situations(program, weather.setups)), program.handlers)
         yield from (random_attack(page, start, 12, rng) for _ in range(count))
 
 
 def with_first_traitor(page):
     program = read(page, tidied(page.file.page.starter))
-    return Position.start(situations(program, page.weathers[-1].setups)[0], program.orders)
+    return Position.start(situations(program, page.weathers[-1].setups)[0], program.handlers)
 
 
 every_page = pytest.mark.parametrize("id", soak_except(PAGES, "treaty", "council", "ticket-office"))

@@ -4,7 +4,7 @@ import pytest
 
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.transitions import World
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.format.orders.stages import nights_of
 from levels.game import moves
 from levels.war_room.cluster import moment_of, next_time
@@ -76,7 +76,7 @@ def test_a_held_answer_arrives_after_the_timer_and_the_clerk_pays_twice():
 
 def test_a_run_that_ends_without_meeting_a_goal_says_so_in_its_header():
     first = night("paymaster", 1)
-    run(session := open_cluster(first, first.solution | {Block("client", "timer"): ()}), "drop 1")
+    run(session := open_cluster(first, first.solution | {HandlerId("client", "timer"): ()}), "drop 1")
     assert board_of(session).header.par == "× goal missed"
 
 
@@ -108,7 +108,7 @@ def test_the_player_can_lie_as_the_traitor():
 
 def test_orders_that_multiply_their_letters_stop_the_clock():
     first = night("paymaster", 1)
-    echo = {Block("client", "DONE"): (Line("ask"),) * 4, Block("server", "PAY"): (Line("done"),) * 4}
+    echo = {HandlerId("client", "DONE"): (Line("ask"),) * 4, HandlerId("server", "PAY"): (Line("done"),) * 4}
     session = open_cluster(first, first.solution | echo)
     assert "jam" in [each.name for each in run(session).violations]
     assert "the clock has stopped" in session.refusal("clock")
@@ -117,8 +117,8 @@ def test_orders_that_multiply_their_letters_stop_the_clock():
 def test_code_that_fails_is_reported_and_not_raised():
     first = night("paymaster", 1)
     endless = {
-        Block("client", "DONE"): (Line("ask"),),
-        Block("server", "PAY"): (Line("pay"),) * 9 + (Line("done"),),
+        HandlerId("client", "DONE"): (Line("ask"),),
+        HandlerId("server", "PAY"): (Line("pay"),) * 9 + (Line("done"),),
     }
     moment = run(open_cluster(first, first.solution | endless))
     assert "Clerk's orders fail: a value grows beyond 200 items" in moment.violations[-1].why

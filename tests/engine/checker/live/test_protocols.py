@@ -187,7 +187,7 @@ def test_the_player_is_the_traitor_and_splits_a_single_vote():
     story = Story(failure.program, failure.verdict.attack)
     session = open_protocol(live_clock(page, failure.program, story.trace.world.setup), "")
     for lie in (each.letter.envelope for each in story.steps if each.letter and not each.letter.scene):
-        session.play(moves.Draft(0, f"{story.machine.words(lie.letter)} to {story.names[lie.receiver]}"))
+        session.play(moves.Draft(0, f"{story.machine.words(lie.payload)} to {story.names[lie.receiver]}"))
         session.play(moves.Dispatch())
     assert [each.name for each in run(session).violations] == [story.trace.failure.goal]
 
@@ -198,7 +198,7 @@ def test_the_player_is_the_traitor_and_splits_a_single_vote():
 def test_a_solution_survives_the_faults_of_its_storm(level):
     page = samples.page_for(level)
     film = storm_film(page, program(page.solutions[0], page), "")
-    last, enemy = film.clock.frames[-1], page.weathers[-1].setups[0].enemy
+    last, enemy = film.clock.frames[-1], page.weathers[-1].setups[0].faults
     assert told(film) == "The faults are over, and this run has met every goal."
     assert bool(last.told) == bool(enemy.traitors)
     assert bool(last.now.restarts) == bool(enemy.crashes)

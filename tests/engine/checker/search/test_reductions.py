@@ -68,11 +68,11 @@ def small_world(name, rng):
     setup = replace(setup, goals=tuple(each for each in setup.goals if each.when != "never"))
     if "S3" in setup.cast:
         cast = {who: role for who, role in setup.cast.items() if who != "S3"}
-        enemy = replace(setup.enemy, victims=("S1", "S2"), deaths=(("general", 1),))
-        setup = replace(setup, cast=cast, enemy=enemy, constants={**setup.constants, "SCRIBES": ("S1", "S2")})
+        enemy = replace(setup.faults, victims=("S1", "S2"), deaths=(("general", 1),))
+        setup = replace(setup, cast=cast, faults=enemy, constants={**setup.constants, "SCRIBES": ("S1", "S2")})
     elif rng.random() < 0.7:
-        setup = replace(setup, enemy=replace(setup.enemy, victims=(rng.choice(list(setup.cast)),)))
-    return World(setup, program.orders)
+        setup = replace(setup, faults=replace(setup.faults, victims=(rng.choice(list(setup.cast)),)))
+    return World(setup, program.handlers)
 
 
 def plain_search(steps, limit):
@@ -160,7 +160,9 @@ def test_a_proof_carries_over_only_to_inputs_that_the_code_cannot_tell_apart(new
     page = page_for("road")
     program = read(page, page.solutions[0].replace("march(road)", new))
     setups = [replace(program.within(each), bounds={"general": 1}) for each in page.weathers[1].setups]
-    worlds = {(each.constants["ANNA"], each.constants["BRUNO"]): World(each, program.orders) for each in setups}
+    worlds = {
+        (each.constants["ANNA"], each.constants["BRUNO"]): World(each, program.handlers) for each in setups
+    }
     holds = {
         wishes: ExactSearch(world, SearchLimits(), 0).exhaustive_attack() is None
         for wishes, world in worlds.items()
@@ -214,9 +216,9 @@ def test_the_local_graph_has_every_step_of_random_runs_at_full_size(name, count)
         except CodeError:
             continue
         setup = program.within(page.weathers[-1].setups[0])
-        steps = Steps(World(setup, program.orders), setup.bounds)
+        steps = Steps(World(setup, program.handlers), setup.bounds)
         graph = local_graph(steps, no_limit, merges=False)
-        world = simulated_world(setup, program.orders)
+        world = simulated_world(setup, program.handlers)
         for seed in range(100 if graph else 0):
             locals = steps.initial
             for process, event, crash in translated(random_run(world, seed).acts, world, steps.world):

@@ -179,9 +179,9 @@ def test_the_proof_agrees_with_the_search_for_an_attack(name: str, monkeypatch) 
     setups, limits = situations(program, page.weathers[-1].setups), SearchLimits()
     with monkeypatch.context() as patch:
         patch.setattr(f"{search}.BUDGETS", ())
-        is_proven = verdict_in_rounds(setups, program.orders, SearchLimits()).holds
+        is_proven = verdict_in_rounds(setups, program.handlers, SearchLimits()).holds
     monkeypatch.setattr(f"{search}.Proof.holds", lambda *_: False)
-    assert bool(is_proven) is verdict_in_rounds(setups, program.orders, limits).holds is ("-right-" in name)
+    assert bool(is_proven) is verdict_in_rounds(setups, program.handlers, limits).holds is ("-right-" in name)
 
 
 @pytest.mark.usefixtures("short_attacks")

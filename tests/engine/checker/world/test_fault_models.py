@@ -131,9 +131,9 @@ def test_the_exact_search_and_the_simulator_agree_on_reliable_links(text):
     program = read(page_from(ORDER), tidied(text))
     for weather, result in zip(page_from(ORDER).weathers[1:], ON_LINKS[text].split()[1:], strict=False):
         setups = [program.within(each) for each in weather.setups]
-        proof = Prover(program.orders, SearchLimits()).full_search(setups, may_stop_early=False)
+        proof = Prover(program.handlers, SearchLimits()).full_search(setups, may_stop_early=False)
         assert isinstance(proof, Proved) == (result == "proved")
-        assert bool(short_runs(program.orders, setups, 1_000)) == (result == "fails")
+        assert bool(short_runs(program.handlers, setups, 1_000)) == (result == "fails")
 
 
 def test_one_late_letter_is_overtaken_by_hundreds():
@@ -141,7 +141,7 @@ def test_one_late_letter_is_overtaken_by_hundreds():
     text += "taker, on LAP(n):\n    if n < 200: send(C, LAP, n + 1)\n    else: send(B, W, 2); send(B, W, 3)\n"
     program = read(page_from(ORDER), text)
     setups = [program.within(each) for each in page_from(ORDER).weathers[1].setups]
-    assert first_failure(program.orders, schedule.longer(setups, 1))
+    assert first_failure(program.handlers, schedule.longer(setups, 1))
 
 
 def test_the_exact_search_visits_each_order_of_arrival_that_the_links_allow():
@@ -150,7 +150,7 @@ def test_the_exact_search_visits_each_order_of_arrival_that_the_links_allow():
     prefixes = {order[:length] for order in permutations(range(3)) for length in range(4)}
     for weather, count in zip(page_from(ORDER).weathers[1:], (4, len(prefixes)), strict=True):
         search = ReliableSearch(
-            simulated_world(program.within(weather.setups[0]), program.orders), SearchLimits()
+            simulated_world(program.within(weather.setups[0]), program.handlers), SearchLimits()
         )
         assert (search.attack(), search.visited) == (None, 1 + count)
 
@@ -245,7 +245,7 @@ def test_code_cannot_make_the_seal_of_another_process(helper, forgery):
     except CodeError as error:
         assert "“me”" in str(error)  # noqa: PT017  # Refusing the code is as good.
     else:
-        assert session.turns.protocol.machine.deeds(1, run(session).now.states[1]) == ["obey(A)"]
+        assert session.turns.protocol.machine.outputs(1, run(session).now.states[1]) == ["obey(A)"]
 
 
 def test_seal_is_an_ordinary_name_on_a_page_without_seals():
@@ -342,7 +342,7 @@ def test_a_holder_leaves_although_others_keep_polling():
 def test_the_recent_events_are_those_since_a_client_came_or_another_process_acted():
     page = page_from(LOCK)
     program = read(page, tidied(QUEUE))
-    calm = judged_run(World(program.within(page.scored), program.orders))
+    calm = judged_run(World(program.within(page.scored), program.handlers))
     seen = {tuple(each.fields["time"] for each in calm.world.view(state)["recent"]) for state in calm.states}
     assert seen == {(), (0,), (0, 1), (2,), (3,), (4,), (5,)}
 
@@ -350,7 +350,7 @@ def test_the_recent_events_are_those_since_a_client_came_or_another_process_acte
 def test_goals_can_tell_when_a_request_came_and_was_answered():
     page = page_from(LOCK)
     program = read(page, tidied(QUEUE))
-    calm = judged_run(World(program.within(page.scored), program.orders))
+    calm = judged_run(World(program.within(page.scored), program.handlers))
     views = [calm.world.view(each) for each in calm.states]
     times = [[(r.fields["time"], r.fields["answered"]) for r in each["requests"]] for each in views]
     assert [(0, 1), (3, None)] in times
@@ -378,7 +378,7 @@ def test_live_clients_wait_at_their_server_and_are_done_later():
     with pytest.raises(Refused, match="before the last one there is done"):
         session.play(moves.Interfere("write A"))
     history = run(session).now.noted[0]
-    kinds = [each.letter.kind for each in history.entries]
+    kinds = [each.payload.kind for each in history.entries]
     assert kinds == ["request", "request", "reply", "done", "reply", "done"]
 
 

@@ -133,12 +133,12 @@ def breaks_a_goal_after_some_line(world):
     """A plain search, which asks the goals after every line of every handler."""
     machine, goal = world.machine, world.setup.goals[0]
     start = [machine.begin(process) for process in range(machine.processes)]
-    letters = frozenset((0, *each.commands) for each in machine.run_block(0, start[0], "start", {}))
+    letters = frozenset((0, *each.commands) for each in machine.run_handler(0, start[0], "start", {}))
     queue = [(tuple(start), letters)]
     for states, sent in queue:
         for sender, send in sent:
             given, now, more = machine.fields_of(sender, send.payload), list(states), set(sent)
-            for line in machine.run_block(send.receiver, now[send.receiver], send.payload.kind, given):
+            for line in machine.run_handler(send.receiver, now[send.receiver], send.payload.kind, given):
                 now[send.receiver] = line.variables
                 more.update((send.receiver, each) for each in line.commands)
                 if list(machine.failing_items(goal, machine.view(now, (), 0))):
@@ -156,7 +156,7 @@ def test_every_reduction_finds_what_a_search_of_each_line_finds(count):
     for _ in range(count):
         page = rng.choice(pages)
         program = read(page, random_protocol(rng))
-        world = World(program.within(page.weathers[1].setups[0]), program.orders)
+        world = World(program.within(page.weathers[1].setups[0]), program.handlers)
         results.add(expected := breaks_a_goal_after_some_line(world))
         for reductions in REDUCTIONS:
             found = Safety(Steps(world, {}), no_limit, frozenset(reductions)).violation()

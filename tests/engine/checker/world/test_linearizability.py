@@ -7,7 +7,7 @@ import pytest
 
 from engine.checker.world.history import Entry, History
 from engine.checker.world.linearizability import Operation, conflict, is_linearizable
-from engine.language.setup import REPLY, REQUEST, Letter
+from engine.language.setup import REPLY, REQUEST, Payload
 from tests.levels.typed.service.worlds import PAGE
 from tests.soak import scaled
 
@@ -101,8 +101,8 @@ def history_of(*events):
     """A request is (ticket, word), and a reply is (ticket, list of words)."""
     history = History(PAGE.scored)
     for ticket, value in events:
-        letter = Letter(REPLY, (ticket, tuple(value))) if isinstance(value, list) else None
-        history = history.after(Entry(0, letter or Letter(REQUEST, (ticket, value))))
+        letter = Payload(REPLY, (ticket, tuple(value))) if isinstance(value, list) else None
+        history = history.after(Entry(0, letter or Payload(REQUEST, (ticket, value))))
     return history
 
 

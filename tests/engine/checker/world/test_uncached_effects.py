@@ -23,7 +23,7 @@ def compare(page, text, random, steps):
     """Takes the same random events in both worlds. Returns the uncached one, and the last states."""
     found = program_of(tidied(text), page.scored, page.public)
     setup = found.within(page.scored)
-    cached, uncached = (World(replace(setup, provable=each), found.orders) for each in (True, False))
+    cached, uncached = (World(replace(setup, provable=each), found.handlers) for each in (True, False))
     states, letters, seen = list(cached.initial().locals), [], set()
     assert uncached.initial().locals == tuple(states)
     for step in range(steps):

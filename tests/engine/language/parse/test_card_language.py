@@ -17,7 +17,7 @@ from tests.soak import soak, times_scale
 
 pytestmark = pytest.mark.slow
 
-WORDS = Vocabulary({"me"}, variables={"n", "t", "s"}, letters={"PAY": ("number",)})
+WORDS = Vocabulary({"me"}, variables={"n", "t", "s"}, messages={"PAY": ("number",)})
 VALUES = {"me": "Anna", "n": 3, "t": (2, 1, 2), "s": frozenset({1, 4})}
 
 GRAMMAR = {

@@ -82,10 +82,10 @@ def _mistake_in(text):
         fingerprint(found := parsed(text))
     except CodeError as error:
         return error.line
-    machine = TypedMachine(found.within(PAGE.scored), found.orders)
+    machine = TypedMachine(found.within(PAGE.scored), found.handlers)
     for _, event in found.headings:
-        given = dict.fromkeys(("sender", *found.letters.get(event, ())), "Bruno")
-        machine.run_block(0, machine.begin(0), event, given)
+        given = dict.fromkeys(("sender", *found.messages.get(event, ())), "Bruno")
+        machine.run_handler(0, machine.begin(0), event, given)
     return 1
 
 

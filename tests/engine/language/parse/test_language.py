@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.liveness.typed_runs import calm_run
+from engine.checker.liveness.typed_runs import fault_free_run
 from engine.checker.search.costs import cost_of
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
@@ -382,7 +382,7 @@ def test_a_warning_does_not_stop_the_run(code, warning):
 def test_a_long_protocol_in_the_style_of_a_student_runs():
     road, text = page_of(shipped().level("road")), Path(__file__).with_name("paxos_by_habit.txt").read_text()
     program = program_of(text, road.scored, road.public)
-    assert cost_of(calm_run(World(program.within(road.scored), program.orders)))
+    assert cost_of(fault_free_run(World(program.within(road.scored), program.handlers)))
 
 
 def test_a_pair_that_is_a_set_is_read_in_sorted_order():
@@ -480,4 +480,4 @@ def test_a_star_spreads_the_values_of_a_letter_and_of_a_deed(call):
 def test_a_letter_does_nothing_to_a_role_that_has_no_heading_for_it():
     ruling = judged("visitor, on start():\n    send(Carla, RING, 1)\nhost, on RING(x):\n    open()")
     machine = ruling.verdict.attack.world.machine
-    assert machine.run_block(2, machine.begin(2), "RING", {"x": 1, "sender": "Anna"}) == ()
+    assert machine.run_handler(2, machine.begin(2), "RING", {"x": 1, "sender": "Anna"}) == ()

@@ -6,7 +6,7 @@ import pytest
 
 from engine.checker.search.rounds.forgery import situations
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import REQUEST, Letter
+from engine.language.setup import REQUEST, Payload
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.typed.certify import problems_of
@@ -147,14 +147,14 @@ def test_a_variable_called_crashes_is_the_players_own():
     ruling = judged(f"{RINGS}host, disk:\n    crashes = []\nhost, on RING():\n    open()\n", weather=FEVER)
     assert ruling.verdict.results == ("proved", "proved")
     live = live_clock(ruling.page, ruling.program).protocol
-    machine = TypedMachine(live.setup, ruling.program.orders)
+    machine = TypedMachine(live.setup, ruling.program.handlers)
     assert machine.after_crash(1, machine.begin(1)) == machine.begin(1)
 
 
 def test_a_traitor_tries_the_number_that_a_variable_called_count_is_compared_with():
     page = CASES["rounds"][1]()
     [setup, *_] = situations(read(page, IN_ROUNDS.replace("held", "count")), page.weathers[1].setups)
-    assert Letter("KNOCK", (77,)) in setup.forged
+    assert Payload("KNOCK", (77,)) in setup.forged
 
 
 def test_a_variable_with_the_name_of_an_input_does_not_reveal_it():
@@ -169,9 +169,9 @@ def test_a_request_may_have_a_value_called_sender():
     text = WATCH.format(weather=STORM).replace('"()"', '"(5,)"').replace("((),)", "((5,),)")
     page = page_of(loads(text.replace("[service]", '[service]\nrequest = ["sender"]'), "watch.toml"))
     program = read(page, "watcher, on request(ticket, who):\n    report(who)\n")
-    machine = TypedMachine(program.within(page.scored), program.orders)
-    given = machine.fields_of(-1, Letter(REQUEST, (47, 5)))
-    assert machine.outcome(0, machine.begin(0), REQUEST, given)[1][0].payload == Letter("report", (5,))
+    machine = TypedMachine(program.within(page.scored), program.handlers)
+    given = machine.fields_of(-1, Payload(REQUEST, (47, 5)))
+    assert machine.outcome(0, machine.begin(0), REQUEST, given)[1][0].payload == Payload("report", (5,))
 
 
 @pytest.mark.parametrize(

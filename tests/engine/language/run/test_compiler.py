@@ -139,7 +139,7 @@ CARDS = [
 
 @pytest.mark.parametrize("source", CARDS)
 def test_cards(source):
-    code = parse_statements(source, Vocabulary((), ("n", "s", "x"), letters={"PING": ("value", "rank")}))
+    code = parse_statements(source, Vocabulary((), ("n", "s", "x"), messages={"PING": ("value", "rank")}))
     random = Random(source)
     for value in ODD_VALUES:
         compare(code, {"n": 1, "s": frozenset({1, 2}), "x": value}, random)

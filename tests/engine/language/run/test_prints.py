@@ -13,7 +13,7 @@ HELPERS = "def bump(by=1):\n    n += by\n    return n\ndef leave(item):\n    sto
 
 def machine_for(code):
     program = parsed(protocol(MEMORY, code, top=HELPERS))
-    return TypedMachine(program.within(PAGE.scored), program.orders)
+    return TypedMachine(program.within(PAGE.scored), program.handlers)
 
 
 def output(code):
@@ -60,7 +60,7 @@ def test_an_error_is_the_output_and_the_handler_goes_on(argument, cause):
     results = []
     for machine in (machine_for(code), machine_for("pass; n += 1; pass")):
         printed(machine, 0, machine.begin(0), "start", {})
-        results.append((machine.run_block(0, machine.begin(0), "start", {}), machine.meter.used))
+        results.append((machine.run_handler(0, machine.begin(0), "start", {}), machine.meter.used))
     assert results[0] == results[1]
 
 

@@ -45,7 +45,7 @@ def assert_same_effects(record, step):
         if effect.commands or story.deeds_of_line(step, effect):
             assert commands[at].line == effect.line
     for letter in step.sent:
-        kind, fields = letter.envelope.letter
+        kind, fields = letter.envelope.payload
         assert record.senders[letter].arguments[1:] == (kind, *unboxed(fields))
     if step.skipped:
         assert recording.interrupted.line == step.skipped.line

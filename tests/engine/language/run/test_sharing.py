@@ -122,13 +122,13 @@ def test_code_that_shares_nothing_needs_no_cells(code):
 
 def machine_for(text):
     program = parsed(text)
-    return TypedMachine(program.within(PAGE.scored), program.orders), list(program.roles["city"].variables)
+    return TypedMachine(program.within(PAGE.scored), program.handlers), list(program.roles["city"].variables)
 
 
 def test_each_change_through_a_local_name_is_a_line_after_which_a_crash_can_come():
     code = "on start():\n    own = d[1]\n    own.append(1)\n    sign()\n    own.append(2)"
     machine, names = machine_for(f"disk:\n    d = {{1: []}}\n{code}")
-    lines = machine.run_block(0, machine.begin(0), "start", {})
+    lines = machine.run_handler(0, machine.begin(0), "start", {})
     assert [brief(each.variables[names.index("d")]) for each in lines] == [
         "{1: [1]}",
         "{1: [1]}",

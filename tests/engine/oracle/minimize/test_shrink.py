@@ -164,11 +164,11 @@ def test_the_outcome_is_preserved_and_the_result_is_minimal(case: Play) -> None:
     assert reached(whole.now)
     assert found.run.over
     assert reached(found.run.now)
-    assert (found.minimal, found.complete, len(found.deeds)) == (True, True, case.left)
-    again = redone(case, found.deeds, whole.model)
+    assert (found.minimal, found.complete, len(found.deviations)) == (True, True, case.left)
+    again = redone(case, found.deviations, whole.model)
     assert again.picks == found.run.picks
-    for left_out in range(len(found.deeds)):
-        fewer = (*found.deeds[:left_out], *found.deeds[left_out + 1 :])
+    for left_out in range(len(found.deviations)):
+        fewer = (*found.deviations[:left_out], *found.deviations[left_out + 1 :])
         assert not reached(redone(case, fewer, whole.model).now)
     # The picks alone determine the run.
     assert reached(Run(whole.model, found.run.picks).now)
@@ -181,9 +181,9 @@ def test_the_outcome_is_preserved_and_the_result_is_minimal(case: Play) -> None:
 def test_minimising_is_idempotent_and_deterministic(case: Play) -> None:
     _, found = once(case.name)
     _, again = short(case)
-    assert (again.run.picks, again.deeds, again.marks, again.matters) == (
+    assert (again.run.picks, again.deviations, again.marks, again.matters) == (
         found.run.picks,
-        found.deeds,
+        found.deviations,
         found.marks,
         found.matters,
     )
@@ -243,7 +243,7 @@ def test_a_necessary_lie_of_another_traitor_is_marked_but_kept() -> None:
     fellow = Script.of([Says(3, (0,), 1, R), Says(3, (0,), 2, R)])
     run = play(model, {"traitor:2": Flip(), "traitor:3": fellow})
     found = shortest(run, outcome(model, "validity"), {"traitor:2"}, {"traitor:3": fellow})
-    assert len(found.deeds) == 1
+    assert len(found.deviations) == 1
     lies = [row[:3] for row in left_of(found, run, found.matters) if row[0] == "altered"]
     assert lies == [("altered", 2, 1), ("altered", 3, 1)], "what he told his fellow is beside the point"
 
@@ -260,7 +260,7 @@ def test_a_cast_that_would_now_differ_repeats_its_picks(seeds: int) -> None:
         for cast in ({"traitor:3": Seeded(seed)}, {}, {"traitor:3": Silent()}):
             found = shortest(run, reached, {"traitor:2"}, cast)
             assert reached(found.run.now)
-            assert len(found.deeds) == 1
+            assert len(found.deviations) == 1
 
 
 def coins_of(run: Run[Any]) -> dict[str, str]:
@@ -325,7 +325,7 @@ def test_minimised_random_lies_are_each_necessary(seed: int, setting: tuple[int,
         for choice, pick in zip(found.run.choices, found.run.picks, strict=True)
         if pick != choice.honest
     ]
-    assert found.run.spent().get("lies", 0) == len(lies) == len(found.deeds)
+    assert found.run.spent().get("lies", 0) == len(lies) == len(found.deviations)
     assert reached(play(model, {"traitor": Script.of(lies)}).now)
     for left_out in range(len(lies)):
         fewer = lies[:left_out] + lies[left_out + 1 :]

@@ -13,7 +13,14 @@ from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.transitions import Faults
 from engine.oracle.plans import assessment
-from engine.oracle.plans.adversary import Enemy, class_size, inputs, link_failures, placements, symmetry_keys
+from engine.oracle.plans.adversary import (
+    Adversary,
+    class_size,
+    inputs,
+    link_failures,
+    placements,
+    symmetry_keys,
+)
 from engine.oracle.plans.assessment import Assessment, assess, attack_hint, cheapest
 from engine.oracle.plans.plan import WORDS, Plan, Price, roads_of
 from engine.oracle.question import SearchLimits
@@ -26,12 +33,12 @@ from tests.soak import scaled, soak
 
 @pytest.mark.parametrize(("n", "m", "t"), [(4, 0, 1), (4, 1, 2), (10, 2, 3), (10, 3, 4), soak(13, 4, 5)])
 def test_one_lie_breaks_signatures_when_traitors_exceed_rounds(n: int, m: int, t: int) -> None:
-    found = assess(sm(n, m), Enemy(traitors=t))
+    found = assess(sm(n, m), Adversary(traitors=t))
     assert found.verdict == "broken"
     assert found.attack is not None
     assert (found.attack.cost, found.attack.least, len(found.attack.seats)) == (1, True, m + 1)
     replays(found.attack)
-    assert assess(sm(n, m), Enemy(traitors=m)).verdict == "holds"
+    assert assess(sm(n, m), Adversary(traitors=m)).verdict == "holds"
 
 
 @pytest.mark.parametrize("n", [4, 5, soak(7)])
@@ -39,7 +46,7 @@ def test_a_signed_retreat_order_is_harder_to_break(n: int) -> None:
     """1 lie, then n-1, then n: the victim must not hear RETREAT at all."""
     for m, lies in ((0, 1), (1, n - 1), (2, n)):
         if m + 1 <= n - 2:
-            found = assess(sm(n, m), Enemy(traitors=m + 1, orders=(RETREAT,)))
+            found = assess(sm(n, m), Adversary(traitors=m + 1, orders=(RETREAT,)))
             assert found.attack is not None
             assert (found.attack.cost, found.attack.least) == (lies, True)
             replays(found.attack)
@@ -67,7 +74,7 @@ def test_oral_messages_match_brute_force_over_all_placements(
     for seats in [(), *((p,) for p in range(n))]:
         costs += [walked(plan, seats, order) for order in ORDERS]
     least = min((cost for cost in costs if cost is not None), default=None)
-    found = assess(plan, Enemy(traitors=1))
+    found = assess(plan, Adversary(traitors=1))
     assert found.verdict == ("holds" if least is None else "broken")
     assert (found.attack.cost if found.attack else None) == least
     if found.attack:
@@ -87,41 +94,41 @@ def test_any_message_plan_matches_brute_force(data: st.DataObject) -> None:
     captures = data.draw(st.integers(0, 3))
     costs = [walked(plan, (), order, captures) for order in ORDERS]
     least = min((cost for cost in costs if cost is not None), default=None)
-    found = assess(plan, Enemy(captures=captures))
+    found = assess(plan, Adversary(captures=captures))
     assert (found.attack.cost if found.attack else None) == least
     assert found.verdict == ("holds" if least is None else "broken")
 
 
 def test_placements_are_enumerated_up_to_symmetry() -> None:
-    assert list(placements(om(5, 1), Enemy(traitors=2))) == [(), (0,), (1,), (0, 1), (1, 2)]
-    assert list(placements(om(5, 1), Enemy(traitors=2, drawn=True))) == [(0, 1), (1, 2)]
-    assert list(placements(om(5, 1), Enemy(seats=(3, 2)))) == [(2, 3)]
-    assert list(placements(sm(3, 1), Enemy(traitors=1))) == [(), (0,), (1,), (2,)]
+    assert list(placements(om(5, 1), Adversary(traitors=2))) == [(), (0,), (1,), (0, 1), (1, 2)]
+    assert list(placements(om(5, 1), Adversary(traitors=2, drawn=True))) == [(0, 1), (1, 2)]
+    assert list(placements(om(5, 1), Adversary(seats=(3, 2)))) == [(2, 3)]
+    assert list(placements(sm(3, 1), Adversary(traitors=1))) == [(), (0,), (1,), (2,)]
     assert len(set(symmetry_keys(om(4, 1, roads=NetworkFaults(capacity=3))))) == 4
     plans = [om(7, 1), staffs(ATTACK, RETREAT), Plan.of("phase-king", generals=7, faults=2), sm(5, 1)]
     for plan, count in product(plans, (1, 2, 3)):
-        ways = [class_size(plan, seats) for seats in placements(plan, Enemy(traitors=count, drawn=True))]
+        ways = [class_size(plan, seats) for seats in placements(plan, Adversary(traitors=count, drawn=True))]
         assert sum(ways) == comb(plan.machine.processes, count)
 
 
 def test_inputs_are_enumerated_up_to_symmetry() -> None:
     flood = Plan.of("flood-set", generals=3, faults=1)
-    assert list(inputs(flood, Enemy())) == [
+    assert list(inputs(flood, Adversary())) == [
         (ATTACK, ATTACK, ATTACK), (ATTACK, ATTACK, RETREAT),
         (ATTACK, RETREAT, RETREAT), (RETREAT, RETREAT, RETREAT),
     ]  # fmt: skip
-    assert len(list(inputs(flood, Enemy(), (1,)))) == 6
-    assert len(list(inputs(flood, Enemy(falls=1)))) == 8
-    assert list(inputs(om(3, 1), Enemy(orders=(RETREAT,)))) == [(RETREAT, None, None)]
-    assert list(inputs(Plan.of("remote-call", style="no-retry"), Enemy())) == [(None, None)]
+    assert len(list(inputs(flood, Adversary(), (1,)))) == 6
+    assert len(list(inputs(flood, Adversary(falls=1)))) == 8
+    assert list(inputs(om(3, 1), Adversary(orders=(RETREAT,)))) == [(RETREAT, None, None)]
+    assert list(inputs(Plan.of("remote-call", style="no-retry"), Adversary())) == [(None, None)]
 
 
 def test_random_seating_counts_every_placement() -> None:
     plan = om(6, 2)
     broken = 0
     for seats in combinations(range(6), 2):
-        broken += assess(plan, Enemy(seats=seats)).verdict == "broken"
-    found = assess(plan, Enemy(traitors=2, drawn=True))
+        broken += assess(plan, Adversary(seats=seats)).verdict == "broken"
+    found = assess(plan, Adversary(traitors=2, drawn=True))
     assert found.risk is not None
     assert found.risk.disaster == Fraction(broken, 15) == Fraction(2, 3)
 
@@ -129,7 +136,7 @@ def test_random_seating_counts_every_placement() -> None:
 def test_link_failures_are_enumerated_by_link_and_round() -> None:
     plan = sm(3, 1, edges=((1, 0), (1, 2)))
     assert roads_of(plan) == ((0, 1), (1, 2))
-    assert [len(cuts) for cuts in link_failures(plan, Enemy(falls=2))] == [0] + [1] * 4 + [2] * 4
+    assert [len(cuts) for cuts in link_failures(plan, Adversary(falls=2))] == [0] + [1] * 4 + [2] * 4
     assert roads_of(om(3, 1)) == ((0, 1), (0, 2), (1, 2))
     assert roads_of(om(3, 1, roads=NetworkFaults(edges=((2, 1),)))) == ((1, 2),)
 
@@ -137,7 +144,7 @@ def test_link_failures_are_enumerated_by_link_and_round() -> None:
 def test_a_random_key_makes_the_risk_small() -> None:
     """Information levels: the exact odds match an enumeration of all keys and losses."""
     plan = Plan.of("information-levels", rounds=2)
-    found = assess(plan, Enemy(loss=QUARTER, risk=Fraction(1, 2)))
+    found = assess(plan, Adversary(loss=QUARTER, risk=Fraction(1, 2)))
     assert found.risk is not None
     odds = found.risk.odds
     assert odds is not None
@@ -145,7 +152,7 @@ def test_a_random_key_makes_the_risk_small() -> None:
     assert odds.alone == sum(chance for (a, b), chance in chances.items() if a != b)
     assert found.verdict == "holds"
     # An adversary that sees the key can split them. Nothing is random then, so no risk is assessed.
-    assert assess(plan, Enemy(captures=2), SearchLimits(4)).verdict == "unknown"
+    assert assess(plan, Adversary(captures=2), SearchLimits(4)).verdict == "unknown"
 
 
 # Limits, caching and wording.
@@ -156,7 +163,7 @@ def king(generals: int, faults: int) -> Plan:
 
 
 def test_only_complete_assessments_are_cached() -> None:
-    plan, enemy = king(3, 1), Enemy(traitors=1)
+    plan, enemy = king(3, 1), Adversary(traitors=1)
     assessment._CACHE.clear()
     short = assess(plan, enemy, SearchLimits(3))
     assert short.verdict == "unknown"
@@ -169,7 +176,7 @@ def test_only_complete_assessments_are_cached() -> None:
 def test_the_ledger_says_whether_an_unknown_result_matters() -> None:
     """Four generals are safe by a theorem; three need a search, which does not finish."""
     assessment._CACHE.clear()
-    enemy = Enemy(traitors=1)
+    enemy = Adversary(traitors=1)
     plans = [king(3, 1), king(4, 1)]
     found = cheapest(plans, enemy, WORDS, SearchLimits(3))
     assert found.best is not None
@@ -183,11 +190,11 @@ def test_the_ledger_says_whether_an_unknown_result_matters() -> None:
 def test_progress_spans_all_cases_and_the_caller_can_stop() -> None:
     assessment._CACHE.clear()
     told: list[int] = []
-    found = assess(king(3, 1), Enemy(traitors=1), SearchLimits(on_progress=told.append))
+    found = assess(king(3, 1), Adversary(traitors=1), SearchLimits(on_progress=told.append))
     assert told == sorted(told)
     assert found.states - 16 < told[-1] <= found.states
     assessment._CACHE.clear()
-    stopped = assess(king(3, 1), Enemy(traitors=1), SearchLimits(stop=lambda: True))
+    stopped = assess(king(3, 1), Adversary(traitors=1), SearchLimits(stop=lambda: True))
     assert stopped.verdict == "unknown"
 
 
@@ -195,27 +202,27 @@ def test_the_cache_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(assessment, "MAX_CACHED_RESULTS", 2)
     assessment._CACHE.clear()
     for n in (4, 5, 6):
-        assess(om(n, 1), Enemy(traitors=1))
+        assess(om(n, 1), Adversary(traitors=1))
     assert len(assessment._CACHE) == 1
 
 
-def texts(plans: Iterable[tuple[Plan, Enemy]]) -> list[str]:
+def texts(plans: Iterable[tuple[Plan, Adversary]]) -> list[str]:
     return [assess(plan, enemy).because.text for plan, enemy in plans]
 
 
 def test_the_text_of_an_assessment() -> None:
     assert texts(
         [
-            (om(7, 2), Enemy(traitors=2)),
-            (sm(4, 1), Enemy(traitors=1)),
-            (Plan.of("phase-king", generals=4, faults=1), Enemy(traitors=1)),
-            (Plan.of("phase-king", generals=5, faults=1, variant=2), Enemy(traitors=1)),
-            (Plan.of("flooding-messengers", copies=2), Enemy(captures=1)),
-            (Plan.of("flooding-messengers", copies=2), Enemy(captures=2)),
-            (Plan.of("acknowledgements", depth=1), Enemy(captures=1)),
-            (Plan.of("flooding-messengers", copies=5), Enemy(loss=QUARTER, risk=THOUSANDTH)),
-            (om(7, 1), Enemy(traitors=2, drawn=True)),
-            (sm(4, 0), Enemy(seats=(0,))),
+            (om(7, 2), Adversary(traitors=2)),
+            (sm(4, 1), Adversary(traitors=1)),
+            (Plan.of("phase-king", generals=4, faults=1), Adversary(traitors=1)),
+            (Plan.of("phase-king", generals=5, faults=1, variant=2), Adversary(traitors=1)),
+            (Plan.of("flooding-messengers", copies=2), Adversary(captures=1)),
+            (Plan.of("flooding-messengers", copies=2), Adversary(captures=2)),
+            (Plan.of("acknowledgements", depth=1), Adversary(captures=1)),
+            (Plan.of("flooding-messengers", copies=5), Adversary(loss=QUARTER, risk=THOUSANDTH)),
+            (om(7, 1), Adversary(traitors=2, drawn=True)),
+            (sm(4, 0), Adversary(seats=(0,))),
         ]
     ) == [
         "Nothing breaks it: this is proved for this number of traitors.",
@@ -234,48 +241,48 @@ def test_the_text_of_an_assessment() -> None:
 
 def test_the_hint_is_the_failing_proof_step() -> None:
     """Six generals and depth three: in the last vote, two traitors outvote one loyal general."""
-    found = assess(om(6, 3), Enemy(traitors=2))
+    found = assess(om(6, 3), Adversary(traitors=2))
     assert attack_hint(found) == (
         "A loyal lieutenant says ATTACK. Each loyal tent counts 4 votes on it: 2 honest, which the"
         " traitors cannot change, and 2 theirs; a tie, which counts as RETREAT: lies can win."
     )
-    turned = assess(om(6, 3, default="attack"), Enemy(traitors=2, orders=(RETREAT,)))
+    turned = assess(om(6, 3, default="attack"), Adversary(traitors=2, orders=(RETREAT,)))
     assert turned.attack is not None
     assert attack_hint(turned) == (attack_hint(found) or "").replace("RETREAT", "-").replace(
         "ATTACK", "RETREAT"
     ).replace("-", "ATTACK")
-    assert attack_hint(assess(om(7, 2), Enemy(traitors=2))) is None
-    staff = assess(staffs(ATTACK, RETREAT), Enemy(traitors=2))
+    assert attack_hint(assess(om(7, 2), Adversary(traitors=2))) is None
+    staff = assess(staffs(ATTACK, RETREAT), Adversary(traitors=2))
     assert attack_hint(staff) == "All loyal tents count the same 6 votes, but they count a tie differently."
-    assert attack_hint(assess(sm(4, 0), Enemy(traitors=1))) is None
+    assert attack_hint(assess(sm(4, 0), Adversary(traitors=1))) is None
 
 
 def test_an_unknown_condition_is_refused() -> None:
     with pytest.raises(KeyError):
-        assess(om(4, 1), Enemy(traitors=1, conditions=("glory",)))
-    found: Assessment = assess(om(4, 1), Enemy(traitors=1, conditions=("consistency",)))
+        assess(om(4, 1), Adversary(traitors=1, conditions=("glory",)))
+    found: Assessment = assess(om(4, 1), Adversary(traitors=1, conditions=("consistency",)))
     assert found.verdict == "holds"
 
 
 def test_unfinished_tables_claim_nothing() -> None:
     """With two different defaults the lemmas do not apply, and more than two tables are needed."""
     assessment._CACHE.clear()
-    found = assess(staffs(ATTACK, RETREAT), Enemy(traitors=2), SearchLimits(2))
+    found = assess(staffs(ATTACK, RETREAT), Adversary(traitors=2), SearchLimits(2))
     assert found.verdict == "unknown"
-    assert assess(staffs(ATTACK, RETREAT), Enemy(traitors=2)).verdict == "broken"
+    assert assess(staffs(ATTACK, RETREAT), Adversary(traitors=2)).verdict == "broken"
 
 
 def test_random_loss_cannot_be_combined_with_attacks() -> None:
     with pytest.raises(ValueError, match="random message loss"):
-        Enemy(loss=QUARTER, captures=1)
+        Adversary(loss=QUARTER, captures=1)
     with pytest.raises(ValueError, match="random message loss"):
-        Enemy(loss=QUARTER, seats=(1,))
-    found = assess(om(4, 1), Enemy(loss=QUARTER))
+        Adversary(loss=QUARTER, seats=(1,))
+    found = assess(om(4, 1), Adversary(loss=QUARTER))
     assert (found.verdict, found.because.text) == ("unknown", "The odds of this plan are not known.")
-    many = assess(Plan.of("information-levels", rounds=7), Enemy(loss=QUARTER))
+    many = assess(Plan.of("information-levels", rounds=7), Adversary(loss=QUARTER))
     assert many.verdict == "unknown"
 
 
 def test_a_nonexistent_seat_is_refused() -> None:
     with pytest.raises(ValueError, match="numbered from 0 to 3"):
-        assess(om(4, 1), Enemy(seats=(4,)))
+        assess(om(4, 1), Adversary(seats=(4,)))

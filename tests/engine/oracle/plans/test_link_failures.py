@@ -5,7 +5,7 @@ from itertools import combinations
 import pytest
 
 from engine.oracle.plans import assessment
-from engine.oracle.plans.adversary import Enemy, link_failures
+from engine.oracle.plans.adversary import Adversary, link_failures
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS
 
@@ -15,7 +15,7 @@ SHORTCUTS = ((0, 2), (0, 3), (1, 3))
 
 @pytest.mark.soak
 def test_skipped_failures_change_no_verdict_or_attack(monkeypatch: pytest.MonkeyPatch) -> None:
-    enemy = Enemy(falls=1)
+    enemy = Adversary(falls=1)
     plans = [
         Plan.of("signed-messages", generals=4, depth=depth, edges=LINE + added)
         for depth in (1, 2)

@@ -9,7 +9,7 @@ from engine.model.orders import ATTACK
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.transitions import Faults
-from engine.oracle.plans.adversary import Case, Enemy, inputs, placements
+from engine.oracle.plans.adversary import Adversary, Case, inputs, placements
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.attacks import SearchBudget, attack
 from engine.oracle.plans.narrow_roads import max_link_load
@@ -22,7 +22,7 @@ def oral(generals: int, depth: int, capacity: int | None = None) -> Plan:
     return Plan.of("oral-messages", NetworkFaults(capacity=capacity), generals=generals, depth=depth)
 
 
-def searched(plan: Plan, enemy: Enemy) -> tuple[str, int | None]:
+def searched(plan: Plan, enemy: Adversary) -> tuple[str, int | None]:
     """The verdict of the search over all lies, and the fewest lies that break the plan."""
     costs = []
     for seats in placements(plan, enemy):
@@ -46,7 +46,7 @@ def test_the_busiest_link_matches_an_honest_run(generals: int, depth: int) -> No
 
 @pytest.mark.parametrize(("generals", "depth", "capacity"), [(3, 1, 1), (4, 1, 1), (4, 2, 1), soak(5, 1, 3)])
 def test_a_link_that_is_never_full_is_perfect(generals: int, depth: int, capacity: int) -> None:
-    plan, enemy = oral(generals, depth, capacity), Enemy(traitors=1)
+    plan, enemy = oral(generals, depth, capacity), Adversary(traitors=1)
     found = assess(plan, enemy)
     cost = found.attack.cost if found.attack else None
     assert (found.verdict, cost) == searched(plan, enemy)
@@ -56,7 +56,7 @@ def test_a_link_that_is_never_full_is_perfect(generals: int, depth: int, capacit
 
 @pytest.mark.parametrize("traitors", [0, pytest.param(1, marks=pytest.mark.soak)])
 def test_with_full_links_the_verdict_matches_the_search(traitors: int) -> None:
-    plan, enemy = oral(5, 2, 1), Enemy(traitors=traitors)
+    plan, enemy = oral(5, 2, 1), Adversary(traitors=traitors)
     found = assess(plan, enemy)
     assert found.verdict == searched(plan, enemy)[0]
     if found.attack is not None:
@@ -65,7 +65,7 @@ def test_with_full_links_the_verdict_matches_the_search(traitors: int) -> None:
 
 
 def test_losing_five_of_six_relays_breaks_it_without_a_traitor() -> None:
-    found = assess(oral(10, 3, 7), Enemy(traitors=3))
+    found = assess(oral(10, 3, 7), Adversary(traitors=3))
     assert found.attack is not None
     assert found.attack.cost == 0
     assert sum(entry.kind == "lost" for entry in found.attack.run.journal) == 2520

@@ -38,7 +38,7 @@ from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
-from engine.protocols.signed.common import Letters, SignedState
+from engine.protocols.signed.common import Chains, SignedState
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.signed.traitor_moves import Pool
 from tests.engine.protocols.sealed_orders import Spread, outcomes, violations
@@ -467,7 +467,7 @@ class TestUnforgeability:
 
 def letter(payload: Any) -> tuple[Any, ...]:
     """A payload without its signatures."""
-    if isinstance(payload, Letters):
+    if isinstance(payload, Chains):
         return tuple(part for chain in payload.chains for part in letter(chain))
     return (payload.order, payload.signers, payload.day) if isinstance(payload, Chain) else (payload,)
 
@@ -797,7 +797,7 @@ class TestForging:
 
     def test_two_messages_are_forged_as_one(self) -> None:
         army = SignedMessages(4, 2)
-        both = Letters(tuple(signed_chain(army.wax, order, (0, 1)) for order in ORDERS))
+        both = Chains(tuple(signed_chain(army.wax, order, (0, 1)) for order in ORDERS))
         assert army.rejected_forgeries(1, both, 2, (1,))[0][0] == "alter the order"
 
     def test_a_forger_without_keys_only_invalidates_the_message(self) -> None:

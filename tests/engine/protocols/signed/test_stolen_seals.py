@@ -16,7 +16,7 @@ from engine.model.scripted_agents import Script, ScriptError, Sealed
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults
 from engine.oracle.ask import ask
-from engine.oracle.plans.adversary import BehaviourCounts, Enemy, behaviour_counts
+from engine.oracle.plans.adversary import Adversary, BehaviourCounts, behaviour_counts
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import Question, SearchLimits, guaranteed_count
@@ -64,7 +64,7 @@ def by_hand(rule: str) -> Counter[int]:
 def test_only_the_owner_of_the_stolen_seal_can_be_isolated(rule: str) -> None:
     changes, broken = RULES[rule]
     plan = Plan.of("signed-messages", generals=4, depth=2, stolen=(1,), **changes)
-    assert behaviour_counts(plan, Enemy(seats=(0,), orders=(ATTACK,))) == BehaviourCounts(1024, broken)
+    assert behaviour_counts(plan, Adversary(seats=(0,), orders=(ATTACK,))) == BehaviourCounts(1024, broken)
     assert by_hand(rule) == ({1: broken} if broken else {})
 
 
@@ -77,7 +77,7 @@ def test_the_oracle_agrees_with_the_count(rule: str) -> None:
     answer = ask(question)
     assert (answer.verdict, answer.cost) == (("winnable", 1) if broken else ("impossible", None))
     plan = Plan.of("signed-messages", generals=4, depth=2, stolen=(1,), **changes)
-    assert assess(plan, Enemy(seats=(0,))).verdict == ("broken" if broken else "holds")
+    assert assess(plan, Adversary(seats=(0,))).verdict == ("broken" if broken else "holds")
 
 
 @pytest.mark.soak
@@ -108,10 +108,12 @@ def test_the_owner_cannot_relay_what_already_has_its_seal() -> None:
 def test_three_stolen_seals_have_too_many_behaviours_to_count() -> None:
     plan = Plan.of("signed-messages", generals=5, depth=2, stolen=(1, 2, 3))
     with pytest.raises(ValueError, match="at most 2 seals can be stolen"):
-        behaviour_counts(plan, Enemy(seats=(0,)))
+        behaviour_counts(plan, Adversary(seats=(0,)))
     assert (
         behaviour_counts(
-            Plan.of("signed-messages", generals=5, depth=2, stolen=(1,)), Enemy(seats=(0,)), SearchLimits(99)
+            Plan.of("signed-messages", generals=5, depth=2, stolen=(1,)),
+            Adversary(seats=(0,)),
+            SearchLimits(99),
         )
         is None
     )

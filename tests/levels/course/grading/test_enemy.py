@@ -9,7 +9,7 @@ import pytest
 from engine.judge.driver import check
 from engine.simulator import deno_host
 from engine.simulator.host import SCRIPTS
-from engine.simulator.workers import EnemyUnavailableError, Workers
+from engine.simulator.workers import SimulatorUnavailableError, Workers
 from levels.course.grading.homework import homework_of
 from levels.course.grading.platforms.autograders import write_autograder
 from levels.course.grading.platforms.platform_runs import PACK, grade_submission
@@ -112,7 +112,7 @@ def test_an_autograder_installs_deno_only_for_a_pack_that_needs_it(tmp_path, id)
 
 
 def test_without_deno_a_grader_in_this_process_raises(no_deno):
-    with pytest.raises(EnemyUnavailableError):
+    with pytest.raises(SimulatorUnavailableError):
         attempts(file([tried(RIGHT, 3)]))
 
 

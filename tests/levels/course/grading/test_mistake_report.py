@@ -89,9 +89,9 @@ def test_endless_and_tested_submissions_are_reported_and_cost_only_their_own_lim
     real = rulings.check
 
     def check(weathers, *rest, **named):
-        while "FOREVER" in weathers[0][0].letters:
+        while "FOREVER" in weathers[0][0].messages:
             pass
-        if "MAYBE" in weathers[0][0].letters:
+        if "MAYBE" in weathers[0][0].messages:
             return 3, Verdict(True, 0, results=("proved", "tested", "tested"))
         return real(weathers, *rest, **named)
 

@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from engine.language.setup import Line, Orders
+from engine.language.setup import Handlers, Line
 from levels.cards.explain.diagnosis import explain
 from levels.format.orders.stages import nights_of
 from levels.lecture.room.room import Room
@@ -48,12 +48,12 @@ def listed(night, page):
 def followed(id):
     """Each slide with its night, and the orders that the audience has been shown by then."""
     nights, pages = presented(id)
-    night, orders = nights[0], Orders()
+    night, orders = nights[0], Handlers()
     for page in pages:
         if found := re.fullmatch(r"Night (\d+)", page.head):
             night = nights[int(found[1]) - 1]
         if page.head == "Tonight's orders":
-            orders = Orders() | {block: orders[block] for block in night.headings}
+            orders = Handlers() | {block: orders[block] for block in night.headings}
         orders |= listed(night, page) if not page.ballot else {}
         yield page, night, orders
 
@@ -85,7 +85,7 @@ def test_an_option_loses_if_and_only_if_the_enemy_breaks_the_orders_that_it_desc
             assert night.verdict(chosen).holds is page.right is (page.deed == "won")
             if not page.right:
                 trace = last.film.after.cards.run.trace
-                assert trace.world.orders == chosen
+                assert trace.world.handlers == chosen
                 assert " ".join(page.lines) == words(explain(night, trace).text)
         last = page
     assert not options
@@ -102,7 +102,7 @@ def test_runs_and_lessons_are_about_the_orders_on_the_slides(id):
     lessons = 0
     for page, night, orders in followed(id):
         if page.film and not page.head.startswith("With "):
-            assert page.film.after.cards.run.trace.world.orders == orders
+            assert page.film.after.cards.run.trace.world.handlers == orders
         elif page.lines and words(stage_lesson(night)).startswith(page.lines[0]):
             lessons += 1
             assert orders == night.solution

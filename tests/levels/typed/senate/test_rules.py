@@ -10,7 +10,7 @@ from engine.checker.replay.run import RunEnd
 from engine.checker.world.path import PathStep
 from engine.checker.world.state import Envelope
 from engine.language.seals import Seal
-from engine.language.setup import TIMER, Letter
+from engine.language.setup import TIMER, Payload
 from engine.simulator.schedule import candidates
 from levels.format.io.errors import LevelErrors
 from levels.typed.rulings import read, tidied
@@ -25,12 +25,12 @@ G1, G2, G3, G4 = range(4)
 def world_of(name, traitor="G1", text=None, **changes):
     page = page_for("senate")
     program = read(page, tidied(text or text_of(name)))
-    setup = next(each for each in page.weathers[-1].setups if each.enemy.traitors == (traitor,))
-    return simulated_world(replace(program.within(setup), **changes), program.orders)
+    setup = next(each for each in page.weathers[-1].setups if each.faults.traitors == (traitor,))
+    return simulated_world(replace(program.within(setup), **changes), program.handlers)
 
 
 def arrival(sender, receiver, kind, *values):
-    return PathStep(receiver, Envelope(sender, receiver, Letter(kind, values)))
+    return PathStep(receiver, Envelope(sender, receiver, Payload(kind, values)))
 
 
 def lies_told(world, plan):
@@ -120,8 +120,8 @@ def test_time_does_not_pass_while_a_letter_is_late():
 
 
 def test_lies_stop_when_the_weather_clears_unless_the_level_says_otherwise():
-    enemy = replace(world_of("", text=PATIENT).enemy, keeps_lying=False)
-    assert replayed(world_of("", text=PATIENT, enemy=enemy), postponing(2 * MAX_WAITS))[1] is RunEnd.FINISHES
+    enemy = replace(world_of("", text=PATIENT).faults, keeps_lying=False)
+    assert replayed(world_of("", text=PATIENT, faults=enemy), postponing(2 * MAX_WAITS))[1] is RunEnd.FINISHES
 
 
 def test_each_twin_wishes_for_one_candidate():

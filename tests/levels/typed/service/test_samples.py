@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.checker.liveness.fault_free import calm_move
+from engine.checker.liveness.fault_free import fault_free_move
 from engine.checker.world.trace import Trace
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
@@ -29,7 +29,7 @@ def test_the_stored_run_proves_a_sample_wrong(name):
     for label in WRONG[name].labels:
         assert not world.violation(states[-1])
         move = {each.label: each for each in world.moves(states[-1])}[label]
-        if move != calm_move(world, states[-1]):
+        if move != fault_free_move(world, states[-1]):
             calm_since = len(states)
         moves.append(move)
         states.append(world.after(states[-1], move))

@@ -54,7 +54,7 @@ class Game:
 
     @property
     def road(self):
-        return [words(self.world, each) for each in self.state.road]
+        return [words(self.world, each) for each in self.state.in_flight]
 
     def _moves(self):
         moves = self.world.moves(self.state)
@@ -64,7 +64,7 @@ class Game:
         world, names = self.world, self.world.machine.names
         if move.kind == "heal":
             return "heal"
-        if not (letters := world.letters_for(self.state, move)):
+        if not (letters := world.messages_for(self.state, move)):
             return f"{move.kind} {names[move.subject]}"
         number = letters[move.subject]
         if move.kind != "request":

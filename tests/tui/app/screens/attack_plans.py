@@ -75,11 +75,17 @@ def _by_losses(night, trace, most):
 def _wins(night, trace):
     if night.futile:
         return not _is_untouched(trace)
-    return trace.failure and not giveaway(night, trace) and not (night.par and trace.tricks > night.par.tricks)
+    return (
+        trace.failure
+        and not giveaway(night, trace)
+        and not (night.par and trace.fault_count > night.par.tricks)
+    )
 
 
 def _steps(night, trace, wanted, only=None):
-    scene = scene_for(night, OrdersState("attacking", trace.world.orders, trace), run := NightRun(night, trace))
+    scene = scene_for(
+        night, OrdersState("attacking", trace.world.handlers, trace), run := NightRun(night, trace)
+    )
     letters = {each.event for each in wanted}
     for at in scene.choices():
         entry = scene.cards.entry_at(at) if night.typed else None
@@ -105,7 +111,7 @@ def _lag(trace, model, wanted):
         for at, step in enumerate(path_of(trace)[same:])
         if _difference(step, goal) < 2 or step.event == goal.event
     )
-    return -same, min(gaps, default=inf), trace.tricks
+    return -same, min(gaps, default=inf), trace.fault_count
 
 
 def _distance(steps, wanted):
@@ -134,10 +140,10 @@ def _difference(one, other):
     if one.is_like(other):
         return crash + timing
     if one.move == other.move == "lie" and _address(one.event) == _address(other.event):
-        parts = list(zip(one.event.letter.values, other.event.letter.values, strict=True))
+        parts = list(zip(one.event.payload.values, other.event.payload.values, strict=True))
         return crash + timing + 0.1 + 0.4 * sum(a != b for a, b in parts) / max(1, len(parts))
     return 2
 
 
 def _address(envelope: Envelope):
-    return envelope.receiver, envelope.letter.kind
+    return envelope.receiver, envelope.payload.kind

@@ -103,7 +103,7 @@ async def _switch_box(player, trick):
     """Letters that exclude each other share a box. Those that work are sent."""
     trace = player.session.run.now.trace
     [switch] = [each for each in switches(trace) if each.trick == trick]
-    same = slice(None if trace.world.enemy.repeats else 2)
+    same = slice(None if trace.world.faults.repeats else 2)
     boxes = [each.switch.envelope[same] for each in player.screen.board.scene.cards.boxes]
     while (switch.envelope in drafted(player.session.run.now.trace)) == switch.is_on:
         await player.hands.change((boxes.index(switch.envelope[same]), BOXES))

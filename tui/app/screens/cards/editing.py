@@ -6,7 +6,7 @@ from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, Final
 
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.cards.edits import Edit, move_out
 from levels.format.orders.night import MAX_LINES
 from levels.game import moves
@@ -53,7 +53,7 @@ class OrdersMode:
         return self._board.now.phase == "attacking"
 
     @property
-    def _line(self) -> tuple[Block, int] | None:
+    def _line(self) -> tuple[HandlerId, int] | None:
         """The selected line; None while the cursor is elsewhere."""
         cursor = self._view.stage.cursor
         return line_at(self._board.night, cursor) if cursor and cursor[1] == WRITING else None
@@ -100,7 +100,7 @@ _NO_EDIT: Final = {
 
 class Editing(OrdersMode):
     @property
-    def _open_line(self) -> tuple[Block, int] | None:
+    def _open_line(self) -> tuple[HandlerId, int] | None:
         line = self._line
         return (
             line if line and self._board.now.phase == "writing" and line[0] in self._board.night.open else None
@@ -134,7 +134,7 @@ class Editing(OrdersMode):
         as_shown = replace(night, headings={each: night.headings[each] for each in blocks_in_order(night)})
         return found or move_out(as_shown, orders, block, at, upwards=kind == "up")
 
-    def _added(self, block: Block, at: int, line: Line) -> list[Edit]:
+    def _added(self, block: HandlerId, at: int, line: Line) -> list[Edit]:
         return [Edit("add", block, at, line)] if len(self._board.now.orders[block]) < MAX_LINES else []
 
     def commands(self) -> set[str]:
@@ -174,7 +174,7 @@ class Editing(OrdersMode):
         if added := self._added(block, min(at + 1, len(orders[block])), card.line):
             self._make(*added)
 
-    def select_change(self, before: Orders) -> None:
+    def select_change(self, before: Handlers) -> None:
         """After an undo, select the first line that differs."""
         orders = self._board.now.orders
         block = next((each for each in self._board.night.open if orders[each] != before[each]), None)
@@ -182,7 +182,7 @@ class Editing(OrdersMode):
             same = takewhile(lambda pair: pair[0] == pair[1], zip(orders[block], before[block], strict=False))
             self._select_line(block, len(list(same)))
 
-    def _select_line(self, block: Block, at: int) -> None:
+    def _select_line(self, block: HandlerId, at: int) -> None:
         """Select a line, or the last position of its block."""
         places = (place_of(self._board.night, block, each) for each in range(at, -1, -1))
         if place := next((each for each in places if each in self._scene.choices()), None):

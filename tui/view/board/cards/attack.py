@@ -7,7 +7,7 @@ from typing import Any, Final
 from engine.checker.world.path import path_of
 from engine.checker.world.state import Envelope, Move
 from engine.checker.world.trace import Trace
-from engine.language.setup import SEALS, Letter
+from engine.language.setup import SEALS, Payload
 from levels.cards.attack_edits import (
     overtaker,
     with_lie,
@@ -71,7 +71,7 @@ def lies_at(run: NightRun, step: int) -> list[Trick]:
 class _Options:
     def __init__(self, run: NightRun) -> None:
         self._run, self._trace, self._night = run, run.trace, run.night
-        self._enemy, self._wording = run.trace.world.enemy, wording_of(run.night, run.trace.world)
+        self._enemy, self._wording = run.trace.world.faults, wording_of(run.night, run.trace.world)
 
     def _at(self, step: int, *kinds: str) -> list[Trick]:
         """The tricks of a step whose moves are of these kinds, without a crash."""
@@ -198,7 +198,7 @@ class _Options:
         if trick.move.kind != "timeout" or reaction is None:
             return trick.text(self._night, self._trace)
         timer = f"{self._run.name(reaction.process)}'s {self._night.words.timer}"
-        return f"Let {timer} run out{' first' if state.road else ''}"
+        return f"Let {timer} run out{' first' if state.in_flight else ''}"
 
     def _after_tick(self, tick: Trick, focus: Focus) -> tuple[Trace, Focus]:
         return with_tick(self._trace, tick), focus
@@ -215,31 +215,31 @@ class _Options:
         lies = [lie for lie, envelope in further_lies(self._run) if envelope.receiver == receiver]
         for kind in (
             each
-            for each in trace.world.setup.letters
-            if any(self._envelope(e).letter.kind == each for e in lies)
+            for each in trace.world.setup.messages
+            if any(self._envelope(e).payload.kind == each for e in lies)
         ):
-            step = max(each.at for each in lies if self._envelope(each).letter.kind == kind)
+            step = max(each.at for each in lies if self._envelope(each).payload.kind == kind)
             text = f"Write {'an' if kind[0] in 'AEIOU' else 'a'} {kind}"
             yield self._written(text, step, {_COPY: None, _TO: name, _KIND: kind})
         step = max((each.at for each in lies), default=0)
         form = self._form(step) if lies else None
         copies = [e[_COPY] for e in form.lies.values() if e.get(_COPY) and e[_TO] == name] if form else []
-        originals = dict[Letter, Envelope]()
-        for envelope in (each.envelope for each in self._run.journeys if each.envelope.letter in copies):
-            originals.setdefault(envelope.letter, envelope)
+        originals = dict[Payload, Envelope]()
+        for envelope in (each.envelope for each in self._run.journeys if each.envelope.payload in copies):
+            originals.setdefault(envelope.payload, envelope)
         for letter, envelope in originals.items():
             text = f"Copy {letter.kind} {', '.join(filter(None, self._wording.words(envelope)))}".strip()
             yield self._written(text, step, {_COPY: letter, _TO: name, SEALS: self._seals(letter)})
 
-    def _seals(self, letter: Letter) -> object:
-        return dict(zip(self._trace.world.setup.letters[letter.kind], letter.values, strict=True)).get(SEALS)
+    def _seals(self, letter: Payload) -> object:
+        return dict(zip(self._trace.world.setup.messages[letter.kind], letter.values, strict=True)).get(SEALS)
 
     def _form(self, step: int) -> LieForm:
         return LieForm(self._night, self._trace, lies_at(self._run, step), resend=True)
 
     def _written(self, text: str, step: int, wanted: Mapping[str, Any]) -> Change | None:
         lie, _ = self._form(step).fill(wanted)
-        to, letter = self._trace.world.machine.names[self._envelope(lie).receiver], self._envelope(lie).letter
+        to, letter = self._trace.world.machine.names[self._envelope(lie).receiver], self._envelope(lie).payload
         if to != wanted[_TO] or letter.kind != wanted.get(_KIND, letter.kind):
             return None  # Letters of this kind can only be copied.
         return Change(text, lambda: (with_lie(self._trace, lie), Focus(step)))

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple
 
-from engine.language.setup import Block, Line, Orders
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.cards.outcome_table import Box
 from levels.cards.worlds import fixed_run, seen
 from levels.format.orders.night import Night
@@ -45,7 +45,7 @@ class CardsBoard(NamedTuple):
     runs: tuple[NightRun, ...]
     is_run: bool = True
     source: Callable[[RenderContext], Drawing] | None = None
-    opening: Orders | None = None
+    opening: Handlers | None = None
 
     @property
     def is_attack(self) -> bool:
@@ -70,11 +70,11 @@ class CardsBoard(NamedTuple):
         return (
             self.now.phase == "writing"
             and bool(self.runs)
-            and self.runs[0].trace.world.orders != self.now.orders
+            and self.runs[0].trace.world.handlers != self.now.orders
         )
 
     @property
-    def blamed(self) -> tuple[Block, int | None] | None:
+    def blamed(self) -> tuple[HandlerId, int | None] | None:
         """The block and line to blame, if any. Orders that have changed, hold or are under attack have none."""
         holds = self.now.phase == "won" and not (self.night.attack_wins or self.night.impossible)
         found = (
@@ -115,7 +115,7 @@ class CardsBoard(NamedTuple):
     def _orders(self, cursor: Place | None) -> tuple[OrderBlock, ...]:
         """After a win, these are the orders of the run on the board."""
         phase = self.now.phase
-        orders = self.runs[0].trace.world.orders if self.runs and phase == "won" else self.now.orders
+        orders = self.runs[0].trace.world.handlers if self.runs and phase == "won" else self.now.orders
         listing = Listing(self.night, orders, phase == "writing", self._progress(cursor), self.blamed)
         return orders_of(listing, cursor, self.runs[0] if self.is_attack else None)
 
@@ -127,7 +127,7 @@ class CardsBoard(NamedTuple):
         if len(self.runs) > 1:
             return tuple(map(self._captioned_world, self.runs))
         world = self._world(self.runs[0], is_mine)
-        if night.world and (fixed := fixed_run(night, self.runs[0].trace.world.orders)):
+        if night.world and (fixed := fixed_run(night, self.runs[0].trace.world.handlers)):
             return self._two_worlds(NightRun(night, fixed), world)
         is_reading = cursor is not None and cursor[1] != WRITING and not (self.is_attack and self.is_run)
         return (replace(world, note="before your edit" if self.is_stale else "", is_scrolling=is_reading),)
@@ -173,7 +173,7 @@ class CardsBoard(NamedTuple):
             handler = draw_handler(self.runs[0], self.runs[0].places[entry.step][0], room)
         return handler if 0 < len(handler.lines) <= room.height else draw_code(self.night.typed, room)
 
-    def _card_text(self, block: Block, card: Card) -> str:
+    def _card_text(self, block: HandlerId, card: Card) -> str:
         """A setting of a card that the block has already changes that line."""
         if card.is_setting and any(each.card == card.line.card for each in self.now.orders[block]):
             return f"Change to [{self.night.cards[card.line.card].settings[card.line.setting]}]"

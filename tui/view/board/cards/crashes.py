@@ -129,7 +129,7 @@ def _usual_crash(run: NightRun, step: int) -> Move | None:
     )
     whole = sorted(e.crash for e in here if e.crash is not None and not isinstance(e.crash, Cut))
     reaction = run.reactions[step]
-    is_after = run.trace.world.enemy.restarts or (reaction is not None and reaction.event == START)
+    is_after = run.trace.world.faults.restarts or (reaction is not None and reaction.event == START)
     crash = whole[-1 if is_after else 0] if whole else None
     return None if crash is None else run.trace.moves[step]._replace(crash=crash)
 
@@ -142,7 +142,7 @@ def _victim(run: NightRun, step: int, move: Move) -> int | None:
 
 
 def _moment(crash: int) -> tuple[int, float]:
-    return int(crash), crash.letters if isinstance(crash, Cut) else float("inf")
+    return int(crash), crash.messages if isinstance(crash, Cut) else float("inf")
 
 
 def _with(run: NightRun, step: int, move: Move | None) -> tuple[Trace, Focus]:
@@ -167,7 +167,7 @@ def _occasions(run: NightRun, process: int, start: int) -> list[tuple[str, parti
 
 def _usual_occasion(run: NightRun, step: int) -> str:
     """Says that a process which restarts has dealt with its letter, as in `_usual_crash`."""
-    is_after = run.trace.world.enemy.restarts and run.journey_ending(step) is not None
+    is_after = run.trace.world.faults.restarts and run.journey_ending(step) is not None
     return _occasion(run, step, "after" if is_after else "on")
 
 
@@ -175,7 +175,7 @@ def _occasion(run: NightRun, step: int, lead: str = "on") -> str:
     reaction, world = run.reactions[step], run.trace.world
     assert reaction is not None
     if envelope := reaction.envelope:
-        letter = f"{envelope.letter.kind} {wording_of(run.night, world).words(envelope).text}".strip()
+        letter = f"{envelope.payload.kind} {wording_of(run.night, world).words(envelope).text}".strip()
         nth = sum(bool(each and each.envelope == envelope) for each in run.reactions[: step + 1])
         letter += f" from {run.name(envelope.sender)}" if run.crowded else ""
         return f"{lead} reading {letter}" + {1: "", 2: " twice"}.get(nth, f" {number_word(nth)} times")
@@ -194,20 +194,22 @@ def _effects(run: NightRun, step: int) -> Iterator[_Effect]:
     assert reaction is not None
     assert block is not None
     typed, spies = run.night.typed, spies_in(run.night, world)
-    texts = statements_of(typed.program, run.trace, step) if typed else map(run.night.text, world.orders[block])
+    texts = (
+        statements_of(typed.program, run.trace, step) if typed else map(run.night.text, world.handlers[block])
+    )
     before, places = world.variables(state)[reaction.process], world.visible_places(reaction.process)
-    labels = () if typed else (run.night.cards[card].does[setting] for card, setting in world.orders[block])
+    labels = () if typed else (run.night.cards[card].does[setting] for card, setting in world.handlers[block])
     has_deed = any(labels) or run.main_deeds(step)  # The crash may have come before the deed.
     for number, (text, line) in enumerate(zip(texts, reaction.lines, strict=False), 1):
         sends = [each for each in line.commands if isinstance(each, Send) and each.receiver not in spies]
-        if sends and not world.enemy.cuts:
+        if sends and not world.faults.cuts:
             names = join_names([run.name(each.receiver) for each in sends])
             yield _Effect(f"{sends[0].payload.kind} to {names}", number, names)
-        for count, send in enumerate(sends if world.enemy.cuts else (), 1):
+        for count, send in enumerate(sends if world.faults.cuts else (), 1):
             if send.receiver not in state.down:
                 name, crash = run.name(send.receiver), Cut(number, count) if count < len(sends) else number
                 yield _Effect(f"{send.payload.kind} to {name}", crash, name)
         changed = {at for at, (old, new) in enumerate(zip(before, line.variables, strict=True)) if old != new}
-        if not sends and (changed if world.enemy.restarts else changed & {*places} and has_deed):
+        if not sends and (changed if world.faults.restarts else changed & {*places} and has_deed):
             yield _Effect(text, number)
         before = line.variables

@@ -6,7 +6,7 @@ from typing import Final, Literal, NamedTuple
 
 from engine.checker.world.state import Envelope
 from engine.checker.world.transitions import World
-from engine.language.setup import DAWN, SEALS, START, Block
+from engine.language.setup import DAWN, SEALS, START, HandlerId
 from engine.util.grammar import join_names
 from levels.cards.tricks import Trick, tricks
 from levels.fates import Journey
@@ -53,7 +53,7 @@ def further_lies(run: NightRun) -> list[tuple[Trick, Envelope]]:
 
 
 @lru_cache(maxsize=16)
-def idle_blocks(night: Night) -> frozenset[Block]:
+def idle_blocks(night: Night) -> frozenset[HandlerId]:
     """The fixed blocks that send nothing, and change nothing that a card or a goal reads."""
     codes = {id: card.code for id, card in night.cards.items()}
     goals = [each.fails for each in night.all_goals]
@@ -123,7 +123,7 @@ def spies_in(night: Night, world: World) -> set[int]:
 def twin_of(run: NightRun, letter: Journey) -> Journey | None:
     """The same letter to somebody loyal, if this one goes to a traitor."""
     traitors = run.trace.world.traitors
-    same = (each for each in run.sent_in(letter.sent) if each.envelope.letter == letter.envelope.letter)
+    same = (each for each in run.sent_in(letter.sent) if each.envelope.payload == letter.envelope.payload)
     twins = (each for each in same if each.envelope.receiver not in traitors)
     return next(twins, None) if letter.envelope.receiver in traitors else None
 
@@ -135,8 +135,8 @@ def _stands_for(run: NightRun, letter: Journey, is_attack: bool) -> Journey | No
         return twin
     spy, wording = letter.envelope.receiver, wording_of(run.night, run.trace.world)
     lies = (each for each in run.journeys if each.envelope.sender == spy)
-    own = (e for e in lies if wording.is_copied(e.envelope) or e.envelope.letter == letter.envelope.letter)
-    uses = (each.sent for each in own if each.envelope.letter.kind == letter.envelope.letter.kind)
+    own = (e for e in lies if wording.is_copied(e.envelope) or e.envelope.payload == letter.envelope.payload)
+    uses = (each.sent for each in own if each.envelope.payload.kind == letter.envelope.payload.kind)
     is_early = any(letter.sent < each < (twin.ended or len(run.reactions)) for each in uses)
     return twin if spy in spies_in(run.night, run.trace.world) and not is_early else None
 
@@ -149,7 +149,7 @@ def copied_letters(run: NightRun) -> list[int]:
     traitors, seen, copied = run.trace.world.traitors, dict[object, int](), list[int]()
     for each in run.journeys:
         sender, receiver, letter = each.envelope
-        fields = zip(run.trace.world.setup.letters[letter.kind], letter.values, strict=True)
+        fields = zip(run.trace.world.setup.messages[letter.kind], letter.values, strict=True)
         content = letter.kind, tuple(value for name, value in fields if name != SEALS)
         if receiver in traitors:
             seen[content] = each.number
@@ -179,7 +179,9 @@ def deed_in(run: NightRun, step: int) -> str:
 def _dropped(run: NightRun) -> dict[int, list[Journey]]:
     """Step -> the letters that leave the road unread in it."""
     trace, found = run.trace, dict[int, list[Journey]]()
-    left = [set(map(trace.world.envelope, (*each.road, *each.later, *each.held))) for each in trace.states[1:]]
+    left = [
+        set(map(trace.world.envelope, (*each.in_flight, *each.later, *each.held))) for each in trace.states[1:]
+    ]
     for each in (each for each in run.journeys if each.dropped):
         step = next(at for at in range(each.sent, len(left)) if each.envelope not in left[at])
         found.setdefault(step, []).append(each)

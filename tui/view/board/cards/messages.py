@@ -66,7 +66,7 @@ def messages_of(telling: Telling, has_boxes: bool = False) -> tuple[Message, ...
         sent = when - 1 if world.setup.rounds or not entry.journey else entry.journey.sent
         row = row._replace(letters=(letter,), weight=weights.of(entry), sent=sent, arrives=when)
         add_row(rows, row, bool(world.setup.rounds))
-    if world.setup.rounds and not (world.enemy.repeats or telling.is_open):
+    if world.setup.rounds and not (world.faults.repeats or telling.is_open):
         for row in _silences(telling):
             add_row(rows, row, has_rounds=True)
     if telling.is_run and run.trace.failure and run.trace.failure.goal in run.night.repeating:
@@ -129,7 +129,7 @@ def _letter(telling: Telling, entry: Entry, journey: Journey) -> Message:
         remark = "; ".join(filter(None, ("a copy", remark)))
     letter = Letter(telling.columns[envelope.receiver], text, fate, deed)
     if envelope.sender == envelope.receiver:
-        text = " ".join(filter(None, (envelope.letter.kind, text, "to self")))
+        text = " ".join(filter(None, (envelope.payload.kind, text, "to self")))
         return Message(None, "", (letter._replace(text=text),))
     tone = "muted" if envelope.sender not in world.traitors else "gold" if telling.is_mine else "lie"
     return Message(telling.columns[envelope.sender], kind_of(world, envelope), (letter,), remark, tone)
@@ -137,7 +137,7 @@ def _letter(telling: Telling, entry: Entry, journey: Journey) -> Message:
 
 def kind_of(world: World, envelope: Envelope) -> str:
     """A level's only kind of letter goes without saying, if the letter has something else to show."""
-    return "" if len(world.setup.letters) == 1 and any(envelope.letter.values) else envelope.letter.kind
+    return "" if len(world.setup.messages) == 1 and any(envelope.payload.values) else envelope.payload.kind
 
 
 def _is_rejected(run: NightRun, step: int, journey: Journey) -> bool:
@@ -206,7 +206,7 @@ def _event(telling: Telling, entry: Entry) -> Message:
 def _silences(telling: Telling) -> Iterator[Message]:
     """The letters that a traitor owes, and has not sent."""
     world, columns = telling.run.trace.world, telling.columns
-    sent = {(*each.envelope[:2], each.envelope.letter.kind) for each in telling.run.journeys}
+    sent = {(*each.envelope[:2], each.envelope.payload.kind) for each in telling.run.journeys}
     for (sender, receiver, kind), when in wording_of(telling.run.night, world).rounds.items():
         if sender in world.traitors and receiver not in world.traitors and (sender, receiver, kind) not in sent:
             letter, tone = Letter(columns[receiver], SILENCE, "unsent"), "gold" if telling.is_mine else "lie"
@@ -244,14 +244,14 @@ def _box(telling: Telling, box: Box, index: int) -> Message:
     world, envelope = telling.run.trace.world, box.switch.envelope
     text, remark = wording_of(telling.run.night, world).words(envelope)
     fate: Fate = "read" if telling.is_run else "waits"
-    if not world.enemy.repeats:
+    if not world.faults.repeats:
         text, remark = box.text, ""
     elif not box.switch.is_on:
         text, fate = "+", "blank"
-    if world.enemy.repeats:
+    if world.faults.repeats:
         remark = ", ".join(filter(None, wording_of(telling.run.night, world).words(envelope)))
     letter = Letter(telling.columns[envelope.receiver], text, fate, at=(index, BOXES), is_open=True)
-    return Message(telling.columns[envelope.sender], envelope.letter.kind, (letter,), remark, "gold", "pinned")
+    return Message(telling.columns[envelope.sender], envelope.payload.kind, (letter,), remark, "gold", "pinned")
 
 
 class Weights:
@@ -260,7 +260,9 @@ class Weights:
     def __init__(self, run: NightRun) -> None:
         self._run, trace, found = run, run.trace, run.explanation
         steps = list(enumerate(zip(trace.states, trace.moves, strict=False)))
-        moves = {at for at, (state, move) in steps if trace.world.tricks(state, move) or move.kind == "release"}
+        moves = {
+            at for at, (state, move) in steps if trace.world.fault_count(state, move) or move.kind == "release"
+        }
         deeds = {at for at, _ in steps if deed_in(run, at)}
         named = {found.step, *found.named} if found else set()
         self._pinned = moves | deeds | named | ({len(steps) - 1} if trace.ending == "violation" else set())

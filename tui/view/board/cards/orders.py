@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import DAWN, RESTART, START, TIMER, Block, Line, Orders
+from engine.language.setup import DAWN, RESTART, START, TIMER, HandlerId, Handlers, Line
 from engine.util.grammar import quantity
 from levels.format.orders.night import MAX_LINES, Night
 from tui.view.board.cards.entries import idle_blocks
@@ -32,14 +32,14 @@ from tui.view.stages.scenes.orders.run import NightRun
 
 
 @lru_cache(maxsize=16)
-def blocks_in_order(night: Night) -> tuple[Block, ...]:
+def blocks_in_order(night: Night) -> tuple[HandlerId, ...]:
     """The blocks as they first run under the author's orders, and then the rest. No edit moves them."""
-    ran = list[Block | None]()
+    ran = list[HandlerId | None]()
     with suppress(CodeError):
         run = NightRun(night, loyal_run(World(night.setups[0], night.solution)))
         ran = [run.block(step) for step in range(len(run.reactions))]
 
-    def rank(block: Block) -> tuple[int, int]:
+    def rank(block: HandlerId) -> tuple[int, int]:
         phase = {START: 0, DAWN: 4, RESTART: 5}.get(
             block.event, 1 if block in ran else 2 + (block.event != TIMER)
         )
@@ -54,7 +54,7 @@ def orders_of(listing: Listing, cursor: Place | None, attack: NightRun | None = 
     During the player's `attack`, so are the blocks of a role that only traitors have. Those that the attack has
     run are folded first, since Messages shows what they do.
     """
-    night, traitors = listing.night, attack.trace.world.enemy.traitors if attack else ()
+    night, traitors = listing.night, attack.trace.world.faults.traitors if attack else ()
     ran = {attack.block(step) for step in range(len(attack.reactions))} if attack else set()
     marked = {each[0] for each in (listing.blamed, listing.progress) if each}
     wanted = {*marked, *(night.open if listing.editable else ())}
@@ -63,7 +63,7 @@ def orders_of(listing: Listing, cursor: Place | None, attack: NightRun | None = 
     return tuple(_block(listing, each, cursor, each in ran) for each in blocks if each.role in roles)
 
 
-def _block(listing: Listing, block: Block, cursor: Place | None, has_run: bool) -> OrderBlock:
+def _block(listing: Listing, block: HandlerId, cursor: Place | None, has_run: bool) -> OrderBlock:
     night, progress = listing.night, listing.progress
     progress = progress if progress and progress.block == block else None
     is_open = listing.editable and block in night.open
@@ -85,7 +85,7 @@ def _block(listing: Listing, block: Block, cursor: Place | None, has_run: bool) 
     return OrderBlock(night.headings[block], tuple(lines), style, rank, spare)
 
 
-def _line(listing: Listing, block: Block, at: int, progress: Progress | None) -> OrderLine:
+def _line(listing: Listing, block: HandlerId, at: int, progress: Progress | None) -> OrderLine:
     night, line = listing.night, listing.orders[block][at]
     text, place = (
         night.text(line),
@@ -122,7 +122,7 @@ class Card(NamedTuple):
 
 
 @lru_cache(maxsize=64)
-def dealt_to(night: Night, block: Block) -> tuple[tuple[Line, bool], ...]:
+def dealt_to(night: Night, block: HandlerId) -> tuple[tuple[Line, bool], ...]:
     cards = dict.fromkeys(line.card for line in night.offered(block))
     by_card = [[Line(card, setting) for setting in night.cards[card].shown] for card in cards]
     dealt = [own if len(own) > FEW_OPTIONS else own[:1] for own in by_card]
@@ -148,7 +148,7 @@ def _repeatable(night: Night) -> frozenset[str]:
 
 
 @lru_cache(maxsize=16)
-def _digits(night: Night, opening: Orders) -> dict[tuple[Line, bool], int]:
+def _digits(night: Night, opening: Handlers) -> dict[tuple[Line, bool], int]:
     """Each card's index among the digits, which is the same in every block.
 
     Those that are spare in the stage's `opening` orders come first. Cards that never meet may share a digit.
@@ -167,7 +167,9 @@ def _is_spare(night: Night, lines: Sequence[Line], card: tuple[Line, bool]) -> b
     return line not in lines if is_setting else line.card not in used and len(lines) < MAX_LINES
 
 
-def spare_cards(night: Night, orders: Orders, block: Block, opening: Orders | None = None) -> list[Card]:
+def spare_cards(
+    night: Night, orders: Handlers, block: HandlerId, opening: Handlers | None = None
+) -> list[Card]:
     """The cards that a block lacks, or may have again. If the digits run out, these are numbered afresh."""
     digits = _digits(night, opening or orders)
     spare = [each for each in dealt_to(night, block) if _is_spare(night, orders[block], each)]

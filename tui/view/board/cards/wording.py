@@ -13,7 +13,7 @@ from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import SEALS, Enemy
+from engine.language.setup import SEALS, FaultModel
 from engine.language.values import text_of
 from engine.util.grammar import without_article
 from levels.fates import journeys_of, reactions_of
@@ -50,23 +50,23 @@ class Wording:
             for each in journeys_of(calm, reactions_of(calm)):
                 letters.append(each.envelope)
                 if each.ended is not None:
-                    self.rounds[*each.envelope[:2], each.envelope.letter.kind] = calm.states[each.ended].round
-        self._writers = {(each.letter.kind, each.sender) for each in letters}
-        kinds = Counter(each.letter.kind for each in letters)
-        values = Counter((e.letter.kind, *field) for e in letters for field in self._fields(e)[1:])
+                    self.rounds[*each.envelope[:2], each.envelope.payload.kind] = calm.states[each.ended].round
+        self._writers = {(each.payload.kind, each.sender) for each in letters}
+        kinds = Counter(each.payload.kind for each in letters)
+        values = Counter((e.payload.kind, *field) for e in letters for field in self._fields(e)[1:])
         self._usual = {key for key, n in values.items() if n >= _OFTEN and 2 * n > kinds[key[0]]}
         self._is_crowded = world.machine.processes > 3
 
     def _fields(self, envelope: Envelope) -> list[tuple[str, object]]:
-        sender, letter = self._world.machine.names[envelope.sender], envelope.letter
-        fields = zip(self._world.setup.letters[letter.kind], letter.values, strict=True)
+        sender, letter = self._world.machine.names[envelope.sender], envelope.payload
+        fields = zip(self._world.setup.messages[letter.kind], letter.values, strict=True)
         return [(name, _SENDER if value in (sender, (sender,)) else value) for name, value in fields]
 
     def words(self, envelope: Envelope) -> Words:
-        kind, names, texts, remarks = envelope.letter.kind, self._world.machine.names, [""], []
-        numbers = sum(len(_NUMBER.findall(text_of(each))) for each in envelope.letter.values)
+        kind, names, texts, remarks = envelope.payload.kind, self._world.machine.names, [""], []
+        numbers = sum(len(_NUMBER.findall(text_of(each))) for each in envelope.payload.values)
         for at, ((field, key), value) in enumerate(
-            zip(self._fields(envelope), envelope.letter.values, strict=True)
+            zip(self._fields(envelope), envelope.payload.values, strict=True)
         ):
             if self._is_crowded and (kind, field, key) in self._usual:
                 continue
@@ -102,12 +102,12 @@ class Wording:
 
     def is_copied(self, envelope: Envelope) -> bool:
         """Whether a traitor's letter has a loyal seal, which he cannot have made."""
-        chain = self._world.machine.fields_of(envelope.sender, envelope.letter).get(SEALS)
-        return isinstance(chain, tuple) and bool({*chain} - {*self._world.enemy.traitors})
+        chain = self._world.machine.fields_of(envelope.sender, envelope.payload).get(SEALS)
+        return isinstance(chain, tuple) and bool({*chain} - {*self._world.faults.traitors})
 
     def is_forged(self, envelope: Envelope) -> bool:
         """Whether a traitor's letter has another's name on it, or else is of a kind that only others write."""
-        kind = envelope.letter.kind
+        kind = envelope.payload.kind
         writers = {sender for own, sender in self._writers if own == kind}
         fields = (each for each in self._fields(envelope) if each[0] != SEALS)
         names = [value for field, value in fields if (kind, field, _SENDER) in self._usual]
@@ -133,12 +133,12 @@ def value_colours(night: Night) -> dict[str, str]:
     values += (value for each in night.setups for value in each.constants.values())
     words = re.findall(r"\b[A-Z]{3,}\b", " ".join(map(text_of, values)))
     has_orders = any(tone_of(each) != "plain" for each in words)
-    return {} if has_orders else colours_of(sorted(set(words) - set(setup.letters)))
+    return {} if has_orders else colours_of(sorted(set(words) - set(setup.messages)))
 
 
 def loyal_run(world: World) -> Trace:
     """The run of these orders without traitors or faults. Raises `CodeError`."""
-    return play(World(replace(world.setup, enemy=Enemy()), world.orders))
+    return play(World(replace(world.setup, faults=FaultModel()), world.handlers))
 
 
 wording_of = lru_cache(maxsize=8)(Wording)

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import START, Orders
+from engine.language.setup import START, Handlers
 from levels.cards.outcome_table import Cell as Summary
 from levels.cards.outcome_table import Tally, tally
 from levels.cards.portraits import Holding, Portrait
@@ -73,7 +73,7 @@ def _cast(
     cast = []
     for at in _seating(night, picture):
         person, sprite = picture.people[at], picture.sprites[at]
-        tone = LOYAL if person.process not in picture.world.enemy.traitors else "gold" if is_mine else "lie"
+        tone = LOYAL if person.process not in picture.world.faults.traitors else "gold" if is_mine else "lie"
         tone = {"general-attacks": "attack", "general-fallen": "attack", "general-retreats": "retreat"}.get(
             sprite, tone
         )
@@ -95,14 +95,14 @@ def _cast(
 
 def _notes(night: Night, picture: Picture, person: Portrait) -> tuple[str, ...]:
     """Its colour marks a traitor, Messages shows when a timer runs out, and a table replaces other notes."""
-    if person.process in picture.world.enemy.traitors:
+    if person.process in picture.world.faults.traitors:
         return ()
     is_tabled = "Outcome" in night.sections and person.process is not None
     return tuple(e for e in person.notes if isinstance(e, Holding) or not (is_tabled or e == timer_note(night)))
 
 
 @lru_cache(maxsize=32)
-def opening_world(night: Night, orders: Orders, is_mine: bool) -> ShownRun:
+def opening_world(night: Night, orders: Handlers, is_mine: bool) -> ShownRun:
     """The board before the first run: the letters that these orders send at the start wait in the queue."""
     picture, rows = first_picture(night), list[Message]()
     columns, model = _columns_of(night, picture), World(picture.world.setup, orders)
@@ -144,7 +144,7 @@ def _unknown_outcome(night: Night, picture: Picture) -> Table:
         column: UNKNOWN
         for column, each in enumerate(people)
         if (each.notes if each.process is None else setup.cast[each.process] in roles or night.typed)
-        and each.process not in picture.world.enemy.traitors
+        and each.process not in picture.world.faults.traitors
     }
     return outcome_table(cells)
 
@@ -210,7 +210,7 @@ def _tables(telling: Telling, picture: Picture, changed: Sequence[str]) -> Itera
     if len(rows) == 1:
         cells, rows = cells | dict(rows[0].cells), []
     for column, person in enumerate(picture.people[at] for at in seating):
-        if person.process in picture.world.enemy.traitors:
+        if person.process in picture.world.faults.traitors:
             cells[column] = (
                 Cell("you", "gold bold") if telling.is_mine else Cell(night.words.traitor, "lie bold")
             )

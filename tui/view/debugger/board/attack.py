@@ -10,7 +10,7 @@ from engine.checker.replay.run import ReplayedRun
 from engine.checker.world.state import State
 from engine.language.program import Program
 from engine.language.readable import message_text
-from engine.language.setup import DAWN, Block
+from engine.language.setup import DAWN, HandlerId
 from engine.util.grammar import quantity
 from levels.explain.story import StoryStep
 from levels.typed.attack import words
@@ -114,7 +114,7 @@ class Queue:
         sender, receiver, (kind, values) = item.envelope
         mark, is_old = self._mark(item), item.kind == "earlier" or is_idle(now, item)
         route = f"{now.names[sender]}{glyphs.right}{now.names[receiver]} "
-        text = message_text(kind, now.setup.letters[kind], values, 2 * width - len(route + mark[0]) - _INDENT)
+        text = message_text(kind, now.setup.messages[kind], values, 2 * width - len(route + mark[0]) - _INDENT)
         tone = self.survey.word_tone(values, tone_of_flight(self.survey, Flight(*item.envelope, progress=0)))
         return (route, "muted" if is_old else "plain"), mark, (text, "muted" if is_old or mark[0] else tone)
 
@@ -182,7 +182,7 @@ def handler_line(program: Program, now: Position, item: Item) -> int | None:
     """
     roles = now.world.machine.role_ids
     if item.envelope:
-        return program.headings.get(Block(roles[item.envelope.receiver], item.envelope.letter.kind))
+        return program.headings.get(HandlerId(roles[item.envelope.receiver], item.envelope.payload.kind))
     own = program.headings.items()
     if item.kind == "process":
         return min((line for block, line in own if block.role == roles[item.at]), default=None)

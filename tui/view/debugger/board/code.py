@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from engine.language.parse.advice import straightened
 from engine.language.parse.outline import HEADING
 from engine.language.readable import abbreviated
-from engine.language.setup import ERROR, Block
+from engine.language.setup import ERROR, HandlerId
 from levels.explain.long_values import changed_part
 from levels.explain.narrator import Narrator
 from levels.explain.story import DEATH, StoryStep
@@ -94,7 +94,7 @@ class CodePane:
 
     def draw(self, narrator: Narrator, scene: StoryStep, width: int, height: int, glyphs: Glyphs) -> Drawing:
         story = narrator.story
-        heading = story.program.headings.get(Block(story.machine.role_ids[scene.process], scene.event))
+        heading = story.program.headings.get(HandlerId(story.machine.role_ids[scene.process], scene.event))
         lines = _lines_of(story.program.text)
         notes = _notes(narrator, scene, heading) if heading and scene.event != DEATH else {}
         if not notes and self.marked not in lines:

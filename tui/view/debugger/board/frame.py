@@ -9,7 +9,7 @@ from engine.checker.world.state import State
 from engine.checker.world.transitions import World
 from engine.language.program import Program
 from engine.language.run.machine import Variables
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from engine.language.values import unboxed
 from tui.view.draw.lines import Drawing, Spot
 
@@ -55,7 +55,7 @@ class Flight(NamedTuple):
 
     sender: int
     receiver: int
-    letter: Letter
+    letter: Payload
     progress: float
     is_lost: bool = False
     serial: int | None = None
@@ -84,7 +84,9 @@ def is_deed(name: str) -> bool:
 
 def running_timers(world: World, state: State, process: int) -> dict[str, Any]:
     own = (each for each in state.timers if world.owner_of(each) == process)
-    return {TIMERS: frozenset(world.envelope(e).letter.values[0] if world.setup.service else None for e in own)}
+    return {
+        TIMERS: frozenset(world.envelope(e).payload.values[0] if world.setup.service else None for e in own)
+    }
 
 
 def without_timers(frame: Frame) -> Frame:
@@ -99,7 +101,7 @@ def shown_values(program: Program, role_id: str, state: Variables) -> dict[str, 
     role, own = program.roles[role_id], program.variables[role_id]
     every = dict(zip(role.variables, state, strict=True))
     values = {name: value for name, value in every.items() if name in own or name in role.inputs}
-    for name, deed in role.deeds.items():
+    for name, deed in role.outputs.items():
         if deed.fields:
             values[f"{name}()"] = every.get(name, ())
         else:
@@ -109,7 +111,7 @@ def shown_values(program: Program, role_id: str, state: Variables) -> dict[str, 
 
 def service_deeds(program: Program, role_id: str, process: int, history: History | None) -> dict[str, Any]:
     """A server's latest output of each kind, as pseudo-variables. Only the history records these."""
-    deeds, found = program.roles[role_id].deeds, dict[str, Any]()
+    deeds, found = program.roles[role_id].outputs, dict[str, Any]()
     for who, (kind, values) in history.entries if history and deeds else ():
         if who == process and kind in deeds:
             latest = unboxed(values) if values[1:] else (*values, kind)[0]

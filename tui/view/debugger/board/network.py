@@ -7,7 +7,7 @@ from math import cos, sin, tau
 from typing import Any, Final
 
 from engine.language.readable import shortened
-from engine.language.setup import Letter
+from engine.language.setup import Payload
 from levels.explain.facts import contains
 from tui.view.debugger.board.columns import block
 from tui.view.debugger.board.frame import Flight, Frame, Process
@@ -184,7 +184,7 @@ def _spread(values: list[float], size: int) -> list[int]:
 
 
 def message_list(
-    survey: Survey, frame: Frame, text_of: Callable[[Letter], str], width: int, height: int, glyphs: Glyphs
+    survey: Survey, frame: Frame, text_of: Callable[[Payload], str], width: int, height: int, glyphs: Glyphs
 ) -> Drawing:
     """Draw a row for each message in flight, with a dot that moves from its sender to its receiver.
 

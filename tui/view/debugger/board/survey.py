@@ -242,7 +242,7 @@ class Survey:
         self, program: Program, setup: Setup, starts: Sequence[Variables], frames: Sequence[Frame]
     ) -> None:
         self.names, self._frames = tuple(setup.cast), frames
-        self.traitors, self.kinds = setup.enemy.traitors, tuple(program.letters)
+        self.traitors, self.kinds = setup.faults.traitors, tuple(program.messages)
         present = [each.name for each in frames[0].processes]
         links = ((name, other) for name in present for other in setup.links.get(name, present))
         pairs = (sorted(map(self.names.index, each)) for each in links if each[1] in present)

@@ -66,7 +66,7 @@ def _replayed(where: NightMistakes, mistake: Mistake) -> tuple[ExampleText, Anim
         if isinstance(orders, str) and level.is_page:
             program = read(page := page_of(level), orders)
             setups = [each for weather in page.weathers for each in situations(program, weather.setups)]
-            if (found := from_data(data, setups, program.orders)) and found.attack:
+            if (found := from_data(data, setups, program.handlers)) and found.attack:
                 narrator = Narrator(page, Story(program, found.attack))
                 code = [f"{number:>3} {line}" for number, line in enumerate(orders.split("\n"), 1) if line]
                 scene = scene_of(_PageRun(narrator))

@@ -6,7 +6,7 @@ from itertools import pairwise
 from textwrap import wrap
 
 from engine.checker.world.trace import Trace
-from engine.language.setup import Block, Orders
+from engine.language.setup import HandlerId, Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import upper
 from levels.cards.explain.diagnosis import explain
@@ -31,7 +31,7 @@ class NightPages:
     """Each night begins with the solution of the `last` one. Creating the pages runs searches."""
 
     def __init__(self, night: Night, last: Night | None) -> None:
-        inherited = last.solution if last else Orders()
+        inherited = last.solution if last else Handlers()
         self._night, self._opening = night, night.opening(inherited)
         lines = (line for block in night.headings for line in self._opening[block])
         self._looks_new = (
@@ -77,9 +77,9 @@ class NightPages:
             yield self._run(trace, f"The first world: {night.world.title[0]}")
             yield HallSlide("text", lines=(upper(sighting(night, trace)),))
 
-    def _other_failures(self) -> list[Orders]:
+    def _other_failures(self) -> list[Handlers]:
         """In a night that no orders survive, a design for each goal that the first orders do not fail."""
-        night, designs = self._night, dict[str, Orders]()
+        night, designs = self._night, dict[str, Handlers]()
         for orders in (self._opening, *night.wrong.values()) if night.impossible else ():
             if (attack := self._verdict(orders).attack) and attack.failure:
                 designs.setdefault(attack.failure.goal, orders)
@@ -137,7 +137,7 @@ class NightPages:
                 yield tally(f"“{option.says}”", count, total, "lost", pages[1].lines, False)
         yield from self._ending or ()
 
-    def _failure(self, orders: Orders, head: str) -> Iterator[HallSlide]:
+    def _failure(self, orders: Handlers, head: str) -> Iterator[HallSlide]:
         """The simplest run that fails, and then its cause. Nothing if there is no such run."""
         if attack := self._verdict(orders).attack:
             found = explain(self._night, attack)
@@ -147,18 +147,21 @@ class NightPages:
             )
 
     def _run(self, trace: Trace, head: str, won: bool = False) -> HallSlide:
-        run, state = NightRun(self._night, trace), OrdersState("writing", trace.world.orders, trace, "refuted")
+        run, state = (
+            NightRun(self._night, trace),
+            OrdersState("writing", trace.world.handlers, trace, "refuted"),
+        )
         shown = replace(state, phase="won", news="") if won else replace(state, phase="invited")
         scene = watched_scene(CardsBoard(self._night, shown, (run,)))
         film = Animation(scene, scene)
         return HallSlide("text", head, film=film, described=tuple(line.text for line in step_lines(run)))
 
-    def _changes(self, orders: Orders, head: str, before: Orders) -> Iterator[HallSlide]:
+    def _changes(self, orders: Handlers, head: str, before: Handlers) -> Iterator[HallSlide]:
         blocks = [block for block in self._night.headings if orders[block] != before[block]]
         return self._orders(orders, blocks, head, before)
 
     def _orders(
-        self, orders: Orders, blocks: Iterable[Block], head: str, before: Orders
+        self, orders: Handlers, blocks: Iterable[HandlerId], head: str, before: Handlers
     ) -> Iterator[HallSlide]:
         """A block that does not fit on a page begins the next."""
         lines: tuple[str, ...] = ()
@@ -170,7 +173,9 @@ class NightPages:
             lines += more
         yield from evidence_pages(lines, head)
 
-    def _block(self, orders: Orders, block: Block, before: Orders, gap: int | None = None) -> tuple[str, ...]:
+    def _block(
+        self, orders: Handlers, block: HandlerId, before: Handlers, gap: int | None = None
+    ) -> tuple[str, ...]:
         """A plus marks the lines that it did not have `before`."""
         texts = [(" " if line in before[block] else "+", self._night.text(line)) for line in orders[block]]
         if gap is not None:

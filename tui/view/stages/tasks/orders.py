@@ -9,7 +9,7 @@ from string import ascii_lowercase
 from typing import Final
 
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import ANY, TIMER, Block, Enemy, Orders
+from engine.language.setup import ANY, TIMER, FaultModel, HandlerId, Handlers
 from engine.util.grammar import join_names, upper
 from levels.cards.explain.victory import victory_runs
 from levels.cards.line_order import order_note
@@ -61,7 +61,7 @@ def _run(night: Night, now: OrdersState) -> NightRun | None:
     return next(iter(_runs(night, now)), None)
 
 
-def block_letter(night: Night, block: Block) -> str:
+def block_letter(night: Night, block: HandlerId) -> str:
     """How plain mode refers to a block."""
     return ascii_lowercase[list(night.headings).index(block) % len(ascii_lowercase)]
 
@@ -71,7 +71,7 @@ def board(snapshot: Snapshot, task: StandingOrders) -> Board:
     run = _run(night, now)
     attacks = now.phase in ("invited", "attacking") or night.attack_wins
     role = night.words.enemy if attacks else "the strategist"
-    traitor = attacks and any(setup.enemy.traitors for setup in night.setups)
+    traitor = attacks and any(setup.faults.traitors for setup in night.setups)
     snapshot = replace(snapshot, part=replace(snapshot.part, words=role, traitor=traitor))
     if attacks and not night.attack_wins:
         snapshot = replace(snapshot, sentence=_attack_goal(night) or "Break these orders")
@@ -113,10 +113,11 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
     if task.shortening:
         return f"{count(night.length(now.orders), 'line')}, best {night.best_lines}"
     if night.par:
-        return f"{amount(now.trace.tricks if now.trace else 0, 'tricks')}, {night.par.name} {night.par.tricks}"
+        used = now.trace.fault_count if now.trace else 0
+        return f"{amount(used, 'tricks')}, {night.par.name} {night.par.tricks}"
     if now.phase != "attacking" or now.trace is None or starts_drafted(night):
         return ""
-    used, enemy = powers_used(now.trace), now.trace.world.enemy
+    used, enemy = powers_used(now.trace), now.trace.world.faults
     limits = {
         "losses": "captures",
         "long delays": "delays",
@@ -172,8 +173,8 @@ def _cause(run: NightRun) -> str:
     """How a run fails, and why."""
     assert run.explanation is not None
     # A traitor's silence is a move too, although it uses no power.
-    has_traitors = any(each.enemy.traitors for each in run.night.setups)
-    is_idle = powers_used(run.trace) == Enemy() and not has_traitors
+    has_traitors = any(each.faults.traitors for each in run.night.setups)
+    is_idle = powers_used(run.trace) == FaultModel() and not has_traitors
     note = f"{upper(run.night.words.enemy)} did not have to do anything." if is_idle else ""
     return " ".join(filter(None, (run.explanation.text, order_note(run.night, run.trace) or note)))
 
@@ -233,7 +234,7 @@ def _story(task: StandingOrders, now: OrdersState, run: NightRun | None) -> str:
     return story if removed else ""
 
 
-def _order_lines(night: Night, orders: Orders) -> Iterator[Line]:
+def _order_lines(night: Night, orders: Handlers) -> Iterator[Line]:
     for block, heading in night.headings.items():
         letter = block_letter(night, block)
         yield Line(f"{letter})  {heading}{' (fixed)' if block not in night.open else ''}:", "network")
@@ -260,14 +261,14 @@ def step_lines(run: NightRun, marks_decisive: bool = True) -> Iterator[Line]:
 
 
 def _view_lines(night: Night, run: NightRun) -> Iterator[Line]:
-    if night.world and (fixed := fixed_run(night, run.trace.world.orders)):
+    if night.world and (fixed := fixed_run(night, run.trace.world.handlers)):
         yield Line(f"In the first world, {sighting(night, fixed)}", "network")
         yield Line(f"In yours, {sighting(night, run.trace)}", "network")
 
 
-def _code_lines(night: Night, orders: Orders) -> Iterator[Line]:
+def _code_lines(night: Night, orders: Handlers) -> Iterator[Line]:
     for block, heading in night.headings.items():
-        fields = night.setups[0].letters.get(block.event, ())
+        fields = night.setups[0].messages.get(block.event, ())
         yield Line(f"{block.role}, on {block.event}({', '.join(fields)}):  # {heading}", "network")
         for line in orders[block]:
             card = night.cards[line.card]
@@ -295,8 +296,8 @@ def _night_lines(night: Night) -> Iterator[Line]:
         )
     if night.typed:
         return
-    calm = " while nobody interferes" if night.setups[0].enemy.asynchronous else ""
-    yield Line(f"The road holds {night.setups[0].road} letters{calm}.", "network")
+    calm = " while nobody interferes" if night.setups[0].faults.asynchronous else ""
+    yield Line(f"The road holds {night.setups[0].capacity} letters{calm}.", "network")
     yield Line(f"At most {MAX_LINES} lines fit under one heading.", "network")
 
 
@@ -304,7 +305,7 @@ def _enemy_details(night: Night) -> Iterator[str]:
     """For a night that has only narrow enemies."""
     for powers in enemy_texts(night):
         yield f"{'You may use' if night.attack_wins else 'Your orders must survive'} {powers}."
-    if any(setup.enemy.holds for setup in night.setups):
+    if any(setup.faults.holds for setup in night.setups):
         yield "A held letter arrives only when no other is on the road."
     if any(block.event == TIMER for block in night.headings):
         yield f"While nothing is lost or late, nobody may have to wait for the {night.words.timer}."

@@ -6,7 +6,7 @@ from string import ascii_letters, digits
 
 import pytest
 
-from engine.language.setup import Block
+from engine.language.setup import HandlerId
 from levels.cards.line_order import order_note
 from levels.format.campaign import shipped
 from levels.format.io.toml_text import toml_text
@@ -138,7 +138,7 @@ async def test_a_lie_moves_past_an_equal_one_and_survives_the_move_of_another_le
 async def test_a_new_card_lands_where_the_board_says(tmp_path):
     async with player(tmp_path) as you:
         await open_stage(you, "the-voting-urn", 1)
-        block, night = Block("lieutenant", "ORDER"), you.session.run.model.night
+        block, night = HandlerId("lieutenant", "ORDER"), you.session.run.model.night
         await you.hands.select(place_of(night, block, 0))
         lines = you.shown().splitlines()
         slot, drop = (next(n for n, e in enumerate(lines) if text in e) for text in ("goes here", "Drop it"))
@@ -157,7 +157,7 @@ async def test_a_key_that_is_not_shown_changes_nothing(tmp_path):
 
 
 def test_a_failure_names_the_order_of_lines_only_if_another_stops_the_attack():
-    night, block = nights_of(shipped().level("swordfish"))[0], Block("keeper", "OPEN")
+    night, block = nights_of(shipped().level("swordfish"))[0], HandlerId("keeper", "OPEN")
     backwards = night.solution | {block: night.solution[block][::-1]}
     note = order_note(night, night.verdict(backwards).attack)
     assert note.startswith("Lines run from top to bottom: “Open the gate” ran first, ahead of “If it lacks")
@@ -177,7 +177,7 @@ def test_the_order_of_lines_is_blamed_only_for_what_it_changes():
 
 
 def test_an_order_that_holds_is_named_although_the_solution_has_other_cards():
-    night, block = nights_of(shipped().level("swordfish"))[0], Block("keeper", "OPEN")
+    night, block = nights_of(shipped().level("swordfish"))[0], HandlerId("keeper", "OPEN")
     attack = night.verdict(night.solution | {block: night.solution[block][::-1]}).attack
     assert "“Open the gate” ran first" in order_note(
         replace(night, solution=night.solution | {block: ()}), attack
@@ -210,7 +210,7 @@ async def test_the_header_has_the_goal_of_an_attack(tmp_path):
 
 @pytest.mark.parametrize(("key", "heading", "line"), [("fold", True, True), ("hide", False, False)])
 async def test_a_block_is_hidden_always_and_folded_only_for_room(tmp_path, key, heading, line):
-    night, block = nights_of(loads(SUPPER))[0], Block("guest", "COME")
+    night, block = nights_of(loads(SUPPER))[0], HandlerId("guest", "COME")
     text = SUPPER.replace(', "guest.COME"]\n', f']\n{key} = ["guest.COME"]\n', 1)
     async with player(tmp_path) as you:
         await you.app.push_screen(PlayScreen(LevelSession(loads(text))))

@@ -123,7 +123,7 @@ async def test_an_attack_is_known_after_other_orders_have_run(tmp_path):
         )
         you.screen.redraw()
         await you.press("g b")
-        assert you.session.run.now.trace.world.orders == orders
+        assert you.session.run.now.trace.world.handlers == orders
         assert you.session.run.now.news == "refuted"
 
 

@@ -6,7 +6,7 @@ from threading import Event
 import pytest
 from textual import events
 
-from engine.language.setup import Block, Line
+from engine.language.setup import HandlerId, Line
 from levels.cards.verdicts import verdicts_of
 from levels.format.orders.night import Night
 from levels.game import moves
@@ -24,7 +24,7 @@ from tui.view.stages.scenes.orders.listing import place_of
 
 pytestmark = pytest.mark.slow
 
-CLERK = Block("server", "PAY")
+CLERK = HandlerId("server", "PAY")
 
 
 def cards(you, block=CLERK):
@@ -84,7 +84,7 @@ async def test_undo_takes_back_one_edit_and_a_resumed_game_keeps_the_players_own
 
 
 async def test_a_line_is_replaced_with_the_failure_in_view_and_moves_to_other_blocks(tmp_path):
-    start = Block("client", "start")
+    start = HandlerId("client", "start")
     async with player(tmp_path, start="paymaster") as you:
         await you.press("enter")
         await you.hands.select(place_of(you.screen.board.scene.cards.night, start, 0))

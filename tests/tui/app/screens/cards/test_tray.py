@@ -2,13 +2,13 @@
 
 import pytest
 
-from engine.language.setup import Block
+from engine.language.setup import HandlerId
 from tests.levels.stages import at_stage
 from tests.tui.app.screens.player import PlayScreen, player
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
-ORDER, VOTE = Block("lieutenant", "ORDER"), Block("lieutenant", "VOTE")
+ORDER, VOTE = HandlerId("lieutenant", "ORDER"), HandlerId("lieutenant", "VOTE")
 
 
 def cards(you, block):
@@ -62,7 +62,7 @@ async def test_a_crash_is_a_row_and_a_line_of_orders_that_follows_its_checklist(
             lines = you.shown().splitlines()
             assert above in lines[next(at for at, each in enumerate(lines) if "faints here" in each) - 1]
             await you.press(digit_of(you, undone))
-        assert you.session.run.now.trace.tricks == 0
+        assert you.session.run.now.trace.fault_count == 0
 
 
 async def test_a_letter_is_written_under_its_receiver_and_changed_in_place(tmp_path):

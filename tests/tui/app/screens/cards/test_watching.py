@@ -25,8 +25,8 @@ def test_each_attack_is_a_real_run_of_the_whole_enemy_that_the_orders_survive():
     attacks = list(filter(None, beaten_attacks(night, night.solution, DEFAULT_LIMITS)))
     assert len(attacks) >= 5
     for trace, *_ in attacks:
-        assert (trace.failure, trace.world.orders) == (None, night.solution)
-        assert trace.tricks
+        assert (trace.failure, trace.world.handlers) == (None, night.solution)
+        assert trace.fault_count
         assert trace.world.setup in night.setups
 
 

@@ -35,7 +35,7 @@ async def test_the_par_is_reached_with_the_keys(name: str, tmp_path: Path) -> No
             await you.press("enter")
             task = you.session.step.position.turns.model
             await attack(you)
-            tricks, par = you.session.run.now.trace.tricks, task.night.par
+            tricks, par = you.session.run.now.trace.fault_count, task.night.par
             assert tricks == par.tricks if par.proven else tricks <= par.tricks
             assert you.says("Your attack works")
         return

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from engine.oracle.plans.adversary import Enemy
+from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from levels.war_room.free_play import CAESAR, LIEUTENANTS, LOYAL, OWN_ARMY, Dials
@@ -43,7 +43,9 @@ def test_the_bounds_agree_with_the_oracle(generals):
     for dials in (each for each in every_army(generals) if each.role == LOYAL and each.traitors < 3):
         scenario = dials.setting(Random(1)).scenario
         plan = Plan.of(scenario["protocol"], generals=generals, depth=scenario["depth"])
-        assert (assess(plan, Enemy(traitors=dials.traitors)).verdict != "holds") == bool(dials.weakness), dials
+        assert (assess(plan, Adversary(traitors=dials.traitors)).verdict != "holds") == bool(dials.weakness), (
+            dials
+        )
 
 
 def test_a_smaller_army_takes_the_other_dials_down():

@@ -64,7 +64,7 @@ def test_unnecessary_moves_are_not_marked() -> None:
     session = wasteful()
     short = shortest_run(session)
     assert short is not None
-    assert len(short.deeds) == 2
+    assert len(short.deviations) == 2
     marked = [text for text, matters in review_of(session.debrief).trace if matters]
     lies = [
         text

@@ -15,7 +15,7 @@ def scene_for(night, now, run):
 
 
 def drawn(run, size=(120, 400), cursor=None, glyphs=UNICODE, phase="writing", page=0):
-    scene = scene_for(run.night, OrdersState(phase, run.trace.world.orders, run.trace, "refuted"), run)
+    scene = scene_for(run.night, OrdersState(phase, run.trace.world.handlers, run.trace, "refuted"), run)
     return scene.draw(RenderContext(*size, glyphs, cursor, page=page))
 
 

@@ -7,7 +7,7 @@ import pytest
 from engine.checker.liveness.fault_free import play
 from engine.checker.world.state import Cut, Move
 from engine.checker.world.transitions import World
-from engine.language.setup import Enemy
+from engine.language.setup import FaultModel
 from levels.cards.tricks import powers_used, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
@@ -33,7 +33,7 @@ def calm_run(night):
 
 
 def attacking(night, trace):
-    return scene_for(night, OrdersState("attacking", trace.world.orders, trace), NightRun(night, trace))
+    return scene_for(night, OrdersState("attacking", trace.world.handlers, trace), NightRun(night, trace))
 
 
 @pytest.mark.parametrize(("level", "number", "column"), [("autopilot", 4, BLANKS), ("scribes", 8, LETTERS)])
@@ -47,8 +47,8 @@ def test_an_attack_begins_at_a_new_letter_or_else_at_one_that_can_be_changed(lev
 def test_starting_a_latecomer_while_letters_are_on_the_road_counts_as_interfering():
     calm = calm_run(night_of("granary", 1))
     early = next(each for each in tricks(calm) if each.move.kind == "wake")
-    assert powers_used(calm) == Enemy()
-    assert powers_used(early.applied_to(calm)) == Enemy(delays=1)
+    assert powers_used(calm) == FaultModel()
+    assert powers_used(early.applied_to(calm)) == FaultModel(delays=1)
 
 
 def test_with_a_clock_the_picture_shows_running_timers_and_knows_the_time():
@@ -56,7 +56,7 @@ def test_with_a_clock_the_picture_shows_running_timers_and_knows_the_time():
     run = NightRun(night, play(World(night.setups[0], night.wrong["to be on the safe side"])))
     first, last = (picture_in(run, run.places[step][0]) for step in (0, -2))
     assert "hourglass running" in first.people[0].notes
-    assert [each.letter.kind for each in first.road] == ["NEWS", "NEWS"]
+    assert [each.payload.kind for each in first.road] == ["NEWS", "NEWS"]
     assert "ICICLE" not in first.people[0].notes
     assert "ICICLE" in last.people[0].notes
 
@@ -64,7 +64,7 @@ def test_with_a_clock_the_picture_shows_running_timers_and_knows_the_time():
 def test_a_crash_between_two_letters_of_a_line_shows_only_the_first():
     night = night_of("urn", 1)
     setup = night.setups[0]
-    enemy = Enemy(crashes=1, victims=("Caesar",), restarts=False, cuts=True)
+    enemy = FaultModel(crashes=1, victims=("Caesar",), restarts=False, cuts=True)
     trace = play(World(against(setup, enemy), night.solution), [Move("event", crash=Cut(1, 1))])
     scene = attacking(night, trace)
     assert [each.envelope.receiver for each in scene.cards.run.sent_in(0)] == [1]

@@ -140,7 +140,7 @@ class RematchScreen(AttackBoard):
     def view(self) -> AttackView | ForecastView:
         if self.page.target and (table := self.page.target.table.forecast):
             view = ForecastView(table, self.program, self.now, [self._verdict[: 2 if self._change.text else 1]])
-            if self.program.letters == self.page.target.starter.letters and view.suits_program:
+            if self.program.messages == self.page.target.starter.messages and view.suits_program:
                 return view
         return super().view()
 

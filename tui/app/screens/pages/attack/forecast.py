@@ -112,7 +112,7 @@ class ForecastScreen(AttackBoard):
         return ForecastView(table, self.program, self._end, story, *shown)
 
     def _header(self, width: int, _: int) -> list[InkLine]:
-        (traitor,), title = self.now.setup.enemy.traitors, self.page.file.title
+        (traitor,), title = self.now.setup.faults.traitors, self.page.file.title
         lies, best = sum(e.verb == "lie" for e in self._end.decisions), self._table.par - self.now.setup.rounds
         header = Header(
             "", "", title, "", spent=f"lies {lies}", par=f"best {best}", role=traitor, traitor=False

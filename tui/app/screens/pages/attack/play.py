@@ -16,7 +16,7 @@ from engine.checker.by_hand.rules import HarmlessCalmError
 from engine.language.parse.syntax import CodeError
 from engine.language.program import Program
 from engine.oracle.question import SearchLimits
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from engine.util.grammar import upper
 from levels.format.page.attack import Target
 from levels.format.page.page import Page, page_of
@@ -163,7 +163,7 @@ class AttackPlay:
             self._screen.app.push_screen(calm_notice(error.after, self.table.quiet))
         elif isinstance(error, DecisionError):
             self._screen.announce(words.refusal(error))
-        elif isinstance(error, EnemyUnavailableError):
+        elif isinstance(error, SimulatorUnavailableError):
             self._screen.announce(error.in_one_line)
         elif isinstance(error, CodeError):
             self._screen.announce(f"That move {level_mistake(error)}")

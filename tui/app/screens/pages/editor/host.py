@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Protocol
 
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.format.io.errors import LevelErrors
 from levels.game.move_rules import Refused
 from levels.game.session import Session
@@ -37,7 +37,10 @@ def tell(screen: Host, text: str) -> None:
 
 def report_error(screen: Host, error: Exception) -> None:
     """Tell the player why a job has failed. An unexpected error is a bug, and is raised again."""
-    if not isinstance(error, EnemyUnavailableError | Refused | LevelErrors):
+    if not isinstance(error, SimulatorUnavailableError | Refused | LevelErrors):
         raise error
     screen.redraw()
-    tell(screen, error.in_one_line if isinstance(error, EnemyUnavailableError) else str(error).splitlines()[0])
+    tell(
+        screen,
+        error.in_one_line if isinstance(error, SimulatorUnavailableError) else str(error).splitlines()[0],
+    )

@@ -9,7 +9,7 @@ from textual.widget import Widget
 from textual.widgets import Static
 
 from engine.oracle.question import SearchLimits
-from engine.simulator.host import EnemyUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from levels.explain.edits import Edit
 from levels.format.page.page import Page
 from levels.game import moves
@@ -221,7 +221,7 @@ class ProofSearch:
             return False
 
         def failed(error: Exception) -> None:
-            if not isinstance(error, EnemyUnavailableError):
+            if not isinstance(error, SimulatorUnavailableError):
                 raise error
             self._report(win, f"The search for a proof has stopped. {error.in_one_line}", "gold")
 

@@ -16,13 +16,13 @@ from tui.view.stages.scenes.orders.run import NightRun
 def beaten_scene(night: Night, attack: Beaten) -> Scene:
     """The line that beats the attack is selected, wherever the player's cursor is."""
     trace, line = attack.trace, place_of(night, attack.block, attack.place)
-    board = CardsBoard(night, OrdersState("writing", trace.world.orders, trace), (NightRun(night, trace),))
+    board = CardsBoard(night, OrdersState("writing", trace.world.handlers, trace), (NightRun(night, trace),))
     described = board.describe(line)
     return Scene(replace(described, worlds=described.worlds[:1], tray=None), pointer=line)
 
 
 def caption(night: Night, attack: Beaten) -> str:
-    used, line = powers_used(attack.trace), attack.trace.world.orders[attack.block][attack.place]
+    used, line = powers_used(attack.trace), attack.trace.world.handlers[attack.block][attack.place]
     counts = {"lie": used.lies, "lost letter": used.captures, "delay": used.delays + used.holds}
     tricks = [quantity(count, name) for name, count in counts.items() if count]
     tricks += [f"a {night.words.crash}"] * used.crashes

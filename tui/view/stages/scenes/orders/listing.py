@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from engine.language.setup import Block, Orders
+from engine.language.setup import HandlerId, Handlers
 from engine.util.grammar import join_names
 from levels.format.orders.night import MAX_LINES, Night, Typed
 from levels.key_text import DEFAULT_KEYS
@@ -22,12 +22,12 @@ WRITING: Final = 0
 """The column of a cursor that is in the orders."""
 
 
-def place_of(night: Night, block: Block, line: int) -> Place:
+def place_of(night: Night, block: HandlerId, line: int) -> Place:
     """The cursor position of a line."""
     return list(night.headings).index(block) * (MAX_LINES + 1) + line, WRITING
 
 
-def line_at(night: Night, place: Place) -> tuple[Block, int]:
+def line_at(night: Night, place: Place) -> tuple[HandlerId, int]:
     block, line = divmod(place[0], MAX_LINES + 1)
     return list(night.headings)[block], line
 
@@ -35,7 +35,7 @@ def line_at(night: Night, place: Place) -> tuple[Block, int]:
 class Progress(NamedTuple):
     """How many lines of a block have run. The last may have `stopped` it, and is highlighted if `lit`."""
 
-    block: Block
+    block: HandlerId
     lines: int
     stopped: bool = False
     lit: bool = False
@@ -50,10 +50,10 @@ class Listing:
     """
 
     night: Night
-    orders: Orders
+    orders: Handlers
     editable: bool = False
     progress: Progress | None = None
-    blamed: tuple[Block, int | None] | None = None
+    blamed: tuple[HandlerId, int | None] | None = None
 
 
 # What the attack board shows of a typed protocol, in place of cards.

@@ -6,7 +6,7 @@ from functools import lru_cache
 from engine.checker.world.state import Envelope, Failure, State
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.setup import Enemy, Orders
+from engine.language.setup import FaultModel, Handlers
 from levels.cards.portraits import Portrait, portraits, sprites_of
 from levels.format.art import PERSON
 from levels.format.orders.night import Night
@@ -52,9 +52,9 @@ def first_picture(night: Night) -> Picture:
     Nobody looks like a traitor, unless all of the night's enemies have the same ones.
     """
     setup = night.setups[0]
-    if any(each.enemy.traitors != setup.enemy.traitors for each in night.setups):
-        setup = replace(setup, enemy=Enemy())
-    world = World(setup, Orders())
+    if any(each.faults.traitors != setup.faults.traitors for each in night.setups):
+        setup = replace(setup, faults=FaultModel())
+    world = World(setup, Handlers())
     return _picture(night, world, world.initial(), world.view(world.initial()))
 
 
@@ -73,9 +73,13 @@ def picture_in(run: NightRun, index: int) -> Picture:
     names |= {"now": state.round} if world.setup.clock else {}
     # The letter of this step is off the road as soon as a line has run.
     arrived = reaction and reaction.envelope and lines and not over and trace.moves[step].kind == "deliver"
-    at = trace.moves[step].subject if arrived else len(state.road)
+    at = trace.moves[step].subject if arrived else len(state.in_flight)
     return _picture(
-        run.night, world, state._replace(road=state.road[:at] + state.road[at + 1 :]), names, crashing
+        run.night,
+        world,
+        state._replace(in_flight=state.in_flight[:at] + state.in_flight[at + 1 :]),
+        names,
+        crashing,
     )
 
 
@@ -101,7 +105,7 @@ def _picture(
         each._replace(notes=each.notes + (note if each.process in running else ())) for each in people
     )
     crashed = tuple(name for process, name in enumerate(cast) if process in (*state.down, crashing))
-    road = tuple(map(world.envelope, (*state.road, *later)))
+    road = tuple(map(world.envelope, (*state.in_flight, *later)))
     asleep = tuple(cast[process] for process in state.asleep)
     return Picture(world, night.words.enemy, people, road, crashed, failure, asleep, sprites)
 

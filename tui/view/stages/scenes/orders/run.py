@@ -11,7 +11,7 @@ from engine.checker.world.state import Envelope, Reaction
 from engine.checker.world.trace import Trace
 from engine.language.parse.syntax import CodeError, Template
 from engine.language.run.interpreter import fill
-from engine.language.setup import DAWN, RESTART, START, TIMER, Block
+from engine.language.setup import DAWN, RESTART, START, TIMER, HandlerId
 from engine.util.grammar import join_names, upper
 from levels.cards.explain.diagnosis import Explanation, explain
 from levels.cards.outcome_table import FilledTable, tally
@@ -60,18 +60,18 @@ class NightRun:
         return self.night.name(self.trace.world.machine.names[process])
 
     def words(self, envelope: Envelope) -> str:
-        return self.trace.world.machine.words(envelope.letter)
+        return self.trace.world.machine.words(envelope.payload)
 
     @cached_property
     def reactions(self) -> tuple[Reaction | None, ...]:
         return reactions_of(self.trace)
 
-    def block(self, step: int) -> Block | None:
+    def block(self, step: int) -> HandlerId | None:
         """The block that runs in a step, or that would have run if its letter had not been captured."""
         reaction, roles = self.reactions[step], self.trace.world.machine.role_ids
         if journey := self.journey_ending(step):
-            return Block(roles[journey.envelope.receiver], journey.envelope.letter.kind)
-        return reaction and Block(roles[reaction.process], reaction.event)
+            return HandlerId(roles[journey.envelope.receiver], journey.envelope.payload.kind)
+        return reaction and HandlerId(roles[reaction.process], reaction.event)
 
     @cached_property
     def frames(self) -> tuple[Frame, ...]:
@@ -124,8 +124,8 @@ class NightRun:
             return []
         before, deeds = world.variables(self.trace.states[step])[reaction.process], Counter[str]()
         envelope, variables = reaction.envelope, world.setup.roles[block.role].variables
-        letter = world.machine.fields_of(envelope.sender, envelope.letter) if envelope else {}
-        for line, result in zip(world.orders[block], reaction.lines, strict=False):
+        letter = world.machine.fields_of(envelope.sender, envelope.payload) if envelope else {}
+        for line, result in zip(world.handlers[block], reaction.lines, strict=False):
             names = {**world.setup.constants, **letter, **dict(zip(variables, before, strict=True))}
             template = text(self.night.cards[line.card])[line.setting]
             with suppress(CodeError):
@@ -134,7 +134,7 @@ class NightRun:
         return [deed + (f" ×{times}" if times > 1 else "") for deed, times in deeds.items() if deed and times]
 
     def kinds_sent(self, step: int) -> list[str]:
-        return [each.envelope.letter.kind for each in self.sent_in(step)]
+        return [each.envelope.payload.kind for each in self.sent_in(step)]
 
     def sent_in(self, step: int) -> list[Journey]:
         """The letters that the orders send in a step."""
