@@ -31,26 +31,11 @@ def is_private(name):
 
 
 BACK_REFERENCES = (
-    # A class delegates to helpers in other modules, and passes itself.
-    ("engine.model.slots", "engine.model.transitions"),
-    ("engine.protocols.middleware.pubsub.machine", "*.pubsub.machine"),
-    ("engine.protocols.pbft.machine", "*.pbft.machine"),
-    ("levels.lecture.room.room", "*.room.room"),
-    ("levels.format.*", "levels.format.level"),
-    ("levels.game.*", "levels.game.position"),
-    ("tui.app.preferences", "tui.app.preferences"),
-    ("tui.app.screens.cards.*", "tui.app.screens.generals.play"),
-    ("tui.app.screens.generals.*.*", "tui.app.screens.generals.board_screen"),
-    ("tui.app.screens.generals.*.*", "tui.app.screens.generals.play"),
-    ("tui.view.draw.rows", "*.draw.rows"),
-    ("tui.view.draw.timeline", "*.draw.timeline"),
-    ("tui.app.widgets.board", "tui.app.widgets.board"),
-    # The app opens screens, which know their app.
-    ("tui.app.main", "tui.app.main"),
-    ("tui.app.screens.*", "tui.app.main"),
-    # The methods of an interface take the objects that call them.
+    # Two types that refer to each other: an object has its rules, whose methods take that object.
     ("engine.model.machine", "engine.model.*"),
-    ("levels.game.position", "levels.game.*"),
+    ("engine.model.slots", "engine.model.transitions"),
+    ("levels.format.*", "levels.format.level"),
+    ("levels.game.position", "levels.game.game"),
     ("tui.view.presenters.base", "tui.view.*"),
 )
 """The only imports that may close a cycle, as (importer, imported). They must be under `TYPE_CHECKING`."""
@@ -83,20 +68,30 @@ def test_no_module_or_package_is_private(sources):
     assert [file for file in sources if any(map(is_private, file.parts))] == []
 
 
-def test_private_names_are_imported_only_inside_their_package(sources):
-    leaks = []
+def test_no_private_name_is_imported(sources):
+    imports = (
+        (file, node) for file, nodes in sources.items() for node in nodes if isinstance(node, ast.ImportFrom)
+    )
+    ours = ((file, node) for file, node in imports if node.module.startswith(LAYERS))
+    assert [f"{file}: {each.name}" for file, node in ours for each in node.names if is_private(each.name)] == []
+
+
+def test_no_screen_or_view_uses_the_private_members_of_another(sources):
+    """A subclass may use those of its base class."""
+    members, uses = defaultdict(set), set()
     for file, nodes in sources.items():
-        for node in (node for node in nodes if isinstance(node, ast.ImportFrom)):
-            for alias in node.names:
-                parts = [*node.module.split("."), alias.name]
-                for index, part in enumerate(parts):
-                    if parts[0] not in LAYERS or not is_private(part):
-                        continue
-                    owner = Path(*parts[:index])
-                    package = owner if (ROOT / owner).is_dir() else owner.parent
-                    if not file.is_relative_to(package):
-                        leaks.append(f"{file}: {'.'.join(parts)}")
-    assert not leaks, "\n".join(leaks)
+        for node in nodes:
+            match node:
+                case ast.FunctionDef(name=name) | ast.Name(id=name, ctx=ast.Store()):
+                    members[name].add(file)
+                case ast.Attribute(value=ast.Name(id="self"), attr=name, ctx=ast.Store()):
+                    members[name].add(file)
+                case ast.Attribute(value=value, attr=name) if is_private(name) and file.parts[0] == "tui":
+                    if ast.unparse(value) not in ("self", "cls", "super()") and name != "_replace":
+                        uses.add((file, name))
+    assert (
+        sorted(f"{file}: {name}" for file, name in uses if name in members and file not in members[name]) == []
+    )
 
 
 def test_private_attributes_are_used_only_inside_their_package(sources):

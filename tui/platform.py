@@ -53,7 +53,7 @@ def jobs_block_input() -> bool:
     return not can_run_sync()
 
 
-def _pause_until(event: asyncio.Event, seconds: float) -> None:
+def pause_until(event: asyncio.Event, seconds: float) -> None:
     """In a browser, pause the current job until `event` is set, for at most `seconds`."""
     global _resumed_at
     from pyodide.ffi import run_sync

@@ -25,7 +25,7 @@ TYPES: Final[Mapping[str, type]] = {
     "str": str, "tuple": tuple,
 }  # fmt: skip
 """The type names that `isinstance` accepts, each with the immutable type that represents it."""
-_NUMBER_TOO_LARGE: Final = f"a number grows beyond {MAX_NUMBER:,}: keep it smaller"
+NUMBER_TOO_LARGE: Final = f"a number grows beyond {MAX_NUMBER:,}: keep it smaller"
 
 EARLIER_SEALING: Final = {"seal": "seal, with sets as lists", "sealer": "sealer, with sets as lists"}
 """The names that `seal` and `sealer` have in a checked tree of the old syntax."""
@@ -73,7 +73,7 @@ def _pairs(items: Any) -> Any:
 def _enumerated(items: Iterable[Any], start: int = 0) -> tuple[tuple[int, Any], ...]:
     pairs = tuple(enumerate(items, start))
     if pairs and pairs[-1][0] > MAX_NUMBER:
-        raise Misuse(_NUMBER_TOO_LARGE)
+        raise Misuse(NUMBER_TOO_LARGE)
     return pairs
 
 

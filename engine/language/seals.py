@@ -11,7 +11,7 @@ from engine.language.values import FrozenDict, Opaque, brief, size_of
 MAX_SEALED: Final = 200
 """The limit on a signature's `size`, which counts itself and all items under it, at any depth."""
 _SHOWN: Final = 20
-_MAX_SET_DEPTH: Final = 8
+MAX_SET_DEPTH: Final = 8
 """How deeply sets may be nested. If their hashes collide, comparing them takes time exponential in this."""
 
 
@@ -25,7 +25,7 @@ class Seal(Opaque):
     def _fits(self, size: int, nesting: int) -> bool:
         """Whether this signature is within the size and nesting limits, if signatures count like lists."""
         own_size, own_nesting, sets = self._measure
-        return own_size <= size and own_nesting <= nesting and sets <= _MAX_SET_DEPTH
+        return own_size <= size and own_nesting <= nesting and sets <= MAX_SET_DEPTH
 
     def __repr__(self) -> str:
         text = brief(self.value)

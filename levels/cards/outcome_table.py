@@ -13,7 +13,7 @@ from engine.language.run.interpreter import Meter, evaluate, fill, items_of, tex
 from engine.language.setup import Payload
 from engine.language.values import Record
 from levels.cards.explain.diagnosis import MAX_WORK, names_of
-from levels.cards.tricks import Trick, _lies_from, _with_lies
+from levels.cards.tricks import Trick, lies_from, with_lies
 from levels.format.orders.night import Night, OutcomeRow
 
 # The letters that a traitor drafts in a night's table. They are judged only when the player sends them.
@@ -35,8 +35,8 @@ class Toggle(NamedTuple):
         if not switch.is_on:
             return switch.trick.applied_to(trace)
         world = trace.world
-        others = [(when, lie) for when, lie in _lies_from(trace, 0) if world.envelope(lie) != self.envelope]
-        return _with_lies(board_run(world), 0, others)
+        others = [(when, lie) for when, lie in lies_from(trace, 0) if world.envelope(lie) != self.envelope]
+        return with_lies(board_run(world), 0, others)
 
 
 def toggles(trace: Trace) -> Iterable[Toggle]:
@@ -44,7 +44,7 @@ def toggles(trace: Trace) -> Iterable[Toggle]:
 
 
 def drafted(trace: Trace) -> set[Envelope]:
-    return {trace.world.envelope(lie) for _, lie in _lies_from(trace, 0)}
+    return {trace.world.envelope(lie) for _, lie in lies_from(trace, 0)}
 
 
 def starts_drafted(night: Night) -> bool:

@@ -57,10 +57,10 @@ class Trick(NamedTuple):
         if "lie" in (self.move.kind, trace.moves[self.at].kind):
             made = trace.moves[self.at]
             is_same_lie = self.move != made and _plain(self.move) == _plain(made)  # Only its crash differs.
-            later = _lies_from(trace, self.at + (self.move.kind != "lie" or is_same_lie))
+            later = lies_from(trace, self.at + (self.move.kind != "lie" or is_same_lie))
             if self.takes_back(trace) and not trace.world.faults.duplicates:
                 moves.pop()  # It may end the round, and the other lies of that round have to stay.
-            return _with_lies(board_run(trace.world, moves), len(moves), later)
+            return with_lies(board_run(trace.world, moves), len(moves), later)
         if (old.in_flight, old.timers, old.agenda) == (new.in_flight, new.timers, new.agenda):
             return board_run(trace.world, possible_part(trace.world, [*moves, *trace.moves[self.at + 1 :]]))
         return _with_letter_tricks(board_run(trace.world, moves), self.at + 1, trace)
@@ -129,7 +129,7 @@ def _moment(trace: Trace, at: int) -> tuple[int, int]:
     return round_, sum(state.round == round_ and move.kind != "lie" for state, move in before)
 
 
-def _lies_from(trace: Trace, start: int) -> list[tuple[tuple[int, int], int]]:
+def lies_from(trace: Trace, start: int) -> list[tuple[tuple[int, int], int]]:
     """The moment and the envelope of each lie from this step on."""
     return [
         (_moment(trace, at), trace.world.lies(trace.states[at])[move.subject])
@@ -138,7 +138,7 @@ def _lies_from(trace: Trace, start: int) -> list[tuple[tuple[int, int], int]]:
     ]
 
 
-def _with_lies(trace: Trace, start: int, lies: Sequence[tuple[tuple[int, int], int]]) -> Trace:
+def with_lies(trace: Trace, start: int, lies: Sequence[tuple[tuple[int, int], int]]) -> Trace:
     """Insert each lie that is still possible at its moment, or else at the end of its round."""
     world = trace.world
     for moment, envelope in lies:

@@ -52,18 +52,18 @@ def level_files(levels: Iterable[Level], gives_solution: Callable[[str], bool]) 
     """The files for these levels in a student's pack. What the hints need of a solution is scrambled."""
     files: dict[str, bytes] = {}
     for level in levels:
-        readable, complete = readable_text(level), toml_text(_students_data(level, gives_solution(level.id)))
+        readable, complete = readable_text(level), toml_text(students_data(level, gives_solution(level.id)))
         files |= with_scrambled(f"{level.id}.toml", readable, complete)
     return files
 
 
 def readable_text(level: Level) -> str:
     """The level file as a student may see it in an editor: no solutions, wrong designs or comments."""
-    data = _students_data(level, False)
+    data = students_data(level, False)
     return toml_text(without_spoilers(data) if has_attack(level) else data)
 
 
-def _students_data(level: Level, move_hints: bool) -> dict[str, Any]:
+def students_data(level: Level, move_hints: bool) -> dict[str, Any]:
     """Format 3 needs the length of each night's solution, and the solutions that students start from."""
     data = without_solution(level, move_hints)
     if len(data.get("hint", ())) > len(level.hints):
@@ -114,28 +114,28 @@ def file_names(students: Iterable[str]) -> dict[str, str]:
     Accents and symbols are removed. If two IDs then collide, a short hash tells them apart.
     """
     ids = tuple(students)
-    stems = {id: _stem(id) for id in ids}
+    stems = {id: file_stem(id) for id in ids}
     count = Counter(stem.lower() for stem in stems.values())
     return {
-        id: f"{stem}{_mark(id) if count[stem.lower()] > 1 and stem != id else ''}{SUFFIX}"
+        id: f"{stem}{id_suffix(id) if count[stem.lower()] > 1 and stem != id else ''}{SUFFIX}"
         for id, stem in stems.items()
     }
 
 
 def submission_name(pack: str, student: str) -> str:
-    return f"{pack}-{_stem(student)}.jsonl" if student else f"{pack}.jsonl"
+    return f"{pack}-{file_stem(student)}.jsonl" if student else f"{pack}.jsonl"
 
 
-def _stem(id: str) -> str:
+def file_stem(id: str) -> str:
     plain = "".join(c for c in unicodedata.normalize("NFKD", id) if not unicodedata.combining(c))
     stem = re.sub(r"[^A-Za-z0-9@+_.-]+", "-", plain).strip("-. ")[:_STEM]
     if len(stem) < len(id) / 2:
         # Almost nothing is left of a name in a non-Latin script.
-        return f"student{_mark(id)}"
+        return f"student{id_suffix(id)}"
     return f"student-{stem}" if _RESERVED.match(stem) else stem
 
 
-def _mark(id: str) -> str:
+def id_suffix(id: str) -> str:
     return "-" + hashlib.sha256(same_id(id).encode()).hexdigest()[:6]
 
 

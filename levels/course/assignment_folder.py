@@ -9,11 +9,11 @@ from typing import Literal
 
 from levels.course.assignment import (
     SUFFIX,
-    _mark,
-    _stem,
     assigned_level,
     assignment_of,
     file_names,
+    file_stem,
+    id_suffix,
     without_solution,
 )
 from levels.course.exchange import Exchange, NotExchangeable, seat_groups
@@ -115,8 +115,8 @@ class AssignmentFolder:
     def _file(self, student: Student, name: str) -> StudentFile:
         """Students keep their file names, even if someone with a similar ID joins or leaves."""
         content = assignment_of(self._pack, self._key, student.id, student.name)
-        unique = _stem(student.id) + _mark(student.id) + SUFFIX
-        for candidate in (name, unique, _stem(student.id) + SUFFIX):
+        unique = file_stem(student.id) + id_suffix(student.id) + SUFFIX
+        for candidate in (name, unique, file_stem(student.id) + SUFFIX):
             if candidate.lower() in self._earlier:
                 path, earlier = self._earlier[candidate.lower()]
                 if same_id(earlier.student) == same_id(student.id):

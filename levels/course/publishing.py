@@ -8,7 +8,7 @@ from typing import Final
 
 from levels.cards.orders_code import is_built_in
 from levels.course.archive import archive_of, with_scrambled
-from levels.course.assignment import _students_data, head_files, level_files, readable_text
+from levels.course.assignment import head_files, level_files, readable_text, students_data
 from levels.course.night_marks import has_fix
 from levels.course.pack import PACK_FILE, Pack
 from levels.format.io.problems import join_words
@@ -44,7 +44,7 @@ def pack_file(pack: Pack) -> bytes:
     files = head_files({**pack.head, "order": order, "alike": sorted(pack.alike)})
     for name, level in zip(names, pack.levels, strict=True):
         if level.is_page or not pack.gives_solution(level.id):
-            complete = toml_text(_students_data(level, False))
+            complete = toml_text(students_data(level, False))
         else:
             complete = pack.texts[name] if pack.shares_solutions else toml_text(level.data)
         files |= with_scrambled(name, readable_text(level), complete)

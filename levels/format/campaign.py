@@ -282,14 +282,14 @@ def shipped() -> Campaign:
 @cache
 def page_topics() -> Mapping[str, str]:
     """The ID of each shipped blank page -> the field's name for its topic."""
-    return _tables(FOLDER.with_name("pages.toml"))
+    return read_tables(FOLDER.with_name("pages.toml"))
 
 
 def _shipped_chapters(folder: "Traversable") -> Iterator[Chapter]:
     for inner in sorted(folder.iterdir(), key=lambda entry: entry.name):
         chapter_file = inner / CHAPTER_FILE
         if inner.is_dir() and chapter_file.is_file():
-            tables = _tables(chapter_file)
+            tables = read_tables(chapter_file)
             title, slides, summary = (
                 clean(tables[name], lines=True).strip() for name in ("title", "slides", "summary")
             )
@@ -329,12 +329,12 @@ def level_files(folder: "Traversable") -> "tuple[Traversable, ...]":
     )
 
 
-def _tables(file: "Traversable") -> dict[str, Any]:
+def read_tables(file: "Traversable") -> dict[str, Any]:
     return tomli.loads(file.read_text(encoding="utf-8"))
 
 
 def _card(file: "Traversable") -> Card:
-    written = _tables(file)
+    written = read_tables(file)
     tables = labelled_data(written)
     first = tables["stage"][0] if "stage" in tables else tables
     names = ("id", "title", "source", "idea")

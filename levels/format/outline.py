@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from levels.format.campaign import Chapter, _tables
+from levels.format.campaign import Chapter, read_tables
 from levels.format.nicknames import labelled_data
 
 
@@ -25,7 +25,7 @@ class Outline(NamedTuple):
 
 def outlines(chapter: Chapter) -> list[Outline]:
     """The outline of each level of a shipped chapter. A test compares them with the loaded levels."""
-    files = map(labelled_data, map(_tables, chapter.sources))
+    files = map(labelled_data, map(read_tables, chapter.sources))
     return [Outline(file["id"], _one_line(file["title"]), tuple(_stages(file))) for file in files]
 
 

@@ -26,15 +26,15 @@ def has_own_deal(header: Header) -> bool:
 
 def had_help(home: Home, level: str) -> bool:
     """Whether the student asked for help in any saved attempt at a level of the current pack."""
-    return any(move["move"] in _HELP for move in _saved_moves(home, level))
+    return any(move["move"] in _HELP for move in saved_moves(home, level))
 
 
 def hinted_stages(home: Home, level: str) -> set[int]:
     """The nights in which a hint gave a move, in any saved attempt at a level of the current pack."""
-    return {move["stage"] for move in _saved_moves(home, level) if move["move"] in ("hinted", "hinted-before")}
+    return {move["stage"] for move in saved_moves(home, level) if move["move"] in ("hinted", "hinted-before")}
 
 
-def _saved_moves(home: Home, level: str) -> Iterator[Move]:
+def saved_moves(home: Home, level: str) -> Iterator[Move]:
     for file, game in home.plays().items():
         with suppress(TranscriptError):
             yield from read_transcript(file).moves if game.header.level == level else ()

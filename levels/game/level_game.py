@@ -21,8 +21,8 @@ from levels.game.move_rules import (
     MOVES,
     Refused,
     Status,
-    _by_stage,
-    _by_status,
+    by_stage,
+    by_status,
     history_refusal,
 )
 from levels.game.par import judgement, par_text, spent
@@ -98,7 +98,7 @@ class LevelGame(Game):
         return "lost" if position.run.over else "playing"
 
     def part(self, position: Position) -> Part:
-        stage = position._tables
+        stage = position.tables
         player = stage.player
         # At the end a traitor sees everything, and so why the lies worked or failed.
         own_view = player.sees == "own-view" and not (player.role == "traitor" and position.run.over)
@@ -115,8 +115,8 @@ class LevelGame(Game):
         if status == "playing" and isinstance(turns.model, Task) and kind in turns.model.refuses:
             return turns.model.refuses[kind]
         return (
-            _by_status(kind, status, position.score.bet)
-            or _by_stage(kind, status, position._tables)
+            by_status(kind, status, position.score.bet)
+            or by_stage(kind, status, position.tables)
             or history_refusal(kind, position.node, position.tree.next is not None)
         )
 
@@ -179,12 +179,12 @@ class LevelGame(Game):
             case moves.Bet(option):
                 after = self._bet(position, option)
             case moves.Predict(option):
-                after = predictions.answer(position, option)
+                after = _predicted(position, option)
             case moves.SkipPrediction():
-                after = predictions.answer(position, None)
+                after = _predicted(position, None)
             case moves.Withdraw() | moves.Argue() if position.status != "arguing":
                 raise Refused("You have not claimed anything.")
-            case moves.Claim() if position._tables.claim and position._tables.claim.shown:
+            case moves.Claim() if position.tables.claim and position.tables.claim.shown:
                 after = self._claim_as_shown(position, limits)
             case moves.Claim() if not position.question:
                 with position.turns.limited(limits):
@@ -272,7 +272,7 @@ class LevelGame(Game):
     def _argue(self, position: Position, number: int, limits: SearchLimits) -> Position:
         if not 0 <= number <= MAX_ARGUED:
             raise Refused(f"The answer is a number from 0 to {MAX_ARGUED:,}.")
-        position, score, claim = position.updated(arguing=False), position.score, position._tables.claim
+        position, score, claim = position.updated(arguing=False), position.score, position.tables.claim
         assert claim is not None
         if refuted := self._refuted(position, limits):
             return refuted
@@ -350,7 +350,7 @@ class LevelGame(Game):
         """How the drafts would end. A crash has no preview, or the player could just try all options."""
         playing, run = self.turns(position.stage), position.run
         crashes = any(choice.subject.kind == "crash" for choice in playing.batch(run))
-        hidden = crashes or position._tables.player.sees == "own-view"
+        hidden = crashes or position.tables.player.sees == "own-view"
         return None if hidden else cached_preview(playing, run, position.drafts)
 
     def with_preview(self, position: Position, snapshot: Snapshot) -> Snapshot:
@@ -367,7 +367,7 @@ class LevelGame(Game):
         return judgement(playing, run, preview)
 
     def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
-        playing, tables, run = self.turns(position.stage), position._tables, position.run
+        playing, tables, run = self.turns(position.stage), position.tables, position.run
         forecast = self.shows_forecast(position)
         seen = self._preview(position) if forecast or run.over else None
         judged = self._judge(position, seen)
@@ -420,6 +420,19 @@ class LevelGame(Game):
             answers=position.answers,
         )
         return replace(debrief(self.level, ended), small_star=position.small_star)
+
+
+def _predicted(position: Position, option: int | None) -> Position:
+    """Answer the open prediction; None skips it."""
+    at, prediction = position.open_prediction, position.prediction
+    if at is None or prediction is None:
+        raise Refused(predictions.NONE_OPEN)
+    if option is not None and not 0 <= option < len(prediction.options):
+        raise Refused("The prediction has no such option.")
+    chosen = "" if option is None else prediction.options[option]
+    return position.updated(
+        predicted={**position.predicted, at: chosen}, stage_predictions=(*position.stage_predictions, at)
+    )
 
 
 def _hinted(position: Position, stage: int, **changes: Any) -> Position:

@@ -92,7 +92,7 @@ class LevelOracle:
 
     def _known_texts(self, position: Position) -> tuple[str, ...]:
         """What the player can read without a hint: the story, goal and rule, and the answer to their try."""
-        stage, task, level = position._tables, position.turns.model, self._level.text
+        stage, task, level = position.tables, position.turns.model, self._level.text
         own = (stage.text.before, stage.text.rules) if stage.text else ()
         answer = task.answer(position.run.now) if isinstance(task, Task) else ""
         return tuple(filter(None, (level.before, level.rules, stage.goal.do, *own, answer)))

@@ -1,14 +1,11 @@
 """The rules for when a move is legal, with the messages for the player."""
 
-from typing import TYPE_CHECKING, Final, Literal
+from typing import Final, Literal
 
 from levels.format.level import Stage
 from levels.key_text import KeyText
 from levels.stage.snapshot import MoveKind
 from levels.stage.tree import Entry
-
-if TYPE_CHECKING:
-    from levels.game.position import Position
 
 Status = Literal["betting", "playing", "arguing", "between", "won", "lost", "over"]
 
@@ -39,23 +36,7 @@ NO_STALE_MESSAGES: Final = "No old letters are waiting."
 UNSEEN: Final = "This cannot be undone, since it revealed something."
 
 
-def kind_refusal(position: "Position", kind: MoveKind) -> str | None:
-    if reason := (position.viewing or position.game).refusal(position, kind):
-        return reason
-    if kind == "forge" and not position.can_forge:
-        return NO_SEAL
-    return NO_STALE_MESSAGES if kind == "empty" and not position.old else None
-
-
-def is_slow(position: "Position", kind: MoveKind) -> bool:
-    if kind not in ("dispatch", "empty", "finish", "next") or position.refusal(kind):
-        return False
-    if kind == "next" and position.level:
-        return position.level.stages[position.stage + 1].uses_oracle
-    return position.game.slow or position.turns.uses_oracle
-
-
-def _by_status(move: MoveKind, status: Status, bet: str) -> str | None:
+def by_status(move: MoveKind, status: Status, bet: str) -> str | None:
     if move == "finish":
         return "This only works in the war room."
     if move == "bet":
@@ -75,7 +56,7 @@ def _by_status(move: MoveKind, status: Status, bet: str) -> str | None:
     return None
 
 
-def _by_stage(move: MoveKind, status: Status, tables: Stage) -> str | None:
+def by_stage(move: MoveKind, status: Status, tables: Stage) -> str | None:
     match move:
         case "set" | "dispatch" | "empty" if status == "lost":
             if tables.undo:

@@ -14,7 +14,7 @@ from levels.format.level import Level
 from levels.format.play_digest import play_digest
 from levels.format.play_id import new_play_id
 from levels.format.upgrade.archived_levels import version_for_game
-from levels.game.homework import _saved_moves, deal_of, had_help, hinted_stages
+from levels.game.homework import deal_of, had_help, hinted_stages, saved_moves
 from levels.game.level_cache import LevelCache
 from levels.game.move_rules import Refused
 from levels.game.moves import Helped, HintedBefore
@@ -105,7 +105,7 @@ def _carry_help(session: LevelSession, home: Home) -> None:
     elif level.deal and "attack" in level.data:
         from levels.game.attack_moves import carried_hint
 
-        if move := carried_hint(position, _saved_moves(home, level.id)):
+        if move := carried_hint(position, saved_moves(home, level.id)):
             session.play(move)
     elif level.deal and not position.over and position.asking_costs and had_help(home, level.id):
         session.play(Helped())

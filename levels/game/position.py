@@ -10,7 +10,7 @@ from engine.model.configuration import Choice
 from engine.model.run import Run
 from engine.model.transitions import Model
 from levels.format.level import Level, Prediction, Stage
-from levels.game import move_rules, practice, predictions
+from levels.game import move_rules, predictions
 from levels.game.debrief import Debrief
 from levels.game.drafts import missing_draft_message
 from levels.game.move_rules import Status
@@ -37,8 +37,7 @@ class Position:
     """The immutable state of a game. Reading it never runs the oracle; only `play` adds its answers.
 
     Successive positions share tree entries and caches, and a cancelled search caches no answer. `game`,
-    `claimant` and `viewing` select the rules. The longer queries are in `move_rules`, `results` and
-    `_snapshot`.
+    `claimant` and `viewing` select the rules.
 
     Attributes:
         tree: the undo history of this stage, with the runs and drafts.
@@ -123,7 +122,7 @@ class Position:
         return self.game.turns(self.stage)
 
     @property
-    def _tables(self) -> Stage:
+    def tables(self) -> Stage:
         """The level file's tables for this stage."""
         assert self.level is not None
         return self.level.stages[self.stage]
@@ -192,11 +191,19 @@ class Position:
 
     def refusal(self, kind: MoveKind) -> str | None:
         """Why a kind of move cannot be made now, in one sentence; None if it can."""
-        return move_rules.kind_refusal(self, kind)
+        if reason := (self.viewing or self.game).refusal(self, kind):
+            return reason
+        if kind == "forge" and not self.can_forge:
+            return move_rules.NO_SEAL
+        return move_rules.NO_STALE_MESSAGES if kind == "empty" and not self.old else None
 
     def is_slow(self, kind: MoveKind) -> bool:
         """Whether a move is legal and may be slow, because an agent searches or the army is large."""
-        return move_rules.is_slow(self, kind)
+        if kind not in ("dispatch", "empty", "finish", "next") or self.refusal(kind):
+            return False
+        if kind == "next" and self.level:
+            return self.level.stages[self.stage + 1].uses_oracle
+        return self.game.slow or self.turns.uses_oracle
 
     @property
     def can_forge(self) -> bool:
@@ -222,7 +229,7 @@ class Position:
 
     @property
     def may_go_back(self) -> bool:
-        return self.level is None or self._tables.undo
+        return self.level is None or self.tables.undo
 
     @property
     def obstacle(self) -> str | None:
@@ -320,11 +327,6 @@ class Position:
         return hint_count(len(self.level.hints_for(self.stage)) if self.level else 0)
 
     @property
-    def may_move_on(self) -> bool:
-        """Whether `MoveOn` is possible."""
-        return practice.refusal(self) is None
-
-    @property
     def hints_taken(self) -> int:
         """The number of hints taken in this stage, without the free ones."""
         return self.author_hints + sum(self.oracle_hints.values()) - self.free_hints
@@ -344,9 +346,17 @@ class Position:
         return stars(level, replace(self.score, answers=self.answers))
 
     @property
+    def open_prediction(self) -> int | None:
+        """The index of the prediction to ask now."""
+        if not (self.level and self.level.predictions) or self.viewing or self.status != "playing":
+            return None
+        due = predictions.due(self.level, self.stage, self.tried, self.changed)
+        return next((at for at in due if at not in self.predicted), None)
+
+    @property
     def prediction(self) -> Prediction | None:
         """The prediction to ask now, for `Predict` or `SkipPrediction`."""
-        at = predictions.pending_prediction(self)
+        at = self.open_prediction
         return self.level.predictions[at] if self.level and at is not None else None
 
     @property
@@ -357,12 +367,16 @@ class Position:
     @property
     def prediction_results(self) -> tuple[str, ...]:
         """Once a stage is won, each prediction made in it, with its question and answer."""
-        return predictions.results(self) if self.status in ("won", "between") else ()
+        if self.level is None or self.status not in ("won", "between"):
+            return ()
+        return predictions.results(self.level, {at: self.predicted[at] for at in self.stage_predictions})
 
     @property
     def small_star(self) -> Star | None:
         """The ungraded star for the predictions; None until the level is won, or if none was asked."""
-        return predictions.small_star(self.level, self) if self.level and self.status == "won" else None
+        return (
+            predictions.small_star(self.level, self.predicted) if self.level and self.status == "won" else None
+        )
 
     @property
     def repaired(self) -> Repaired | None:

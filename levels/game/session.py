@@ -268,7 +268,7 @@ class LevelSession(Session):
     seed = Shorthand(lambda now: _game_of(now).seed)
     cache = Shorthand(lambda now: _game_of(now).cache)
     playing = Shorthand(lambda now: cast("PlayableStage", now.turns))
-    tables = Shorthand(lambda now: now._tables)
+    tables = Shorthand(lambda now: now.tables)
     answers = Shorthand(lambda now: now.answers)
     bet_place = Shorthand(lambda now: now.bet)
     bet_made = Shorthand(lambda now: now.score.bet)

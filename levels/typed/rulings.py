@@ -301,7 +301,7 @@ def _ruling(
             raise hidden
     ruling = Ruling(page, text, program, None, passed, found, setups=tuple(chain(*weathers)))
     ruling = replace(ruling, effort=options.effort, full_proof=options.full_proof)
-    return _with_cost(ruling, program) if found.holds else ruling
+    return with_cost(ruling, program) if found.holds else ruling
 
 
 def _rejected(page: Page, text: str, error: CodeError) -> Ruling:
@@ -327,7 +327,7 @@ def scores_if_won(page: Page, text: str) -> dict[str, int]:
     """The scores that a text gets if it holds. This needs no search."""
     try:
         program = read(page, text)
-        return _with_cost(Ruling(page, text, program), program).scores
+        return with_cost(Ruling(page, text, program), program).scores
     except CodeError:
         return {}
 
@@ -429,7 +429,7 @@ def _cache_key(
     return f"{page.digest} {attacks} {asked} {fingerprint(program)}"
 
 
-def _with_cost(ruling: Ruling, program: Program) -> Ruling:
+def with_cost(ruling: Ruling, program: Program) -> Ruling:
     page = ruling.page
     calm = scored_run(World(program.within(page.scored), program.handlers))
     cost = service_cost(calm) if page.is_service else cost_of(calm)

@@ -10,7 +10,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.page.page import Page
 from levels.format.verdict_store import VerdictStore
 from levels.stage.turns import Stopped
-from levels.typed.rulings import Ruling, _with_cost, final, read, rule
+from levels.typed.rulings import Ruling, final, read, rule, with_cost
 
 # Tries to prove a protocol after it has been tested. Stars and marks never depend on the result.
 
@@ -68,6 +68,6 @@ def if_won(page: Page, text: str) -> Ruling | None:
     """A ruling without a verdict, which has the scores and the name of a win; None after an error."""
     try:
         program = read(page, text)
-        return _with_cost(Ruling(page, text, program), program)
+        return with_cost(Ruling(page, text, program), program)
     except CodeError:
         return None

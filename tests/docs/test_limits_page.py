@@ -30,7 +30,7 @@ def number(cell):
 LIMITS = {
     "Nesting of code": 2 * syntax.MAX_DEPTH,
     "Nesting of f-strings": portable.MAX_F_STRING_DEPTH,
-    "Nesting of sets": seals._MAX_SET_DEPTH,
+    "Nesting of sets": seals.MAX_SET_DEPTH,
     "Characters in a string literal": syntax.MAX_SIZE,
     "Items under a seal": seals.MAX_SEALED - 1,
     "Size of one role's code": expressions.MAX_NODES,

@@ -1,4 +1,4 @@
-"""The application: switches between screens and holds what they share. It has no game rules.
+"""The application: opens games, and switches between screens. It has no game rules.
 
 Only the campaign screen is imported at startup. The others need the engine, which would double the start time.
 """
@@ -11,17 +11,15 @@ from typing import TYPE_CHECKING, Any
 
 from textual import events
 from textual.binding import Binding
-from textual.geometry import Size
 from textual.screen import Screen
 from textual.worker import Worker
 
 from levels.format.exam_file import EXAM, exam_seed, today_day
 from levels.format.io.errors import LevelErrors
 from levels.format.nicknames import with_nicknames
+from tui.app.game_app import ErrorCallback, GameApp
 from tui.app.input.guard import InputGuard
 from tui.app.input.keymap import BY_ID
-from tui.app.input.order import OrderedInput
-from tui.app.preferences import Preferences
 from tui.app.screens import too_small
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.stylesheets import STYLES
@@ -41,14 +39,8 @@ if TYPE_CHECKING:
     from levels.store.home import Home
     from levels.store.progress import Unfinished
     from levels.war_room import Sandbox, Setting
-    from levels.war_room.free_play import Dials
-    from tui.app.screens.war_room.form import FormState
     from tui.matches import Matches
     from tui.view.pages.hall.presentation import Presentation
-
-
-ErrorCallback = Callable[[Exception], None]
-"""Called with the error when a game cannot be loaded."""
 
 
 def _palette() -> "type[Provider]":
@@ -57,7 +49,7 @@ def _palette() -> "type[Provider]":
     return Commands
 
 
-class StrategikonApp(Preferences, OrderedInput):
+class StrategikonApp(GameApp):
     """The full-screen game.
 
     Args:
@@ -102,23 +94,11 @@ class StrategikonApp(Preferences, OrderedInput):
         student: str = "",
         seed: int = 0,
     ) -> None:
-        super().__init__(home, theme, ascii, keys)
+        super().__init__(home, pack, lesson, student, seed, theme, ascii, keys)
+        self._shown_warnings: list[str] = []
         self._matches = matches
-        self.pack, self.lesson = pack, lesson
         self._start, self._level, self.first_setting = start, level, setting
         self._skips_campaign = any(first is not None for first in (start, level, setting))
-        self.student, self.seed = student, seed
-        if student:
-            home.student = student
-        self._shown_warnings: list[str] = []
-        self.finished: set[str] = set()
-        """The levels that were won or lost since the game started."""
-        self.desk: FormState | None = None
-        """The most recent war room setup."""
-        self.free_play: Dials | None = None
-        """The dials of the game on the board, if it is free play."""
-        self.situation = ""
-        """The entry of the war room's list that the current game was started from; "" for the form."""
 
     def _filter_input(self, event: events.Event) -> events.Event | None:
         return self.keyboard.filter(event, self.waiting_keys())
@@ -379,15 +359,6 @@ class StrategikonApp(Preferences, OrderedInput):
 
         load_game(self, partial(resume_war_room, unfinished.path, self.home), self._show_resumed, failed)
 
-    @property
-    def warnings(self) -> list[str]:
-        """The current warnings about the data folder and invalid key bindings."""
-        return [*self.home.warnings, *filter(None, [self._refused_keys])]
-
-    @property
-    def warning(self) -> str:
-        return next(iter(self.warnings), "")
-
     def new_warning(self) -> str:
         """The first warning that has not been shown yet, or "". Several do not fit a line, and get a dialog."""
         shown, self._shown_warnings = self._shown_warnings, self.warnings
@@ -422,11 +393,6 @@ class StrategikonApp(Preferences, OrderedInput):
 
     def on_resize(self, event: events.Resize) -> None:
         too_small.cover_while_small(self, event.size)
-
-    @property
-    def room(self) -> Size:
-        """The size to draw at: the terminal's, but no smaller than the minimum."""
-        return Size(max(too_small.WIDTH, self.size.width), max(too_small.HEIGHT, self.size.height))
 
 
 # What the app does first: open the game that it was started with, or preload the modules of a level.

@@ -320,4 +320,6 @@ class Keyboard:
 
 def active_scopes(stack: Sequence[Any]) -> tuple[Scope, ...]:
     """The scopes of the topmost game screen. A result adds its own."""
-    return next(((each._scope, each.SCOPE) for each in reversed(stack) if hasattr(each, "_scope")), ())
+    return next(
+        ((each.current_scope, each.SCOPE) for each in reversed(stack) if hasattr(each, "current_scope")), ()
+    )

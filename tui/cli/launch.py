@@ -274,14 +274,14 @@ def _watch_options() -> dict[str, Any]:
     return {"ascii": prepare_terminal(), "home": open_home(), "pack": shipped()}
 
 
-def _watch_challenge(watcher: "FileWatcher") -> int:
+def watch_challenge(watcher: "FileWatcher") -> int:
     options = _watch_options()
     from tui.app.modes.challenge import ChallengeApp
 
     return run_app(ChallengeApp(watcher, **options))
 
 
-def _watch_page(level: "Level", file: str) -> int:
+def watch_page(level: "Level", file: str) -> int:
     options = _watch_options()
     from tui.app.modes.challenge import PageWatchApp
 

@@ -15,7 +15,7 @@ import click
 
 from tui.cli import homework_parser
 from tui.cli.common import NAME, CommandError, current_id
-from tui.cli.launch import _watch_challenge, _watch_page, play_exam, play_game, play_today, replay_on_screen
+from tui.cli.launch import play_exam, play_game, play_today, replay_on_screen, watch_challenge, watch_page
 from tui.cli.launch import present as present_level
 from tui.cli.options import flag, json_flag, path_option, seconds_option, states_option, student_option
 from tui.cli.progress import show_progress, with_status
@@ -273,7 +273,7 @@ def _challenge(
         from levels.lab.runner import check
         from tui.app.modes.challenge_watcher import Watcher
 
-        return _watch_challenge(Watcher(find_challenge(name), program, check))
+        return watch_challenge(Watcher(find_challenge(name), program, check))
     if name is not None and starter is not None:
         return write_starter(find_challenge(name), starter, as_json=as_json, out=sys.stdout)
     if name is None:
@@ -307,7 +307,7 @@ def _challenge_orders(
             _PAGE_USAGE.format("--effort" if effort else "--why" if why else "--slower-enemy")
         )
     if level.is_page and watch:
-        return _watch_page(level, files[0])
+        return watch_page(level, files[0])
     if level.is_page:
         from tui.cli.commands import challenge_page as page
 
@@ -334,7 +334,7 @@ def _challenge_orders(
     if watch:
         from tui.app.modes.orders_watcher import OrdersWatcher
 
-        return _watch_challenge(OrdersWatcher(level, files[0], night))
+        return watch_challenge(OrdersWatcher(level, files[0], night))
     return check_file(level, files[0], night, as_json=as_json, out=sys.stdout, err=sys.stderr)
 
 

@@ -52,7 +52,7 @@ class PlainAttack:
         say, table = self._console.say, self._target.table
         for heading, text in words.briefing(self._page):
             say(f"{heading}: {text}" if heading else text)
-        with self._console._ranked(Rank.BOARD):
+        with self._console.ranked(Rank.BOARD):
             self._print_code()
         if not self._now.previous:
             for text in filter(None, (table.so_far, words.prompt(self._level))):
@@ -70,7 +70,7 @@ class PlainAttack:
         while not self._now.is_broken:
             back = ["fix"] if self._may_edit else []
             count = f"{len(self._now.decisions)} of {table.limit} moves made"
-            with self._console._ranked(Rank.PROMPT):
+            with self._console.ranked(Rank.PROMPT):
                 say(f"{count}. Type a move, or: {', '.join((*commands, *back, 'quit'))}.")
             typed = self._ask().expandtabs(1)
             if typed.lower() in QUIT:
@@ -94,7 +94,7 @@ class PlainAttack:
                 say(error.in_one_line)
             except CodeError as error:
                 say(f"That move {level_mistake(error)}")
-        with self._console._ranked(Rank.VERDICT):
+        with self._console.ranked(Rank.VERDICT):
             say(words.consequence(self._page, self._target.starter, self._now))
             say(words.score(self._page, self._now))
         say(table.broken or "")
@@ -137,17 +137,17 @@ class PlainAttack:
         )
 
     def _print_code(self) -> None:
-        with self._console._ranked(self._console._rank, "the code"):
+        with self._console.ranked(name="the code"):
             for number, line in enumerate(self._target.starter.text.rstrip().split("\n"), 1):
                 self._console.line(f"{number:>3}  {line}".rstrip())
 
     def _print_position(self) -> None:
         now = self._now
-        with self._console._ranked(Rank.STORY, "the position"):
+        with self._console.ranked(Rank.STORY, "the position"):
             for text in (*self._board.in_words(frame_of(self._target.starter, now)), *words.surroundings(now)):
                 self._console.item("  ", text)
         if defeat := words.defeat(self._page, now):
-            with self._console._ranked(Rank.VERDICT):
+            with self._console.ranked(Rank.VERDICT):
                 self._console.say(defeat)
 
     def _print_options(self) -> None:
@@ -248,9 +248,9 @@ class WatchfulPrompt:
         """Print below the open prompt, and repeat it with what has been typed so far."""
         readline = sys.modules.get("readline")
         typed = readline.get_line_buffer() if readline else ""
-        self._console._notify(f"\n{text}")
+        self._console.notify(f"\n{text}")
         # Until the first key, libedit still has the previous line.
-        print(">", "" if typed.endswith("\n") else typed, end="", file=self._console._out, flush=True)
+        self._console.prompt_again(typed)
 
 
 # Plain mode's command `why`, which asks about a run.

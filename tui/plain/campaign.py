@@ -185,7 +185,7 @@ def campaign(
         path = main_path(pack) if game.scripted and pack.exams else ()
         listed = (*enumerate(every), *enumerate(newer, last + 1))
         first = {*range(before, last + 1), *(at for at, level in listed if level.id in path)}
-        picked = game._choose(question, texts, other, first)
+        picked = game.choose_from(question, texts, other, first)
         if picked < 0:
             for level in sent:
                 play_level(game, matches, home, pack, student, level)

@@ -67,7 +67,7 @@ class PlainCluster:
         for line in (each for each in lines if each not in self._printed):
             self._console.line(line)
         self._printed = lines
-        with self._console._ranked(Rank.VERDICT):
+        with self._console.ranked(Rank.VERDICT):
             self._console.say(f"{board.header.spent}: {board.status}")
 
     def _look(self, answer: str) -> bool:
@@ -167,7 +167,7 @@ class PlainCluster:
         if found is None:
             raise Refused(note)
         self._console.say(f"{note} Empty lines step through the run that breaks safety.".lstrip())
-        self._session, self._printed = open_war_room(found, home=self._console._home), []
+        self._session, self._printed = open_war_room(found, home=self._console.home), []
 
     def _choose(self) -> None:
         """Ask for each of the player's pending choices, and send them."""

@@ -48,7 +48,7 @@ class Console:
 
     def __init__(self, lines: TextIO, out: TextIO, width: int = 78, home: Home | None = None) -> None:
         self._lines, self._out, self._width = lines, out, width
-        self._home, self._warned = home, list[str]()
+        self.home, self._warned = home, list[str]()
         self.rows = 0
         self.scripted = not (hasattr(lines, "isatty") and lines.isatty())
         self._unread: str | None = None
@@ -63,8 +63,9 @@ class Console:
         self._notice_rows = 0
 
     @contextmanager
-    def _ranked(self, rank: Rank, name: str = "") -> Iterator[None]:
+    def ranked(self, rank: Rank | None = None, name: str = "") -> Iterator[None]:
         """Give a rank to what is printed inside. With a `name`, it stays together if it can."""
+        rank = self._rank if rank is None else rank
         before, first, self._rank = self._rank, len(self._held), rank
         try:
             yield
@@ -93,7 +94,11 @@ class Console:
         self._held, self._left, self._notice_rows = [], left, 0
         self._out.writelines(f"{line}\n" for line in lines)
 
-    def _notify(self, text: str) -> None:
+    def prompt_again(self, typed: str) -> None:
+        """After a notice, repeat the prompt with what the player has typed so far."""
+        print(">", "" if typed.endswith("\n") else typed, end="", file=self._out, flush=True)
+
+    def notify(self, text: str) -> None:
         """Print news of a running search at once. On a paged screen, it gets up to a third of the rows."""
         lines = list(self._wrapped(text))
         if self._is_paged and self._notice_rows + len(lines) > self._screen_rows // 3:
@@ -109,7 +114,7 @@ class Console:
 
     def warn(self) -> None:
         """Print the data folder's warnings that are new."""
-        shown, self._warned = self._warned, self._home.warnings if self._home is not None else []
+        shown, self._warned = self._warned, self.home.warnings if self.home is not None else []
         for warning in self._warned:
             if warning not in shown:
                 self.say(warning)
@@ -173,7 +178,7 @@ class Console:
             return answer
         asked = prompt.rstrip(" ")
         *above, last = self._folded("", asked)
-        with self._ranked(Rank.PROMPT):
+        with self.ranked(Rank.PROMPT):
             for text in above:
                 self._print(text)
         while True:
@@ -218,16 +223,16 @@ class Console:
 
     def number(self, question: str, texts: list[str], other: Callable[[str], bool] | None = None) -> int:
         """Ask until an option is chosen, and return its index. Returns -1 if `other` accepts the answer."""
-        return self._choose(question, texts, other)
+        return self.choose_from(question, texts, other)
 
-    def _choose(
+    def choose_from(
         self, question: str, texts: list[str], other: Callable[[str], bool] | None, first: Container[int] = ()
     ) -> int:
         """The options at the indexes `first` are shown even if the others do not fit."""
-        with self._ranked(Rank.PROMPT):
+        with self.ranked(Rank.PROMPT):
             self.say(question)
         for is_first, part in groupby(enumerate(texts), lambda each: each[0] in first):
-            with self._ranked(Rank.REPLY if is_first else Rank.CHOICES, "choices"):
+            with self.ranked(Rank.REPLY if is_first else Rank.CHOICES, "choices"):
                 for at, text in part:
                     self.item(f"  {at + 1}  ", text)
         while True:
@@ -238,7 +243,7 @@ class Console:
                 return parse_number(answer) - 1
             if other is not None and other(answer):
                 return -1
-            with self._ranked(Rank.PROMPT):
+            with self.ranked(Rank.PROMPT):
                 self.say(f"Type a number from 1 to {len(texts)}, or quit.")
 
 

@@ -6,7 +6,7 @@ from typing import TextIO
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Prediction
-from levels.game import moves, par
+from levels.game import moves, par, practice
 from levels.game.debrief import as_sentence
 from levels.game.fooled import friend_message
 from levels.game.position import Step
@@ -105,7 +105,7 @@ class PlainGame(Narrator):
     def _play_page(self, session: Session) -> str:
         from tui.plain.page import PlainPage
 
-        PlainPage(self, session, self._home, partial(self._play_move, session)).play()
+        PlainPage(self, session, self.home, partial(self._play_move, session)).play()
         self.begun = False
         return "won"
 
@@ -196,7 +196,7 @@ class PlainGame(Narrator):
 
     def _print_share_code(self, session: Session) -> None:
         """Print the code to send to a friend, if there is one."""
-        sent = friend_message(session, self._home)
+        sent = friend_message(session, self.home)
         if sent is not None:
             self.say(_SHARE_PROMPTS[sent.kind])
             self.line(sent.line)
@@ -208,7 +208,7 @@ class PlainGame(Narrator):
     def _next_stage(self, session: Session) -> None:
         title, lines = interlude(session)
         for at, line in enumerate((f"{title}.", *lines)):
-            with self._ranked(Rank.VERDICT if at < 2 else Rank.DETAILS):
+            with self.ranked(Rank.VERDICT if at < 2 else Rank.DETAILS):
                 self.say(line)
         if par.retry_helps(session.step.position) and not self.scripted:
             if self.offer("next, or retry (for the star)? > ", "retry"):
@@ -233,9 +233,9 @@ class PlainGame(Narrator):
             nonlocal announced
             if states >= SLOW_SEARCH_STATES and not announced:
                 announced = True
-                self._notify(notice)
+                self.notify(notice)
             elif states and not states % PROGRESS_STATES and not self.scripted:
-                self._notify(f"{states:,} positions …")
+                self.notify(f"{states:,} positions …")
 
         return replace(limits, on_progress=on_progress)
 
@@ -269,7 +269,7 @@ class PlainGame(Narrator):
         cost |= {"impossible": " (nobody can do this)"} if board.terms else {}
         offered = board.moves if self.scripted or session.step.position.has_failed else board.moves - {"claim"}
         words += [word + cost.get(word, "") for word, move in _MOVES.items() if move in offered]
-        if session.step.position.may_move_on:
+        if practice.may_move_on(session.step.position):
             words.append("move on" + (" (costs a star)" if session.asking_costs else ""))
         words += ["worlds"] if session.step.position.viewers or _pair(board) else []
         words += ["watch"] if session.missed is not None else []
@@ -357,7 +357,7 @@ class PlainGame(Narrator):
         elif word == "codex":
             from tui.plain.codex import print_entry
 
-            print_entry(self, session, self._home)
+            print_entry(self, session, self.home)
         elif word == "board":
             self.reset_panels()
             self.print_panels([panel for panel in board.panels if not panel.body.LOG])
@@ -533,7 +533,7 @@ def _working(session: Session) -> list[str]:
     works = {word: move in board.moves for word, move in _MOVES.items()}
     works |= {
         "watch": session.missed is not None,
-        "move on": position.may_move_on,
+        "move on": practice.may_move_on(position),
         "goto": "undo" in board.moves,
     }
     works["worlds"] = bool(position.viewers or _pair(board))

@@ -79,7 +79,7 @@ class Narrator(Console):
             self.say(board.header.subtitle)
         self.say()
         if session.before and session.level and session.stage == session.level.first_stage and not board.intro:
-            with self._ranked(Rank.STORY):
+            with self.ranked(Rank.STORY):
                 self.say(session.before)
                 self.say()
         self._print_stage(session)
@@ -96,31 +96,31 @@ class Narrator(Console):
         role = board.header.role and f"Your role: {board.header.role}"
         for text in (board.story, role, *_goal_and_rule(board)):
             self._note(text, Rank.REPLY if text in _goal_and_rule(board)[:1] else Rank.STORY)
-        with self._ranked(Rank.BOARD):
+        with self.ranked(Rank.BOARD):
             self.say()
 
     def _note(self, text: str, rank: Rank) -> None:
         if text and not any(block.lines == tuple(self._wrapped(text)) for block in self._held):
             self._printed_at[text] = self.rows
-            with self._ranked(rank):
+            with self.ranked(rank):
                 self.say(text)
 
     def print_board(self, board: Board) -> None:
         """Print the changed panels and new events, and what the header says if that has changed."""
         panels = [panel for panel in board.panels if _is_news(panel)]
-        with self._ranked(Rank.BOARD):
+        with self.ranked(Rank.BOARD):
             self.print_panels(panels)
         # The list of a day's letters already has all its events.
         logs = [] if any(panel.id == "day" for panel in panels) else [p for p in board.panels if p.body.LOG]
         events = [event for panel in logs for event in _log_entries(panel.body)]
-        with self._ranked(Rank.BOARD, "events"):
+        with self.ranked(Rank.BOARD, "events"):
             for event in events[self._events_printed :]:
                 self.say(event if isinstance(event, str) else body_lines(Chronicle((event,)))[0])
         self._events_printed = len(events)
         header = board.header
         facts = ", ".join(filter(None, (header.clock, header.spent, header.par)))
         lines = [format_sentence(text) for text in (facts, board.terms if board.fresh else "") if text]
-        with self._ranked(Rank.STORY):
+        with self.ranked(Rank.STORY):
             if self._changed("#header", lines) and lines:
                 self.say(" ".join(lines))
             if self._changed("#stake", [board.stake]) and board.stake:
@@ -135,11 +135,11 @@ class Narrator(Console):
         if self._changed("#menu", [head + text for head, text in menu]) or self.scripted:
             first = len(menu) if self.scripted else _FIRST_CHOICES
             for rank, part in ((Rank.CHOICES, menu[:first]), (Rank.MORE_CHOICES, menu[first:])):
-                with self._ranked(rank, "choices"):
+                with self.ranked(rank, "choices"):
                     for head, text in part:
                         self.item(head, text)
         self.print_story(session, self._height(self._folded("  ", commands)))
-        with self._ranked(Rank.PROMPT):
+        with self.ranked(Rank.PROMPT):
             self.item("  ", commands)
 
     def print_story(self, session: Session, below: int) -> None:
@@ -165,24 +165,24 @@ class Narrator(Console):
 
     def _print_if_changed(self, panel: Panel) -> bool:
         changed = self._changed(panel.id, panel_lines(panel))
-        with self._ranked(self._rank, panel.title):
+        with self.ranked(self._rank, panel.title):
             for line in (*panel_lines(panel, self.terminal, KEY_WORDS), "") if changed else ():
                 self.line(line)
         return changed
 
     def _explain(self, panels: Sequence[Panel]) -> None:
         """Explain one symbol or term that the player has not seen before."""
-        if self._home is None or self._first_seen is None:
+        if self.home is None or self._first_seen is None:
             return
         drawn = [(panel.body, [tint(line) for line in body_lines(panel.body)]) for panel in panels]
         for symbol in self._first_seen.next(find_symbols(drawn))[:1]:
-            self._home.signs.add(symbol.id)
-            with self._ranked(Rank.STORY):
+            self.home.signs.add(symbol.id)
+            with self.ranked(Rank.STORY):
                 self.say(f"{symbol.name}: {symbol.means}")
 
     def print_debrief(self, session: Session) -> None:
         self.print_result(session)
-        with self._ranked(Rank.DETAILS):
+        with self.ranked(Rank.DETAILS):
             self.print_details(session)
 
     def print_result(self, session: Session) -> None:
@@ -190,11 +190,11 @@ class Narrator(Console):
         debrief, end = session.debrief, ending(session.step)
         headline = end.headline or debrief.headline
         lost = "Lost" if self.scripted else end.title
-        with self._ranked(Rank.VERDICT):
+        with self.ranked(Rank.VERDICT):
             self.say("\n" + {True: "Won. ", False: f"{lost}. ", None: ""}[end.won] + headline)
         if debrief.won is None and debrief.headline != headline:
             self.say(debrief.headline)
-        with self._ranked(Rank.STORY):
+        with self.ranked(Rank.STORY):
             for text in end.paragraphs or filter(None, [debrief.text]):
                 self.say(text)
             for pair in end.code:

@@ -69,21 +69,21 @@ class PlainPage:
             if not target.table.fix:
                 self._print_win()
                 return
-        with console._ranked(Rank.STORY):
+        with console.ranked(Rank.STORY):
             self._print_sections("task")
         if overturned := self._session.overturned:
             console.say(overturned_note(overturned))
             self._print_report(overturned)
         if self._draft:
             self._draft.create(self._session.run.now.text)
-            with console._ranked(Rank.VERDICT):
+            with console.ranked(Rank.VERDICT):
                 console.say("Edit this file, and then type run:")
                 console.line(str(self._draft.path))
         while True:
             console.warn()
             commands = self._commands()
             words = ", ".join((*commands, *_SECTIONS, "quit"))
-            with console._ranked(Rank.PROMPT):
+            with console.ranked(Rank.PROMPT):
                 console.say(f"Type: {words}. To run another file: run FILE.")
             word, _, file = console.ask().partition(" ")
             try:
@@ -174,7 +174,7 @@ class PlainPage:
         def say_score(progress: Progress) -> None:
             if self._console.terminal and progress.score not in said:
                 said.add(progress.score)
-                self._console._notify(progress.score)
+                self._console.notify(progress.score)
 
         self._play(moves.Write("\n".join(source.lines)))
         self._print_rematch()
@@ -199,7 +199,7 @@ class PlainPage:
             result = mark.sentence
         elif mark and not (earned and self._console.scripted):
             result += f" {mark.sentence}"
-        with self._console._ranked(Rank.VERDICT):
+        with self._console.ranked(Rank.VERDICT):
             self._console.say(f"{self._level.text.won} {result}")
 
     def _break_by_hand(self) -> None:
@@ -245,13 +245,13 @@ class PlainPage:
 
     def _attack_longer(self) -> None:
         effort = (self._reported.effort if self._reported else 1) * LONGER
-        self._console._notify(f"Attacking {effort:,} times as long as usual.")
+        self._console.notify(f"Attacking {effort:,} times as long as usual.")
         self._print_report(rule(self._page, self._session.run.now.last.text, effort=effort))
 
     def _print_report(self, ruling: Ruling) -> None:
         self._reported, self._why = ruling, None
         for part in report(ruling, self._console.terminal or _TABLE_WIDTH):
-            with self._console._ranked(Rank.VERDICT if part == failure_note(ruling) else Rank.REPLY):
+            with self._console.ranked(Rank.VERDICT if part == failure_note(ruling) else Rank.REPLY):
                 if isinstance(part, str):
                     self._console.say(part)
                 else:
@@ -348,6 +348,6 @@ class PlainPage:
             [narrator(run).text, table.lesson] if run.failure else ["The others finish. Try another moment."]
         )
         for rank, texts in ((Rank.REPLY, steps(narrator(run))), (Rank.VERDICT, result)):
-            with self._console._ranked(rank):
+            with self._console.ranked(rank):
                 for text in texts:
                     self._console.say(text)

@@ -84,5 +84,5 @@ def _print_page(voice: Console, page: "HallSlide") -> None:
     for line in page.table:
         voice.line(line)
     if page.ballot is not None:
-        with voice._ranked(Rank.PROMPT):
+        with voice.ranked(Rank.PROMPT):
             voice.say(page.ballot.question)

@@ -302,7 +302,7 @@ class World(Moves, Goals, Transitions[State]):
         return changed.with_in_flight(self.readable(changed, in_flight) + changed.in_flight)
 
     def change(self, state: State, move: Move) -> State:
-        """The state after a move, but with only those messages in flight that the move adds. See also `after`."""
+        """The state after a move, but with only the messages that the move adds in flight. See `after`."""
         cause = self._cause(state, move)
         return self._after_reaction(state, move, cause) if cause else self._without_reaction(state, move)
 

@@ -11,8 +11,8 @@ from engine.language.parse.expressions import (
     ExpressionChecker,
     Scope,
     Words,
-    _by_position,
     at,
+    by_position,
     has_star,
     refuse_name,
 )
@@ -67,7 +67,7 @@ class CallChecker(ExpressionChecker):
             options.append(ast.keyword(each.arg, checked))
         match name, call.args:
             case "next", [ast.Call(ast.Name("iter"), [items], []), *default] if not default[1:]:
-                arguments = [_by_position(self._value(items, scope)), *self._values(default, scope)]
+                arguments = [by_position(self._value(items, scope)), *self._values(default, scope)]
             case "next", [first, *default] if default[1:] or not isinstance(first, ast.GeneratorExp):
                 refuse(call, "write next(iter(items)), or next(x for x in items if …)")
             case "next", _:

@@ -135,10 +135,10 @@ class ExpressionChecker(ABC):
             case ast.FormattedValue(value, -1, None):
                 return ast.Call(ast.Name("str"), [self._value(value, scope)], [])
             case ast.Subscript(ast.Call(ast.Name("list" | "tuple"), [items], []), index):
-                items = ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], [])
+                items = ast.Call(ast.Name("list"), [by_position(self._value(items, scope))], [])
                 return ast.Subscript(items, self._value(index, scope))
             case ast.Subscript(ast.List([ast.Starred(items)]), index):
-                items = at(node, ast.Call(ast.Name("list"), [_by_position(self._value(items, scope))], []))
+                items = at(node, ast.Call(ast.Name("list"), [by_position(self._value(items, scope))], []))
                 return ast.Subscript(items, self._value(index, scope))
             case ast.Tuple(parts) if any(isinstance(each, ast.Slice) for each in parts):
                 pass
@@ -278,14 +278,14 @@ def check_stars(place: ast.AST, targets: Iterable[ast.AST]) -> None:
         refuse(place, "only one name can take the rest: write a single *, as in first, *rest = log")
 
 
-def _by_position(items: ast.expr) -> ast.expr:
+def by_position(items: ast.expr) -> ast.expr:
     """Adds a runtime check that items picked by position do not depend on the order of a dictionary.
 
     Dictionaries are sorted here, so the result could differ from Python's.
     """
     match items:
         case ast.Call(ast.Attribute(owner, "items" | "keys" | "values" as view), arguments):
-            return ast.Call(ast.Attribute(_by_position(owner), view), arguments, [])
+            return ast.Call(ast.Attribute(by_position(owner), view), arguments, [])
     return ast.Call(ast.Name(NO_ORDER), [items], [])
 
 

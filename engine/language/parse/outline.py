@@ -128,7 +128,7 @@ def _check_unused(outline: Outline, nodes: Iterable[ast.AST], example: str, even
 def _parsed(lines: list[str], roles: Collection[str], example: str, any_letters: bool) -> list[ast.stmt]:
     """Parses a protocol's lines as Python, with each heading replaced by an `if`."""
     try:
-        return parse_python("\n".join(_as_python(lines)), any_letters=any_letters)
+        return parse_python("\n".join(as_python(lines)), any_letters=any_letters)
     except CodeError as error:
         message, line = str(error), lines[error.line - 1]
         if line.startswith(" ") and HEADING.fullmatch(line.strip().removesuffix(":") + ":"):
@@ -140,7 +140,7 @@ def _parsed(lines: list[str], roles: Collection[str], example: str, any_letters:
         raise type(error)(message, error.line) from None
 
 
-def _as_python(lines: list[str]) -> Iterator[str]:
+def as_python(lines: list[str]) -> Iterator[str]:
     for at, line in enumerate(lines, 1):
         if not (heading := HEADING.fullmatch(line)):
             yield line

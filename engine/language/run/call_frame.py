@@ -9,15 +9,14 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple, Self
 
-from engine.language.library import _NUMBER_TOO_LARGE, OPERATORS, Misuse, frozen
+from engine.language.library import NUMBER_TOO_LARGE, OPERATORS, Misuse, frozen
 from engine.language.parse.syntax import CARD_LIMITS, MAX_NUMBER, PROTOCOL_LIMITS, Code, CodeError, Print
 from engine.language.parse.views import Extend
-from engine.language.seals import _MAX_SET_DEPTH
+from engine.language.seals import MAX_SET_DEPTH
 from engine.language.values import brief, items_of, nesting, set_depth, size_of, total_size
 
 MAX_WORK: Final = CARD_LIMITS.work
 """The most operations in one run of a card."""
-MAX_SET_DEPTH: Final = _MAX_SET_DEPTH
 
 _SCANS_PER_OPERATION: Final = 8
 FREE_TEXT: Final = (_SCANS_PER_OPERATION - 3) * 16
@@ -27,13 +26,13 @@ Their size is 3, and 1 more for every 16 characters.
 """
 _TOO_MUCH_WORK: Final = "this takes too much work: use smaller values, or fewer loops"
 _VALUE_TOO_LARGE: Final = "a value grows beyond {:,} items: keep it smaller"
-_LISTS_TOO_DEEP: Final = "lists are nested more than {} deep: keep the items in one flat list"
+LISTS_TOO_DEEP: Final = "lists are nested more than {} deep: keep the items in one flat list"
 _SETS_TOO_DEEP: Final = f"sets are nested more than {MAX_SET_DEPTH} deep: join them with | instead"
 _OUT_OF_ROOM: Final = (
     _TOO_MUCH_WORK,
-    _NUMBER_TOO_LARGE,
+    NUMBER_TOO_LARGE,
     _VALUE_TOO_LARGE.format(PROTOCOL_LIMITS.size),
-    _LISTS_TOO_DEEP.format(PROTOCOL_LIMITS.nesting),
+    LISTS_TOO_DEEP.format(PROTOCOL_LIMITS.nesting),
     _SETS_TOO_DEEP,
 )
 _TYPE_NAMES: Final = {
@@ -59,7 +58,7 @@ _GUARDS: Final = {
 """The remedies for the other errors, which only guard against a bad value."""
 
 
-_new_tuple: Final = tuple.__new__
+new_tuple: Final = tuple.__new__
 """Makes a named tuple from all its fields, twice as fast as its class does."""
 
 
@@ -143,10 +142,10 @@ class Frame:
     def note(self, command: str = "", arguments: tuple[Any, ...] = ()) -> None:
         """Log the end of a statement. A command never shares an entry with an assignment."""
         if self.logs_all and (self.assigned or not command):
-            self.log.append(_new_tuple(Statement, (self.line, self.assigned, "", ())))
+            self.log.append(new_tuple(Statement, (self.line, self.assigned, "", ())))
             self.assigned = {}
         if command:
-            self.log.append(_new_tuple(Statement, (self.line, {}, command, arguments)))
+            self.log.append(new_tuple(Statement, (self.line, {}, command, arguments)))
 
     def show(self, call: Print, values: tuple[Any, ...] | None) -> None:
         """A hook that runs after a `print` is logged, with its values if they were computed.
@@ -187,7 +186,7 @@ class Frame:
         if type(value) is int:
             size = 1
             if abs(value) > MAX_NUMBER:
-                raise self.error(_NUMBER_TOO_LARGE)
+                raise self.error(NUMBER_TOO_LARGE)
         else:
             size = size_of(value)
             if size > MAX_SET_DEPTH:  # A smaller value cannot exceed any limit.
@@ -202,7 +201,7 @@ class Frame:
         if (len(value) if type(value) is str else size) > limits.size:
             raise self.error(_VALUE_TOO_LARGE.format(limits.size))
         if size > limits.nesting and nesting(value) > limits.nesting:
-            raise self.error(_LISTS_TOO_DEEP.format(limits.nesting))
+            raise self.error(LISTS_TOO_DEEP.format(limits.nesting))
         if type(value) is not tuple and set_depth(value) > MAX_SET_DEPTH:
             raise self.error(_SETS_TOO_DEEP)
 

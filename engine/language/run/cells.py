@@ -16,7 +16,7 @@ from engine.language.library import COLLECTIONS, FUNCTIONS, Misuse, call_method,
 from engine.language.parse.sharing.nodes import SHARING
 from engine.language.parse.syntax import CodeError
 from engine.language.parse.views import GENERATOR, VIEWS, cannot_be_compared, written
-from engine.language.run.call_frame import _LISTS_TOO_DEEP, Frame
+from engine.language.run.call_frame import LISTS_TOO_DEEP, Frame
 from engine.language.run.table import Table, can_be_table
 from engine.language.values import FrozenDict, items_of, size_of
 
@@ -240,7 +240,7 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
         return content
     if value.frozen_at != frame._changes:
         if depth > (limit := frame.code.limits.nesting):  # A list can also be put inside itself.
-            raise frame.error(_LISTS_TOO_DEEP.format(limit))
+            raise frame.error(LISTS_TOO_DEEP.format(limit))
         parts = [
             each.content
             if type(each) is Cell and each.levels == 1 and not each.view
@@ -259,7 +259,7 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
 def _frozen_table(frame: Frame, cell: Cell, table: Table, depth: int) -> FrozenDict:
     if cell.frozen_at != frame._changes:
         if depth > (limit := frame.code.limits.nesting):
-            raise frame.error(_LISTS_TOO_DEEP.format(limit))
+            raise frame.error(LISTS_TOO_DEEP.format(limit))
         whole = table.frozen
         for key, item in table.opened.items():
             whole = whole._with_item(key, _frozen(frame, item, depth + 1))

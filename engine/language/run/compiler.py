@@ -40,33 +40,33 @@ Body = Callable[[Frame], Jump | None]
 Store = Callable[[Frame, Any], None]
 Bound = Mapping[str, object]
 """The variables of the comprehensions and lambdas around a node -> their keys in `Frame.bound`."""
-_NOTHING_BOUND: Final[Bound] = FrozenDict()
+NOTHING_BOUND: Final[Bound] = FrozenDict()
 
 
 def body_of(nodes: Iterable[ast.AST]) -> Body:
-    return _Compiler().statements(nodes).function()
+    return Compiler().statements(nodes).function()
 
 
-def value_of(node: ast.AST, bound: Bound = _NOTHING_BOUND) -> Value:
-    return _Compiler()._function_of(node, bound)
+def value_of(node: ast.AST, bound: Bound = NOTHING_BOUND) -> Value:
+    return Compiler()._function_of(node, bound)
 
 
-class _Compiler(FunctionWriter):
+class Compiler(FunctionWriter):
     """Compiles checked nodes into one Python function.
 
     The methods for expressions return the name of the variable with the result.
     """
 
-    def __init__(self, bound: Bound = _NOTHING_BOUND, defined: Iterable[str] = ()) -> None:
+    def __init__(self, bound: Bound = NOTHING_BOUND, defined: Iterable[str] = ()) -> None:
         super().__init__()
         self._bound = bound
         self._defined = set(defined)
         """The local variables that certainly have a value at this point."""
         self._in_loop = False
 
-    def _inner(self, bound: Bound = _NOTHING_BOUND, defined: Iterable[str] = ()) -> _Compiler:
+    def _inner(self, bound: Bound = NOTHING_BOUND, defined: Iterable[str] = ()) -> Compiler:
         """The compiler for a function that this one calls."""
-        return _Compiler(bound, defined)
+        return Compiler(bound, defined)
 
     def _function_of(self, node: ast.AST, bound: Bound) -> Value:
         compiler = self._inner(bound)
@@ -82,7 +82,7 @@ class _Compiler(FunctionWriter):
 
     # Statements.
 
-    def statements(self, nodes: Iterable[ast.AST]) -> _Compiler:
+    def statements(self, nodes: Iterable[ast.AST]) -> Compiler:
         for node in nodes:
             self.free_temporaries()
             self.write(f"frame.line = {self.constant(getattr(node, 'lineno', 1))}")

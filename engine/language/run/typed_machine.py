@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.language.parse.syntax import Action, Code, CodeError
 from engine.language.readable import field_texts
-from engine.language.run.call_frame import Frame, Meter, Statement, _new_tuple, is_out_of_room
+from engine.language.run.call_frame import Frame, Meter, Statement, is_out_of_room, new_tuple
 from engine.language.run.counters import crash_limit, repeat_limit
 from engine.language.run.interpreter import (
     HandlerRun,
@@ -220,7 +220,7 @@ class TypedMachine(CardMachine):
                 for name, value in assigned.items():
                     now[places[name]] = value
                 state = tuple(now)
-            results.append(_new_tuple(LineResult, (state, commands, False)))
+            results.append(new_tuple(LineResult, (state, commands, False)))
         return tuple(results)
 
     def outcome(
@@ -343,7 +343,7 @@ class TypedMachine(CardMachine):
                         if stored != now[name]:
                             now[name] = changed[name] = stored
                 if changed:
-                    changes[at] = _new_tuple(Effect, (statement.line, changed, ()))
+                    changes[at] = new_tuple(Effect, (statement.line, changed, ()))
             elif statement.command:
                 try:
                     effect = self._effect(process, event, statement, now)
@@ -355,7 +355,7 @@ class TypedMachine(CardMachine):
         if error:
             changes[len(log)] = Effect(error[0], {ERROR: error})
             log = [*log, Statement(error[0], {})]
-        return _new_tuple(_Run, (log, changes, run.touched))
+        return new_tuple(_Run, (log, changes, run.touched))
 
     def _effect(self, process: int, event: str, statement: Statement, now: dict[str, Any]) -> Effect:
         """The effect of a command. An output is also recorded in the variables `now`."""
@@ -364,13 +364,13 @@ class TypedMachine(CardMachine):
             sends = self._commands(line, *self.stored(arguments))
             if self.setup.links:
                 self._check_links(process, sends, line)
-            return _new_tuple(Effect, (line, {}, sends))
+            return new_tuple(Effect, (line, {}, sends))
         output = self._roles[process].outputs.get(command)
         if self.setup.service and command != "stop":
             commands = (self._service_command(line, command, self.stored(arguments)),)
-            return _new_tuple(Effect, (line, {}, commands))
+            return new_tuple(Effect, (line, {}, commands))
         if command in _TIMER_COMMANDS or output is None:
-            return _new_tuple(Effect, (line, {}, _TIMER_COMMANDS.get(command, ())))
+            return new_tuple(Effect, (line, {}, _TIMER_COMMANDS.get(command, ())))
         done = arguments[0] if len(arguments) == 1 else arguments
         if self._loaded(now[command]).count(done) >= (self._repeat_limit if output.counted else 1):
             return Effect(line, {})
@@ -395,7 +395,7 @@ class TypedMachine(CardMachine):
         An output is sent to `CLIENT`, so it goes to the history, and is recorded nowhere else.
         """
         if command not in _TIMER_COMMANDS:
-            return Send(CLIENT, _new_tuple(Payload, (command, arguments)))
+            return Send(CLIENT, new_tuple(Payload, (command, arguments)))
         name, length = arguments
         if length is not None and (type(length) is not int or length < 1):
             raise CodeError(f"a timer cannot have the length {brief(length)}: give a whole number from 1", line)
@@ -414,7 +414,7 @@ class TypedMachine(CardMachine):
             raise CodeError(f"nobody reads the letter {brief(kind)}: send one that has a heading", line)
         if len(values) != len(fields := self.setup.messages[kind]):
             raise CodeError(f"write send(TO, {', '.join((kind, *fields))}), to match its heading", line)
-        message, commands = _new_tuple(Payload, (kind, values)), []
+        message, commands = new_tuple(Payload, (kind, values)), []
         for receiver in items_of(to) if isinstance(to, (tuple, frozenset, dict)) else (to,):
             if receiver not in self.names:
                 raise CodeError(f"nobody is called {brief(receiver)}: send to {', '.join(self.names)}", line)

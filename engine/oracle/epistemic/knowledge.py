@@ -21,7 +21,7 @@ from engine.protocols.two_generals.messengers import Messengers
 Fact = Callable[[Run[Any]], bool]
 
 
-def _until(view: View, rounds: int) -> View:
+def until(view: View, rounds: int) -> View:
     return tuple(takewhile(lambda event: not isinstance(event, RoundEnd) or event.round <= rounds, view))
 
 
@@ -46,7 +46,7 @@ class Knowledge:
     def _seen(self, run: Run[Any]) -> tuple[View, ...]:
         """Each process's view, cut off at `rounds`, since a run skips ahead through rounds without choices."""
         rounds, processes = self.rounds, range(self.model.machine.processes)
-        return tuple(run.view(p) if rounds is None else _until(run.view(p), rounds) for p in processes)
+        return tuple(run.view(p) if rounds is None else until(run.view(p), rounds) for p in processes)
 
     def place(self, run: Run[Any]) -> int:
         """The index of the possible run that no process can distinguish from `run`; ValueError if none."""
@@ -96,10 +96,10 @@ def completed_rounds(run: Run[Any]) -> int:
 
 def runs_until(model: Model, rounds: int) -> Sequence[Run[Configuration]]:
     """Enumerate all runs of a model, up to the end of `rounds` rounds or of the run."""
-    return list(_all_runs(model, rounds))
+    return list(all_runs(model, rounds))
 
 
-def _all_runs(model: Model, rounds: int | None = None) -> Iterator[Run[Configuration]]:
+def all_runs(model: Model, rounds: int | None = None) -> Iterator[Run[Configuration]]:
     pending: list[Run[Configuration]] = [Run(model)]
     while pending:
         run = pending.pop()

@@ -19,14 +19,14 @@ from engine.model.network_faults import PERFECT
 from engine.model.orders import ORDERS
 from engine.model.run import Run, View
 from engine.model.transitions import MessageGroup, Model
-from engine.oracle.epistemic.knowledge import _until, completed_rounds
+from engine.oracle.epistemic.knowledge import completed_rounds, until
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
 from engine.util.fast_dataclasses import replace
 
 
 def view_until(run: Run[Any], general: int, rounds: int) -> View:
     """A general's view up to the end of `rounds` rounds."""
-    return _until(run.view(general), rounds)
+    return until(run.view(general), rounds)
 
 
 def other_inputs(model: Model, general: int) -> Iterator[tuple[Any, ...]]:

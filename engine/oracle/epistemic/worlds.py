@@ -25,7 +25,7 @@ from engine.model.properties import Verdict, find_property
 from engine.model.run import Run, View
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
-from engine.oracle.epistemic.knowledge import _all_runs, completed_rounds
+from engine.oracle.epistemic.knowledge import all_runs, completed_rounds
 from engine.oracle.epistemic.possible_traitors import Duty, duty
 from engine.oracle.question import SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
@@ -208,7 +208,7 @@ def _model(machine: Machine, order: Order, traitors: tuple[int, ...]) -> Model:
 
 def behaviours(machine: Machine, order: Order, traitors: tuple[int, ...]) -> Iterator[Run[Configuration]]:
     """Enumerate all runs with these traitors, in the engine's order of options."""
-    return _all_runs(_model(machine, order, traitors))
+    return all_runs(_model(machine, order, traitors))
 
 
 def count_behaviours(machine: OralMessages, order: Order, traitors: tuple[int, ...]) -> int:

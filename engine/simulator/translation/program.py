@@ -8,11 +8,10 @@ from typing import Any, Final
 
 from engine.language.parse.sharing.nodes import LoadCells
 from engine.language.parse.syntax import MAX_NUMBER, PROTOCOL_LIMITS, Action, Code, Invoke
-from engine.language.run.call_frame import MAX_SET_DEPTH
 from engine.language.run.model import ModelFunction
 from engine.language.run.operations import ENDLESS_TURNS
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.seals import MAX_SEALED
+from engine.language.seals import MAX_SEALED, MAX_SET_DEPTH
 from engine.language.setup import CRASHES, OUTPUT_LOG, Setup, level_variables
 from engine.simulator.translation.expressions import ExpressionWriter, Tables, place_of
 

@@ -9,7 +9,7 @@ import pytest
 
 from levels.course.homework import open_homework, select_homework
 from levels.format.campaign import shipped
-from levels.game import moves
+from levels.game import moves, practice
 from levels.game.move_rules import Refused
 from levels.game.opening import open_session, replay, resume
 from levels.game.practice import FULL_SERIES, NO_SERIES, NOT_PASSED
@@ -102,7 +102,7 @@ def test_the_whole_series_earns_the_last_star():
 
 def test_a_corrected_answer_is_not_enough_and_a_later_mistake_does_no_harm():
     game = at_stage(LEVEL, 1)
-    assert not game.step.position.may_move_on
+    assert not practice.may_move_on(game.step.position)
     with pytest.raises(Refused, match=NO_SERIES):
         game.play(moves.MoveOn())
     game.claim()
@@ -145,7 +145,7 @@ def test_homework_refuses_it_even_in_an_edited_file(home, format, capsys):
     for recorder in list(home._recorders):
         recorder.close()
     file = saved(home)
-    assert not resume(file, pack.level(LEVEL), home).step.position.may_move_on
+    assert not practice.may_move_on(resume(file, pack.level(LEVEL), home).step.position)
     file.write_text(file.read_text() + '{"move":"move-on"}\n{"move":"end","won":true,"stars":2}\n')
     assert replay(read_transcript(file), shipped().level(LEVEL)).reason == FULL_SERIES
     result = graded(file, capsys)

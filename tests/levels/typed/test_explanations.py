@@ -20,7 +20,7 @@ from tests.soak import soak_except
 from tui.view.debugger import run
 from tui.view.debugger.report import steps
 from tui.view.debugger.results import narrator_of, victory
-from tui.view.debugger.wrapping import _wrapped
+from tui.view.debugger.wrapping import wrapped_line
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of
 
@@ -325,7 +325,7 @@ def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
 @pytest.mark.soak
 def test_a_long_line_of_code_is_broken_between_names():
     code = (("  promises.append((ballot,accepted_value))", "plain"),)
-    assert [plain(each) for each in _wrapped(code, 22, 4)] == [
+    assert [plain(each) for each in wrapped_line(code, 22, 4)] == [
         "  promises.append((",
         "    ballot,",
         "    accepted_value))",

@@ -9,7 +9,7 @@ from levels.format.page.page import page_of
 from levels.game.stars import Score, stars
 from levels.tasks.page import BlankPage, PageState
 from levels.typed.briefing import sections
-from levels.typed.rulings import Ruling, _with_cost, read, rule, tidied
+from levels.typed.rulings import Ruling, read, rule, tidied, with_cost
 from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.senate import samples as senate
 from tests.levels.typed.service import samples as chronicle
@@ -35,7 +35,7 @@ TEXTBOOK = (
 def stars_if_won(page, text):
     """The stars for this protocol alone, without an attack on it."""
     program = read(page, tidied(text))
-    won = PageState(text, winners=(_with_cost(Ruling(page, text, program), program),))
+    won = PageState(text, winners=(with_cost(Ruling(page, text, program), program),))
     score = Score((0,), standing=BlankPage(page).standing(won))
     return sum(each.earned for each in stars(shipped().level(page.file.id), score))
 

@@ -717,7 +717,7 @@ def _resolve(own: Mapping[str, tuple[str, ...]], screen: Collection[Scope]) -> d
             key
             for scope, each in others
             if each.id in own
-            and (command.id not in own or _joined_later(command.id, scope) > _joined_later(each.id, scope))
+            and (command.id not in own or joined_later(command.id, scope) > joined_later(each.id, scope))
             for key in own[each.id]
         }
         if taken.intersection(own.get(command.id, command.keys)):
@@ -727,7 +727,7 @@ def _resolve(own: Mapping[str, tuple[str, ...]], screen: Collection[Scope]) -> d
     return found
 
 
-def _joined_later(id: str, scope: Scope) -> int:
+def joined_later(id: str, scope: Scope) -> int:
     """The number of a command's group in `_JOINED_LATER`; 0 if it was always on that screen."""
     return next((number for number, ids in enumerate(_JOINED_LATER.get(scope, ()), 1) if id in ids), 0)
 
@@ -740,7 +740,7 @@ class KeyBindings:
     """
 
     def __init__(self, changed: Mapping[str, str] | None = None) -> None:
-        self._own = {
+        self.own = {
             id: tuple(key.strip() for key in keys.split(",") if key.strip())
             for id, keys in (changed or {}).items()
             if id in BY_ID and keys.strip()
@@ -748,10 +748,10 @@ class KeyBindings:
         self.changed: dict[str, str] = {}
         self.names: dict[str, str] = {}
         """Placeholder name -> key, for texts that mention keys. Digits are listed only if they have moved."""
-        self._fit_to(())
+        self.fit_to(())
 
-    def _fit_to(self, screen: Collection[Scope]) -> None:
-        found = _resolve(self._own, screen) if self._own else {}
+    def fit_to(self, screen: Collection[Scope]) -> None:
+        found = _resolve(self.own, screen) if self.own else {}
         self.changed = {id: ",".join(keys) for id, keys in found.items() if id in BY_ID}
         self.names = {id: shown(self.keys(BY_ID[id])[0]) for id in DEFAULT_KEYS if id in BY_ID}
         self.names["left-right"] = " and ".join(shown(self.keys(BY_ID[id])[0]) for id in ("left", "right"))

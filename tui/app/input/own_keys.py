@@ -9,7 +9,7 @@ from typing import get_args
 from textual.keys import Keys, _character_to_key
 
 from levels.format.io.sanitize import clean
-from tui.app.input.keymap import BY_ID, KeyBindings, Scope, _joined_later, scope_commands, shown
+from tui.app.input.keymap import BY_ID, KeyBindings, Scope, joined_later, scope_commands, shown
 
 _NAMES = {key.value for key in Keys} | {f"f{number}" for number in range(1, 25)}
 _NAMES |= {_character_to_key(each) for each in "+-/<>@\\_"}  # These differ from their Unicode names.
@@ -72,7 +72,7 @@ def _find_conflict(found: Mapping[str, tuple[str, ...]]) -> tuple[str, str, str]
         users: dict[tuple[str, int], str] = {}
         for command in scope_commands(scope):
             for key in found.get(command.id, ()):
-                first = users.setdefault((key, _joined_later(command.id, scope)), command.id)
+                first = users.setdefault((key, joined_later(command.id, scope)), command.id)
                 if first != command.id:
                     return command.id, first, key
     return None
@@ -84,8 +84,8 @@ def _find_conflict(found: Mapping[str, tuple[str, ...]]) -> tuple[str, str, str]
 @lru_cache(maxsize=32)
 def on_screen(keyring: KeyBindings, *scopes: Scope) -> KeyBindings:
     """The bindings in which a default key moves only if it clashes in one of these `scopes`."""
-    if not keyring._own:
+    if not keyring.own:
         return keyring
     fitted = copy(keyring)
-    fitted._fit_to(scopes)
+    fitted.fit_to(scopes)
     return fitted

@@ -5,7 +5,7 @@ from typing import Any
 from levels.format.level import Level
 from levels.game.opening import open_session
 from tui.app.main import StrategikonApp
-from tui.app.modes.challenge_watcher import FileWatcher, _stamp
+from tui.app.modes.challenge_watcher import FileWatcher, stamp
 from tui.app.screens.pages.watched_page import WatchedPage
 from tui.app.screens.playback import PlaybackScreen
 
@@ -52,7 +52,7 @@ class PageWatchApp(StrategikonApp):
     def __init__(self, level: Level, file: str, **options: Any) -> None:
         super().__init__(**options)
         self._session, self._file = open_session(level), file
-        self._seen = self._attacked = _stamp(file)
+        self._seen = self._attacked = stamp(file)
 
     def on_mount(self) -> None:
         self.page = WatchedPage(self._session, self._file)
@@ -61,7 +61,7 @@ class PageWatchApp(StrategikonApp):
 
     def poll(self) -> None:
         """Editors save in several steps, so two polls must agree. Opening another level ends the watch."""
-        before, self._seen = self._seen, _stamp(self._file)
+        before, self._seen = self._seen, stamp(self._file)
         if before == self._seen != self._attacked and self.is_running and self.page in self.screen_stack:
             self._attacked = self._seen
             self.page.call_later(self.page.attack_again)

@@ -20,14 +20,14 @@ class FileWatcher(ABC):
         self._paths = paths
         # With one thread, a new check waits until the cancelled one has killed its child.
         self._pool, self._stop = ThreadPoolExecutor(1), Event()
-        self._seen = list(map(_stamp, paths))
+        self._seen = list(map(stamp, paths))
         self._checked: object = None
         self._runs = 0
         self.job: Future[list[Slide]] | None = None
 
     def poll(self) -> list[Slide]:
         """The new slides to show; empty if nothing has changed."""
-        before, self._seen = self._seen, list(map(_stamp, self._paths))
+        before, self._seen = self._seen, list(map(stamp, self._paths))
         # Editors save in several steps, so wait until two polls agree.
         if self._checked is None or before == self._seen != self._checked:
             self._stop.set()
@@ -82,7 +82,7 @@ class Watcher(FileWatcher):
         return result_slides(result, printed)
 
 
-def _stamp(path: str) -> tuple[int, int, int] | None:
+def stamp(path: str) -> tuple[int, int, int] | None:
     try:
         found = os.stat(path)
     except OSError, ValueError:

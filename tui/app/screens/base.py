@@ -9,6 +9,7 @@ from textual.containers import VerticalScroll
 from textual.geometry import Size
 from textual.screen import Screen
 
+from tui.app.game_app import GameApp
 from tui.app.input.keymap import BY_ID, Command, Scope, bindings, fit, scope_commands
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.status import StatusLine
@@ -17,7 +18,6 @@ if TYPE_CHECKING:
     from textual.binding import BindingType
 
     from levels.game.session import Session
-    from tui.app.main import StrategikonApp
     from tui.view.board.key_action import KeyAction
     from tui.view.board.model import Panel
     from tui.view.draw.lines import Tone
@@ -44,11 +44,11 @@ class GameScreen(Screen[None]):
     """The game shown on this screen, if any."""
 
     @property
-    def game(self) -> "StrategikonApp":
-        return cast("StrategikonApp", self.app)
+    def game(self) -> GameApp:
+        return cast("GameApp", self.app)
 
     @property
-    def _scope(self) -> Scope:
+    def current_scope(self) -> Scope:
         """The scope whose keys currently take priority."""
         return self.SCOPE
 
@@ -58,7 +58,7 @@ class GameScreen(Screen[None]):
         self.SCOPE, self._bindings = scope, BindingsMap([*others, *bindings(scope)])
 
     def _commands(self) -> list[Command]:
-        return list(dict.fromkeys((*scope_commands(self._scope), *scope_commands(self.SCOPE))))
+        return list(dict.fromkeys((*scope_commands(self.current_scope), *scope_commands(self.SCOPE))))
 
     def action_command(self, id: str) -> None:
         """Run a command from a key, the palette or the footer."""
@@ -196,7 +196,14 @@ class GameScreen(Screen[None]):
         session = getattr(self, "session", None)
         level = session.level.id if session and session.level else ""
         screen = HelpScreen(
-            self._scope, self.letters(), self.help_panel(), idle, never, self.signs(), self.entry(), level
+            self.current_scope,
+            self.letters(),
+            self.help_panel(),
+            idle,
+            never,
+            self.signs(),
+            self.entry(),
+            level,
         )
         self.app.push_screen(screen)
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from textual.app import ComposeResult
 from textual.message import Message
@@ -12,13 +11,11 @@ from textual.widgets import Static
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.game import moves
 from levels.game.session import Session
+from tui.app.game_app import ErrorCallback, GameApp
 from tui.app.look.rich_text import keys_line
 from tui.app.screens.window import Dialog, titled_box
 from tui.app.screens.worker import ANNOUNCE_SECONDS, Wait, Worker, reraise
 from tui.view.game_board import board_of
-
-if TYPE_CHECKING:
-    from tui.app.main import ErrorCallback, StrategikonApp
 
 
 @dataclass(frozen=True)
@@ -96,7 +93,7 @@ class Opening(Dialog[Opened | None]):
 
 
 def load_game(
-    app: "StrategikonApp",
+    app: GameApp,
     make: Callable[[SearchLimits], Session],
     then: Callable[[Session], None],
     failed: "ErrorCallback | None" = None,

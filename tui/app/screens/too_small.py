@@ -1,6 +1,6 @@
 """The notice shown while the terminal is too small."""
 
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -9,13 +9,8 @@ from textual.geometry import Size
 from textual.screen import Screen
 from textual.widgets import Static
 
+from tui.app.game_app import MIN_HEIGHT, MIN_WIDTH, GameApp
 from tui.app.input.keymap import BY_ID
-
-if TYPE_CHECKING:
-    from tui.app.main import StrategikonApp
-
-WIDTH, HEIGHT = 60, 20
-"""The smallest terminal that fits a board."""
 
 
 class SmallScreen(Screen[None]):
@@ -36,9 +31,9 @@ class SmallScreen(Screen[None]):
         yield Static(self._sentence(), id="sentence")
 
     def _sentence(self) -> Content:
-        key = cast("StrategikonApp", self.app).keyring.key("quit")
+        key = cast("GameApp", self.app).keyring.key("quit")
         return Content(
-            f"Strategikon needs {WIDTH} columns and {HEIGHT} rows; "
+            f"Strategikon needs {MIN_WIDTH} columns and {MIN_HEIGHT} rows; "
             f"this terminal has {self._width}x{self._height}: enlarge it to continue, or quit with {key}."
         )
 
@@ -48,9 +43,9 @@ class SmallScreen(Screen[None]):
             self.query_one("#sentence", Static).update(self._sentence())
 
 
-def cover_while_small(app: "StrategikonApp", size: Size) -> None:
+def cover_while_small(app: GameApp, size: Size) -> None:
     """Show the notice if the terminal is too small, and close it if not."""
-    small = size.width < WIDTH or size.height < HEIGHT
+    small = size.width < MIN_WIDTH or size.height < MIN_HEIGHT
     if isinstance(app.screen, SmallScreen):
         if small:
             app.screen.show(*size)

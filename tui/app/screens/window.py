@@ -1,6 +1,6 @@
 """Base classes for dialogs."""
 
-from typing import TYPE_CHECKING, Final, cast
+from typing import Final, cast
 
 from textual import events, on
 from textual.await_complete import AwaitComplete
@@ -10,10 +10,8 @@ from textual.content import Content
 from textual.screen import ModalScreen, Screen
 from textual.widgets import Input, Static
 
+from tui.app.game_app import GameApp
 from tui.app.stylesheets import STYLES
-
-if TYPE_CHECKING:
-    from tui.app.main import StrategikonApp
 
 _KEY_NAMES: Final = {"esc": "escape"}
 """A key as a dialog names it -> Textual's name."""
@@ -52,8 +50,8 @@ class Dialog[Result](ModalScreen[Result]):
     BINDINGS = [Binding("ctrl+z", "app.suspend_process", show=False, system=True)]
 
     @property
-    def game(self) -> "StrategikonApp":
-        return cast("StrategikonApp", self.app)
+    def game(self) -> GameApp:
+        return cast("GameApp", self.app)
 
     @on(events.ScreenResume)
     def _keep_styles(self, event: events.ScreenResume) -> None:

@@ -8,7 +8,7 @@ from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from time import monotonic
-from typing import TYPE_CHECKING, Any, Literal, cast
+from typing import Any, Literal, cast
 
 from textual import events
 from textual.screen import Screen
@@ -21,6 +21,7 @@ from levels.game.moves import Move
 from levels.game.play import play
 from levels.game.position import Position, Step
 from levels.game.session import Session
+from tui.app.game_app import GameApp
 from tui.app.input.keymap import BY_ID
 from tui.app.input.order import OrderedInput
 from tui.app.notices import Notices
@@ -28,9 +29,6 @@ from tui.platform import IN_BROWSER, run_job, yield_to_ui
 from tui.view.board.model import Board
 from tui.view.game_board import board_of
 from tui.view.review import review_of
-
-if TYPE_CHECKING:
-    from tui.app.main import StrategikonApp
 
 PROGRESS_SECONDS = 0.1
 ANNOUNCE_SECONDS = 0.1
@@ -118,8 +116,8 @@ class Worker:
         """Whether keys were queued behind the last job."""
 
     @property
-    def _game(self) -> "StrategikonApp":
-        return cast("StrategikonApp", self._screen.app)
+    def _game(self) -> GameApp:
+        return cast("GameApp", self._screen.app)
 
     @property
     def _input(self) -> OrderedInput | None:

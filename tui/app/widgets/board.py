@@ -168,7 +168,7 @@ class BoardView(Widget):
     def redraw(self) -> None:
         """Draw everything again, after the symbols have changed."""
         for view in self._views.values():
-            view._redraw()
+            view.repaint()
 
     def layout_precomputer(self) -> Callable[[Board], None]:
         """Return a thread-safe function that precomputes a board, so that showing it is quick."""

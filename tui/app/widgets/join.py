@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import segno
 from textual.content import Content
 
-from tui.app.widgets.wall import _block_text, _centred, _table, _text, block_letters
+from tui.app.widgets.wall import block_letters, block_text, centred, table_lines, text_lines
 from tui.view.pages.hall.pages import HallSlide
 
 _TEXT_WIDTH = 25
@@ -66,22 +66,22 @@ def join_page(url: str, code: str, joined: int, width: int, height: int, ascii: 
     typed = _short_url(url)
     address = [typed] if len(typed) <= beside else typed.replace("//", "// ").split()
     text = [
-        *_text(
+        *text_lines(
             "Scan with your phone, or open" if qr else f"{_too_small(url, ascii)} On your phone, open", beside
         ),
-        *(line for part in address for line in _text(part, beside, "$gold bold")),
+        *(line for part in address for line in text_lines(part, beside, "$gold bold")),
         Content.assemble("and enter code ", (code, "$gold bold")),
         blank,
     ]
     if letters := block_letters(f"{code[:4]} {code[4:]}".strip(), beside - 2, height - len(text) - 4, ascii):
         text += [*(Content.styled(row, "$gold") for row in letters), blank]
     text += [Content("Phones connected"), *([blank] if height - len(text) > 4 else [])]
-    text += _block_text(str(joined), beside, min(5, height - len(text)), ascii, "$holds")
+    text += block_text(str(joined), beside, min(5, height - len(text)), ascii, "$holds")
     indent = Content(" " * (width - 2 - beside))
     left = [indent] * ((height - len(qr)) // 2) + [*qr] + [indent] * height
     right = [blank] * ((height - len(text)) // 2) + text + [blank] * height
     return Content("\n").join(
-        Content.assemble("  ", left[row], _centred(right[row], beside)) for row in range(height)
+        Content.assemble("  ", left[row], centred(right[row], beside)) for row in range(height)
     )
 
 
@@ -105,14 +105,18 @@ def render_camp_slide(
     """Render a page. Each tent is a fill fraction from 0 to 1, or None if it has fallen."""
     cells = width - 4
     tone = {True: "$holds", False: "$lie", None: "$gold"}[page.right]
-    head = [*_text(page.head, cells, "bold"), _BLANK]
-    below = [_BLANK, *(line for text in page.lines for line in _text(text, cells, "bold")), *_table(page)]
+    head = [*text_lines(page.head, cells, "bold"), _BLANK]
+    below = [
+        _BLANK,
+        *(line for text in page.lines for line in text_lines(text, cells, "bold")),
+        *table_lines(page),
+    ]
     free = height - len(head) - len(below) - 1
     title = _with_timer(page.big, timer, cells, free // 2, ascii) if timer else []
     title = title or _headline(f"{page.big}  {timer}".strip(), cells, min(11, free - 5), ascii, tone)
     field = _tent_rows(tents, cells, free - len(title), "$gold" if page.right is None else "$holds", ascii)
     lines = [*head, *title, _BLANK, *field, *below]
-    return Content("\n").join([_BLANK] * ((height - len(lines)) // 2) + [_centred(row, width) for row in lines])
+    return Content("\n").join([_BLANK] * ((height - len(lines)) // 2) + [centred(row, width) for row in lines])
 
 
 def _headline(text: str, cells: int, height: int, ascii: bool, tone: str) -> list[Content]:
@@ -120,7 +124,7 @@ def _headline(text: str, cells: int, height: int, ascii: bool, tone: str) -> lis
     rows = block_letters(text, cells, height, ascii)
     if rows and len(block_letters(text, len(rows[0]) - 1, height, ascii)) == len(rows):
         cells = len(rows[0]) - 1
-    return _block_text(text, cells, height, ascii, tone)
+    return block_text(text, cells, height, ascii, tone)
 
 
 def _with_timer(title: str, timer: str, cells: int, height: int, ascii: bool) -> list[Content]:

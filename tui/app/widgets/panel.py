@@ -107,7 +107,7 @@ class PanelView(Selectable):
         """Show a panel. The cursor stays on the same place if it still exists."""
         self.number = number
         self._set_panel(panel)
-        self._redraw()
+        self.repaint()
 
     def set_focused(self, lit: bool) -> None:
         """Focus or unfocus the panel."""
@@ -115,7 +115,7 @@ class PanelView(Selectable):
             return
         self.lit = lit
         self.set_class(lit, "-lit")
-        self._redraw()
+        self.repaint()
         if lit:
             self._post_pointed()
 
@@ -123,7 +123,7 @@ class PanelView(Selectable):
         """Filter a log to the events that contain `search`. "" shows them all."""
         self.search = search
         self._top = 0
-        self._redraw()
+        self.repaint()
 
     def _set_panel(self, panel: Panel) -> None:
         before, here = self.panel, self._item
@@ -291,7 +291,7 @@ class PanelView(Selectable):
         return True
 
     def _moved(self) -> None:
-        self._redraw()
+        self.repaint()
         self._post_pointed()
 
     def _post_pointed(self) -> None:
@@ -309,7 +309,7 @@ class PanelView(Selectable):
         size = self.content_size
         return size.width, size.height
 
-    def _redraw(self) -> None:
+    def repaint(self) -> None:
         """Render the body again, and refresh the lines that changed."""
         if self.panel is None or not self.is_attached:
             return
@@ -415,7 +415,7 @@ class PanelView(Selectable):
         """Render a region, redrawing first if the panel's size has changed."""
         # Textual skips the resize event if the widget's size was read before the layout finished.
         if self._key is None or self._key[:2] != self._room:
-            self._redraw()
+            self.repaint()
         return super().render_lines(crop)
 
     def render_line(self, y: int) -> Strip:
@@ -430,10 +430,10 @@ class PanelView(Selectable):
 
     def _theme_changed(self) -> None:
         self._key = None
-        self._redraw()
+        self.repaint()
 
     def on_resize(self) -> None:
-        self._redraw()
+        self.repaint()
         self.post_message(self.Resized())
 
     def is_drawn_in(self, region: Region) -> bool:

@@ -48,7 +48,7 @@ class SceneView(PanelView):
         """Draw another body without a cursor, or this one in grey with a pending value. The cursor is kept."""
         if body is not self._cover_body or pending != self._pending:
             self._cover_body, self._pending = body, pending
-            self._redraw()
+            self.repaint()
 
     def swap(self, swapped: bool) -> None:
         self.turn_to(0, swapped)
@@ -56,7 +56,7 @@ class SceneView(PanelView):
     def turn_to(self, page: int, swapped: bool = False) -> None:
         """Show another page of a long run, or give Orders the room."""
         self.page, self.swapped, self._paged = page, swapped, self._run_in_view
-        self._redraw()
+        self.repaint()
 
     def offers(self, node: int) -> bool:
         """Whether the drawing has something to click that does this."""
@@ -74,7 +74,7 @@ class SceneView(PanelView):
         """While the Votes panel is visible, the scene does not repeat its table."""
         if is_beside != self._is_beside_votes:
             self._is_beside_votes = is_beside
-            self._redraw()
+            self.repaint()
 
     def _draw(self, body: Body, room: RenderContext) -> Drawing:
         if (self.page or self.swapped) and self._paged != self._run_in_view:

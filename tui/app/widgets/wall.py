@@ -37,11 +37,11 @@ def render_slide(
         # Drop blank lines rather than cut off text.
         lines.remove(next(line for line in lines if not line.plain))
     top = max(0, (height - len(lines)) // 2)
-    return Content("\n").join([Content("")] * top + [_centred(line, width) for line in lines[:height]])
+    return Content("\n").join([Content("")] * top + [centred(line, width) for line in lines[:height]])
 
 
 def _scene_page(page: HallSlide, scene: Scene, width: int, height: int, ascii: bool) -> Content:
-    above = [_centred(line, width) for line in _text(page.head, width, "bold")]
+    above = [centred(line, width) for line in text_lines(page.head, width, "bold")]
     room = RenderContext(width, height - len(above), ASCII if ascii else UNICODE, page.cursor)
     return Content("\n").join([*above, *map(styled_line, drawn(scene, room).lines[: room.height])])
 
@@ -55,7 +55,7 @@ def selected_cell(drawn: str) -> tuple[int, int]:
     return at - drawn.rfind("\n", 0, at) - 1, drawn.count("\n", 0, at)
 
 
-def _centred(line: Content, width: int) -> Content:
+def centred(line: Content, width: int) -> Content:
     return Content.assemble(" " * max(0, (width - line.cell_length) // 2), line)
 
 
@@ -66,11 +66,11 @@ def _sentences(text: str, cells: int, style: str = "", gap: bool = False) -> lis
     """Wrap text, starting each sentence on a new line. `gap` adds blank lines between them."""
     lines: list[Content] = []
     for sentence in _SENTENCES.split(text):
-        lines += [*([Content("")] if gap and lines else []), *_text(sentence, cells, style)]
+        lines += [*([Content("")] if gap and lines else []), *text_lines(sentence, cells, style)]
     return lines
 
 
-def _text(text: str, cells: int, style: str = "") -> list[Content]:
+def text_lines(text: str, cells: int, style: str = "") -> list[Content]:
     lines = textwrap.wrap(text, min(cells, MAX_LINE_LENGTH))
     # Balance the line lengths, so that no word is left alone on the last line.
     longest = max(map(len, lines), default=0)
@@ -79,13 +79,13 @@ def _text(text: str, cells: int, style: str = "") -> list[Content]:
     return [prose(line, style) for line in lines]
 
 
-def _block_text(text: str, cells: int, height: int, ascii: bool, style: str) -> list[Content]:
+def block_text(text: str, cells: int, height: int, ascii: bool, style: str) -> list[Content]:
     """Render text in block letters, or in bold if they do not fit."""
     drawn = block_letters(text, cells, height, ascii)
-    return [Content.styled(row, style) for row in drawn] or _text(text.upper(), cells, f"{style} bold")
+    return [Content.styled(row, style) for row in drawn] or text_lines(text.upper(), cells, f"{style} bold")
 
 
-def _table(page: HallSlide) -> list[Content]:
+def table_lines(page: HallSlide) -> list[Content]:
     """The table's lines, padded to one width so that centring keeps the columns aligned."""
     widest = max(map(cell_len, page.table), default=0)
     return [prose(line.ljust(widest)) for line in page.table]
@@ -94,17 +94,17 @@ def _table(page: HallSlide) -> list[Content]:
 def _text_page(page: HallSlide, cells: int, height: int, ascii: bool) -> list[Content]:
     """Render a page without a vote. The headline gets whatever space the text leaves."""
     tone = {True: "$holds", False: "$lie", None: "$gold"}[page.right]
-    head = _text(page.head, cells, "$muted")
+    head = text_lines(page.head, cells, "$muted")
     spaced = page.kind == "text" and sum(len(line) for line in page.lines) * 2 < cells * (height - 4)
     below: list[Content] = []
     for line in page.lines:
-        below += [Content(""), *(_sentences(line, cells, gap=True) if spaced else _text(line, cells))]
-    below += [Content(""), *_table(page)] if page.table else []
+        below += [Content(""), *(_sentences(line, cells, gap=True) if spaced else text_lines(line, cells))]
+    below += [Content(""), *table_lines(page)] if page.table else []
     room = height - len(head) - len(below) - bool(head)
     if page.deed:
         middle = _count_and_action(page, cells, room, ascii, tone)
     elif page.big:
-        middle = _block_text(page.big, cells, room, ascii, "$gold")
+        middle = block_text(page.big, cells, room, ascii, "$gold")
     else:
         middle, below = [], below[1:]
     return [*head, *([Content("")] if head else []), *middle, *below]
@@ -113,22 +113,22 @@ def _text_page(page: HallSlide, cells: int, height: int, ascii: bool) -> list[Co
 def _count_and_action(page: HallSlide, cells: int, room: int, ascii: bool, tone: str) -> list[Content]:
     """Render a count and an action. The count is larger if both still fit in block letters."""
     if not page.big:
-        return _block_text(page.deed, cells, room, ascii, tone)
+        return block_text(page.deed, cells, room, ascii, tone)
     for height in range(min(room // 2, _MAX_LETTER_HEIGHT), 2, -1):
         number = block_letters(page.big, cells, height, ascii)
         deed = block_letters(page.deed, cells, min(height, room - len(number) - 3), ascii)
         if number and deed:
             lines = [Content.styled(row, "$gold") for row in number]
-            lines += [Content(""), *_text(page.of, cells), Content("")]
+            lines += [Content(""), *text_lines(page.of, cells), Content("")]
             return lines + [Content.styled(row, tone) for row in deed]
     number = block_letters(f"{page.big} {page.of}", cells, 3, ascii)
     deed = block_letters(page.deed, cells, room - 4, ascii)
     if number and deed:
         lines = [Content.styled(row, "$gold") for row in number]
         return [*lines, Content(""), *(Content.styled(row, tone) for row in deed)]
-    lines = _block_text(page.big, cells, room - 4, ascii, "$gold")
-    deed_text = _text(page.deed.upper(), cells, f"{tone} bold")
-    return [*lines, Content(""), *_text(page.of, cells), Content(""), *deed_text]
+    lines = block_text(page.big, cells, room - 4, ascii, "$gold")
+    deed_text = text_lines(page.deed.upper(), cells, f"{tone} bold")
+    return [*lines, Content(""), *text_lines(page.of, cells), Content(""), *deed_text]
 
 
 def _vote(
@@ -136,7 +136,7 @@ def _vote(
 ) -> list[Content]:
     """Render a question and its options with their counts, in block letters if they all fit."""
     assert page.ballot is not None
-    head = [*_text(page.head, cells, "$muted"), *_table(page)]
+    head = [*text_lines(page.head, cells, "$muted"), *table_lines(page)]
     gap = [Content("")] if head else []
     above = [*head, *gap, *_sentences(page.ballot.question, cells, "bold"), Content("")]
     room = height - len(above)

@@ -71,10 +71,10 @@ def _with_oracle_results(
 
 def without_references(source: Source) -> Source | None:
     """Remove the references from a level. Return None if that fails or leaves an invalid level."""
-    return _without(source, [path for path in source.positions.keys if path[-1:] == ("reference",)])
+    return without(source, [path for path in source.positions.keys if path[-1:] == ("reference",)])
 
 
-def _without(source: Source, paths: Sequence[tuple[str | int, ...]]) -> Source | None:
+def without(source: Source, paths: Sequence[tuple[str | int, ...]]) -> Source | None:
     """Remove the lines of these tables, which are in file order. None if that leaves no valid level."""
     lines, places = source.text.split("\n"), source.positions.keys
     numbers = sorted({place.line for place in places.values()})

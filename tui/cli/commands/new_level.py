@@ -14,7 +14,7 @@ from levels.format.io.toml_text import toml_text
 from levels.format.load import is_scenario, level_in
 from levels.format.placeholders import BEFORE, IDEA, THEOREM, WON
 from levels.phrases import count
-from tui.cli.commands.fix_level import _without
+from tui.cli.commands.fix_level import without
 from tui.cli.commands.output import print_errors
 
 _STRING: Final = re.compile(r"""("[^"\n]*"|'[^'\n]*')""")
@@ -170,7 +170,7 @@ def _without_protocols(text: str, file: str) -> tuple[str, int]:
     source = source_of(text, file)
     if not (total := len(source.data.get("protocol", ()))):
         return text, 0
-    stripped = _without(source, [("protocol", at) for at in range(total)])
+    stripped = without(source, [("protocol", at) for at in range(total)])
     if stripped is None or "protocol" in stripped.data:  # They are inline tables.
         text = toml_text({key: value for key, value in source.data.items() if key != "protocol"})
     else:
@@ -184,7 +184,7 @@ def _without_attack_solution(text: str, file: str) -> tuple[str, bool]:
     attack = dict(source.data.get("attack", {}))
     if not attack.pop("solution", ""):
         return text, False
-    stripped, expected = _without(source, [("attack", "solution")]), {**source.data, "attack": attack}
+    stripped, expected = without(source, [("attack", "solution")]), {**source.data, "attack": attack}
     return stripped.text if stripped and stripped.data == expected else toml_text(expected), True
 
 

@@ -36,7 +36,7 @@ def record(file: str, protocol: str, run: Run[Configuration]) -> Record:
         summary["ticks"] = now.ticks
     if run.pending is not None:
         summary["stopped"] = f"after {now.steps:,} steps"
-    summary |= {"messages": _messages(run), "spent": spent, "properties": {}}
+    summary |= {"messages": message_counts(run), "spent": spent, "properties": {}}
     for name in model.machine.reported():
         verdict = find_property(model, name).judge(model, now)
         summary["properties"][name] = {"holds": verdict.holds, "why": verdict.why}
@@ -66,7 +66,7 @@ _RARE_OUTCOMES: Final = ("lost", "unpaid", "late", "rewritten", "replayed")
 """Additional message outcomes, reported only if they occur."""
 
 
-def _messages(run: Run[Configuration]) -> dict[str, Any]:
+def message_counts(run: Run[Configuration]) -> dict[str, Any]:
     """Count the messages by outcome.
 
     In an asynchronous run, `by_round` is empty and only messages sent in the same step can share a packet.

@@ -18,7 +18,7 @@ from levels.stage.agents import unused_lines
 from levels.stage.playable import spent
 from levels.war_room.cluster import MARK, ClusterGame
 from levels.war_room.setting import setting_of_file
-from tui.cli.commands.run_report import Record, _messages, record
+from tui.cli.commands.run_report import Record, message_counts, record
 
 MAX_TIMED_OPTIONS: Final = 5_000_000
 """The limit on the total number of options in a run. Five Raft servers stay below it for 15 minutes."""
@@ -29,7 +29,7 @@ def timed_report(path: str, file: ScenarioFile, table: ClockTable) -> tuple[Reco
     messages, costs, options = Counter[str](), Counter[str](), 0
     unused: dict[object, Problem] | None = None
     for moment, run in _pieces(path, table):
-        messages.update({kind: number for kind, number in _messages(run).items() if kind != "by_round"})
+        messages.update({kind: number for kind, number in message_counts(run).items() if kind != "by_round"})
         costs.update(spent(run))
         options += sum(len(choice.options) for choice in run.choices)
         # A traitor's line is a mistake if no piece uses it. The problem with the longer path is more precise.

@@ -80,7 +80,7 @@ class ClusterExhibit(Exhibit):
     letters: Rows | None = None
 
     def draw(self, room: RenderContext) -> Drawing:
-        return self.picture._drawing(replace(room, height=max(len(self.picture.nodes) + 2, room.height)))
+        return self.picture.whole_drawing(replace(room, height=max(len(self.picture.nodes) + 2, room.height)))
 
     def choices(self) -> Mapping[Place, Row]:
         return {(process, 0): Row((node.name,)) for process, node in enumerate(self.picture.nodes)}

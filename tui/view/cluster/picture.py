@@ -76,7 +76,7 @@ class Picture:
             yield ": ".join(filter(None, (who, " ".join(plain(row).strip("■∙").split()))))
         yield from (f"Client: {each.text}" for each in self.writes)
 
-    def _drawing(self, room: RenderContext) -> Drawing:
+    def whole_drawing(self, room: RenderContext) -> Drawing:
         sketch = Sketch(room, room.height)
         self.paint(sketch)
         return sketch.drawing()

@@ -17,7 +17,7 @@ from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Canvas, InkLine, Span, crop, fill, width_of
 
 _COLOURS: Final = ("retreat", "attack", "loyal", "network")
-_MARGIN: Final = 5
+MARGIN: Final = 5
 _MAX_LANE: Final = 8
 _MIN_LABEL: Final = 18
 """The width to keep free for the labels. Names are shortened to make room for it."""
@@ -28,7 +28,7 @@ _MAX_DEEDS: Final = 3
 """The most outputs of a step that a chart with many processes lists. With more, all are only counted."""
 
 
-def _is_crowded(story: Story) -> bool:
+def has_large_cast(story: Story) -> bool:
     return len(story.names) >= _LARGE_CAST
 
 
@@ -100,27 +100,27 @@ class Chart:
         self._narrator, self._story, self._glyphs, self._selected = narrator, narrator.story, glyphs, selected
         away = self._story.trace.world.setup.away
         self._names = [" " if name in away else name[:_MAX_LANE] for name in self._story.names]
-        if not (is_roomy or _is_crowded(self._story)):
-            self._names = _narrowed(self._names, self._room - _MARGIN - _MIN_LABEL)
+        if not (is_roomy or has_large_cast(self._story)):
+            self._names = _narrowed(self._names, self._room - MARGIN - _MIN_LABEL)
         widths = [max(3, cell_len(name) + 1) + 2 * is_roomy for name in self._names]
-        if _is_crowded(self._story):
+        if has_large_cast(self._story):
             self._names = self._names if is_roomy else _abbreviated(self._names)
             widths = [max(2, cell_len(name) + 1) for name in self._names]
         self._lefts = list(accumulate(widths, initial=0))
         self._lanes = [
             left + (cell_len(name) - 1) // 2 for left, name in zip(self._lefts, self._names, strict=False)
         ]
-        self._width = self._lanes[-1] + 2
+        self.width = self._lanes[-1] + 2
         self._colours = dict(zip(self._story.program.messages, cycle(_COLOURS)))
         arrivals = (each for letter in selected.sent for each in letter.arrivals)
         self._linked = {*arrivals, selected.letter and selected.letter.scene}
 
     @property
     def heading(self) -> InkLine:
-        canvas, traitors = Canvas(_MARGIN + self._lefts[-1], 1), self._story.trace.world.traitors
+        canvas, traitors = Canvas(MARGIN + self._lefts[-1], 1), self._story.trace.world.traitors
         for process, name in enumerate(self._names):
             canvas.put(
-                _MARGIN + self._lefts[process], 0, name, "lie bold" if process in traitors else "plain bold"
+                MARGIN + self._lefts[process], 0, name, "lie bold" if process in traitors else "plain bold"
             )
         return canvas.lines()[0]
 
@@ -144,14 +144,14 @@ class Chart:
         middle = items.index((self._selected, 0))
         for scene, hidden in items[max(0, middle - reach) : middle + reach + 1]:
             if hidden:
-                text = f"{' ' * _MARGIN}{self._glyphs.dot * 3} {quantity(hidden, 'step')} left out"
+                text = f"{' ' * MARGIN}{self._glyphs.dot * 3} {quantity(hidden, 'step')} left out"
                 yield Row(scene, ((text, "muted"),))
             elif scene.process < 0:
-                yield Row(scene, ((f"{' ' * _MARGIN}{self._divider(scene)}", "muted"),))
+                yield Row(scene, ((f"{' ' * MARGIN}{self._divider(scene)}", "muted"),))
             else:
                 gone = set(story.trace.states[scene.at].down)
                 for at, (marks, label) in enumerate(self._parts(scene, named)):
-                    margin = self._number(scene) if at == 0 else (" " * _MARGIN, "plain")
+                    margin = self._number(scene) if at == 0 else (" " * MARGIN, "plain")
                     yield Row(scene, (margin, *self._lanes_with(marks, gone), *label))
 
     def _divider(self, scene: StoryStep) -> str:
@@ -160,20 +160,20 @@ class Chart:
             PARTITION: f"{', '.join(self._story.cut_off(scene))} cut off",
             HEAL: "the partition heals",
         }.get(scene.event, f"round {scene.round}")
-        return f"{self._glyphs.rule * min(self._width - 1, _MAX_LANE)} {text}"
+        return f"{self._glyphs.rule * min(self.width - 1, _MAX_LANE)} {text}"
 
     def _number(self, scene: StoryStep) -> Span:
         cursor = self._glyphs.cursor if scene is self._selected else " "
         is_highlighted = scene is self._selected or scene in self._linked
-        return f"{cursor}{scene.number:>3}".ljust(_MARGIN), "gold bold" if is_highlighted else "muted"
+        return f"{cursor}{scene.number:>3}".ljust(MARGIN), "gold bold" if is_highlighted else "muted"
 
     def _lanes_with(self, marks: list[tuple[int, str, str]], gone: set[int]) -> InkLine:
-        canvas = Canvas(self._width, 1)
+        canvas = Canvas(self.width, 1)
         for process, lane in enumerate(self._lanes):
             canvas.put(lane, 0, " " if process in gone else self._glyphs.wall, "line")
         for x, text, style in marks:
             canvas.put(x, 0, text, style)
-        return fill(canvas.lines()[0], self._width)
+        return fill(canvas.lines()[0], self.width)
 
     def _parts(self, scene: StoryStep, named: bool) -> Iterator[tuple[list[tuple[int, str, str]], InkLine]]:
         """The rows of a step: the marks on the lanes, and the label."""
@@ -184,7 +184,7 @@ class Chart:
             yield self._arrival(scene, scene.letter, self._words(scene.letter, named))
         elif scene.event != WAIT:
             yield [(lane, glyphs.bullet, "plain")], ((self._narrator.event(scene), "plain"),)
-        deeds, is_crowded = self._story.deeds(scene), _is_crowded(self._story)
+        deeds, is_crowded = self._story.deeds(scene), has_large_cast(self._story)
         for deed in _counted(deeds) if is_crowded else deeds:
             yield [(lane, glyphs.star, "gold bold")], ((deed, "gold bold"),)
         # A letter still on the road matters only if it is addressed to the last process to act.

@@ -12,7 +12,7 @@ from levels.explain.narrator import Narrator
 from levels.explain.story import DEATH, Story, StoryStep
 from tui.view.debugger.board.code import CodePane
 from tui.view.debugger.board.debugger import Debugger, failure_caption, recording_of
-from tui.view.debugger.wrapping import _caption
+from tui.view.debugger.wrapping import caption_lines
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Canvas, InkLine, fit, wrap
@@ -55,7 +55,7 @@ def draw_timeline(
     """Draw the timeline of a service's clients, and the step's code if it fits. It takes `draw`'s arguments."""
     assert narrator.clients is not None
     timeline = Timeline(narrator.story, narrator.clients, width, glyphs, step + 1)
-    rows, text = list(timeline.rows()), _caption(caption, width, height // 2, glyphs)
+    rows, text = list(timeline.rows()), caption_lines(caption, width, height // 2, glyphs)
     latest = max((row.step for row in rows if row.step <= step + 1), default=0)
     spare = height - len(text) - len(timeline.heading()) - len(rows) - 2
     scene = narrator.story.steps[step]

@@ -23,7 +23,7 @@ from tui.view.debugger.board.frame import (
     is_deed,
     target,
 )
-from tui.view.debugger.wrapping import _breaks, _caption, _scroll_marks
+from tui.view.debugger.wrapping import breaks, caption_lines, scroll_marks
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, width_of
@@ -180,7 +180,7 @@ def _rows(findings: Sequence[Finding], width: int, glyphs: Glyphs) -> Iterator[_
                 words
             )
         margin = min(_INDENT * finding.depth, width // 3)
-        for start, end in _breaks(text, width - margin, indent=1):
+        for start, end in breaks(text, width - margin, indent=1):
             pieces = [_Piece(" " * (margin + bool(start)), "plain")]
             for look, places in groupby(range(start, end), looks.__getitem__):
                 pieces.append(_Piece("".join(text[each] for each in places), *look))
@@ -192,7 +192,7 @@ def outcome(
 ) -> Drawing:
     """Draw a caption, and the findings that fit below it. `key` shows them all, if there is such a key."""
     rows = list(_rows(findings, width, glyphs))
-    lines = _caption(caption, width, max(height // 2, height - min(len(rows), _MIN_SUMMARY)), glyphs)
+    lines = caption_lines(caption, width, max(height // 2, height - min(len(rows), _MIN_SUMMARY)), glyphs)
     shown, more = rows[: height - len(lines)], list[InkLine]()
     if len(shown) < len(rows):
         shown = shown[:-1]
@@ -220,7 +220,7 @@ def open_answer(reading: Reading, width: int, height: int, glyphs: Glyphs) -> Dr
         lines.append(((mark.ljust(_INDENT), "gold bold"), *row.line(reading.link)))
         spots += *row.spots(y, _INDENT), target(Sentence(row.finding), y, 0, width)
     if len(rows) > room:
-        lines.append(_scroll_marks(top, len(rows) - room - top, glyphs))
+        lines.append(scroll_marks(top, len(rows) - room - top, glyphs))
     return Drawing(lines, spots)
 
 

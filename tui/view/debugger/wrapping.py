@@ -11,7 +11,7 @@ from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Canvas, InkLine, Span, plain, width_of, wrap
 
 
-def _from(line: InkLine, start: int, end: int | None = None) -> InkLine:
+def between_columns(line: InkLine, start: int, end: int | None = None) -> InkLine:
     """The part of a line between two columns."""
     canvas, x = Canvas((end or width_of(line)) - start, 1), -start
     for text, style in line:
@@ -20,17 +20,17 @@ def _from(line: InkLine, start: int, end: int | None = None) -> InkLine:
     return canvas.lines()[0]
 
 
-def _wrapped(line: InkLine, width: int, indent: int = 0) -> Iterator[InkLine]:
+def wrapped_line(line: InkLine, width: int, indent: int = 0) -> Iterator[InkLine]:
     """Word-wraps a styled line. Its later parts are indented."""
     text = plain(line)
-    for start, end in _breaks(text, width, indent):
+    for start, end in breaks(text, width, indent):
         yield (
             (" " * (indent if start else 0), "plain"),
-            *_from(line, cell_len(text[:start]), cell_len(text[:end])),
+            *between_columns(line, cell_len(text[:start]), cell_len(text[:end])),
         )
 
 
-def _breaks(text: str, width: int, indent: int) -> Iterator[tuple[int, int]]:
+def breaks(text: str, width: int, indent: int) -> Iterator[tuple[int, int]]:
     """The start and the end of each line of a word-wrapped text, as indexes."""
     at = 0
     while text[at:].strip():
@@ -41,7 +41,7 @@ def _breaks(text: str, width: int, indent: int) -> Iterator[tuple[int, int]]:
         at = len(text) - len(text[at + len(part) :].lstrip())
 
 
-def _scroll_marks(above: int, below: int, glyphs: Glyphs, keys: str = "") -> InkLine:
+def scroll_marks(above: int, below: int, glyphs: Glyphs, keys: str = "") -> InkLine:
     """The last line of a panel that scrolls. It counts the rows that are out of view."""
     counts = (f"{arrow} {rows}" for arrow, rows in ((glyphs.up, above), (glyphs.down, below)) if rows)
     return (f"{glyphs.dot * 3}  {' '.join(counts)} more", "gold"), (keys and f", {keys} scroll", "muted")
@@ -57,16 +57,16 @@ def _without_broken_name(part: str, following: str) -> str:
     return whole if whole.strip() else part
 
 
-def _paragraph(parts: Sequence[tuple[str, str]], width: int) -> list[InkLine]:
-    return list(_wrapped(tuple((f"{text} ", style) for text, style in parts if text), width))
+def paragraph_lines(parts: Sequence[tuple[str, str]], width: int) -> list[InkLine]:
+    return list(wrapped_line(tuple((f"{text} ", style) for text, style in parts if text), width))
 
 
-def _caption(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
+def caption_lines(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs) -> list[InkLine]:
     """Wrap styled texts into one paragraph of at most `height` lines.
 
     If the texts do not fit, the longest loses its last sentences, so that a note after it is still seen.
     """
-    shown, lines = list(parts), _paragraph(parts, width)
+    shown, lines = list(parts), paragraph_lines(parts, width)
     while len(lines) > height:
         at = max(range(len(shown)), key=lambda each: len(shown[each][0]))
         text, style = shown[at]
@@ -74,7 +74,7 @@ def _caption(parts: Sequence[tuple[str, str]], width: int, height: int, glyphs: 
         if not start:
             break
         shown[at] = f"{start}. {glyphs.more}", style
-        lines = _paragraph(shown, width)
+        lines = paragraph_lines(shown, width)
     return lines[:height]
 
 

@@ -31,7 +31,6 @@ class Glyphs:
     bullet: str
     hollow: str
     square: str
-    square_open: str
     tent: str
     right: str
     left: str
@@ -59,8 +58,6 @@ class Glyphs:
     dash: str
     star: str
     star_open: str
-    open_quote: str
-    close_quote: str
     city_small: tuple[str, ...]
     city: tuple[str, ...]
     city_large: tuple[str, ...]
@@ -86,7 +83,6 @@ UNICODE: Final = Glyphs(
     bullet="●",
     hollow="○",
     square="■",
-    square_open="□",
     tent="▲",
     right="→",
     left="←",
@@ -114,8 +110,6 @@ UNICODE: Final = Glyphs(
     dash="–",
     star="◆",
     star_open="◇",
-    open_quote="“",
-    close_quote="”",
     city_small=(
         "▄ ▄ ▄ ▄",
         "███████",
@@ -150,7 +144,6 @@ ASCII: Final = Glyphs(
     bullet="*",
     hollow="o",
     square="#",
-    square_open="-",
     tent="^",
     right=">",
     left="<",
@@ -178,8 +171,6 @@ ASCII: Final = Glyphs(
     dash="-",
     star="*",
     star_open="-",
-    open_quote='"',
-    close_quote='"',
     city_small=(
         "M M M M",
         "#######",

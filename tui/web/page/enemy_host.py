@@ -15,7 +15,7 @@ from engine.simulator.host import (
     simulator_bug,
     workers_for,
 )
-from tui.platform import _pause_until, jobs_block_input
+from tui.platform import jobs_block_input, pause_until
 
 IMPORT: Final = re.compile(r'^((?:import|export) (?:[\w\s{},*$]+ from )?")(\.[^"]+)(?=";)', re.MULTILINE)
 """An import from a relative path, as `deno fmt` writes it."""
@@ -67,7 +67,7 @@ class BrowserHost:
     def receive(self, seconds: float) -> list[Reply]:
         if seconds and not self._replies:
             self._has_reply.clear()
-            _pause_until(self._has_reply, seconds)
+            pause_until(self._has_reply, seconds)
         replies, self._replies = self._replies, []
         return replies
 

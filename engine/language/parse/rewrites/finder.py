@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.language.parse import advice
 from engine.language.parse.advice import straightened
-from engine.language.parse.outline import HEADING, _as_python
+from engine.language.parse.outline import HEADING, as_python
 from engine.language.parse.portable import columns_in
 from engine.language.parse.rewrites.control import case_of, guard_of, has_walrus, hoisted, hoisted_test
 from engine.language.parse.rewrites.library import LibraryRewriter
@@ -34,7 +34,7 @@ def refusals_in(text: str) -> list[Refusal]:
 
 class _Finder:
     def __init__(self, lines: list[str]) -> None:
-        self._lines, self._python = lines, list(_as_python(lines))
+        self._lines, self._python = lines, list(as_python(lines))
         self._tree = ast.Module(parse_python("\n".join(self._python)), [])
         self._column = columns_in("\n".join(self._python))
         declarations = list[ast.stmt]()

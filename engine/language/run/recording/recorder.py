@@ -13,7 +13,7 @@ from engine.language.parse.sharing.nodes import SHARING, CellCall, Let, LoadCell
 from engine.language.parse.syntax import Code, CodeError, Invoke
 from engine.language.run.call_frame import Frame, Stop
 from engine.language.run.cells import Cell, freeze
-from engine.language.run.compiler import _NOTHING_BOUND, Body, Bound, _Compiler
+from engine.language.run.compiler import NOTHING_BOUND, Body, Bound, Compiler
 from engine.language.run.recording.executions import ABSENT, Evaluation, Execution, Recording, Write
 from engine.language.run.recording.sites import Branch, Site, is_local
 from engine.language.values import FrozenDict
@@ -54,19 +54,19 @@ def _raiser(last: Execution, line: int) -> Execution:
 recorder_of = lru_cache(maxsize=64)(Recorder)
 
 
-class _RecordingCompiler(_Compiler):
+class _RecordingCompiler(Compiler):
     """A compiler whose code reports each statement and expression to a `_RecordingFrame`.
 
     `around` has the statements and the calls of helpers that are being compiled, the innermost last.
     """
 
     def __init__(
-        self, around: list[Site | Invoke], bound: Bound = _NOTHING_BOUND, defined: Iterable[str] = ()
+        self, around: list[Site | Invoke], bound: Bound = NOTHING_BOUND, defined: Iterable[str] = ()
     ) -> None:
         super().__init__(bound, defined)
         self._around = around
 
-    def _inner(self, bound: Bound = _NOTHING_BOUND, defined: Iterable[str] = ()) -> _Compiler:
+    def _inner(self, bound: Bound = NOTHING_BOUND, defined: Iterable[str] = ()) -> Compiler:
         return _RecordingCompiler(self._around, bound, defined)
 
     @property
@@ -85,7 +85,7 @@ class _RecordingCompiler(_Compiler):
         self._around.append(site)
         self.write(f"frame.begin({self.constant(site)})")
 
-    def statements(self, nodes: Iterable[ast.AST]) -> _Compiler:
+    def statements(self, nodes: Iterable[ast.AST]) -> Compiler:
         for node in nodes:
             with self._nested():
                 if isinstance(outer := self._around[-1], Invoke):

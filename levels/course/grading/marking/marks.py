@@ -77,7 +77,7 @@ class Mark:
     suspicion: str = ""
 
 
-class _Entry(NamedTuple):
+class MarkEntry(NamedTuple):
     """An attempt and its submission. `number` identifies the submission, and `when` orders it by time.
 
     If the attempt combines an attack and a fix, `partner` is the other entry that it comes from.
@@ -87,19 +87,19 @@ class _Entry(NamedTuple):
     graded: Graded
     number: int
     when: tuple[bool, float, tuple[int, ...]]
-    partner: _Entry | None = None
+    partner: MarkEntry | None = None
 
 
 @dataclass(slots=True)
-class _Person:
+class Person:
     id: str
     accounts: set[Identifier] = field(default_factory=set)
     teammates: set[str] = field(default_factory=set)
-    entries: list[_Entry] = field(default_factory=list)
+    entries: list[MarkEntry] = field(default_factory=list)
     files: list[tuple[int, Mark]] = field(default_factory=list)
     foreign: list[tuple[int, Mark]] = field(default_factory=list)
 
-    def oldest_first(self) -> list[_Entry]:
+    def oldest_first(self) -> list[MarkEntry]:
         """The entries, in an order that depends on file names only between copies of one attempt."""
         return sorted(
             self.entries,
@@ -121,11 +121,11 @@ class Marks:
     def __init__(self, homework: Homework, roster: Roster | None = None, last: bool = False) -> None:
         self.homework, self.roster, self._last = homework, roster, last
         self._combines = True
-        self._people: dict[str, _Person] = {}
+        self._people: dict[str, Person] = {}
         for student in roster.students if roster is not None else ():
-            self._people[same_id(student.id)] = _Person(student.id)
+            self._people[same_id(student.id)] = Person(student.id)
         if homework.student:
-            self._people.setdefault(same_id(homework.student), _Person(homework.student))
+            self._people.setdefault(same_id(homework.student), Person(homework.student))
         self._unowned: list[tuple[int, Mark]] = []
         self._players: dict[str, set[str]] = {}
 
@@ -138,7 +138,7 @@ class Marks:
         team = (graded.student, *graded.teammates)
         for id in team:
             # Without a roster, files that name nobody are kept apart.
-            person = self._people.setdefault(same_id(id) or f"\n{number}", _Person(id))
+            person = self._people.setdefault(same_id(id) or f"\n{number}", Person(id))
             person.teammates.update(team)
             if graded.account is not None and graded.attempts:
                 person.accounts.add(graded.account)
@@ -147,7 +147,7 @@ class Marks:
             for attempt in graded.attempts:
                 for trait in attempt.traits:
                     self._players.setdefault(trait, set()).add(person.id)
-                person.entries.append(_Entry(attempt, graded, number, when))
+                person.entries.append(MarkEntry(attempt, graded, number, when))
             attempts = [each.attempt for each in person.entries]
             person.entries = [
                 each._replace(attempt=after_earlier_help(each.attempt, attempts)) for each in person.entries
@@ -168,14 +168,14 @@ class Marks:
         elif not graded.problem:
             yield row("other-level", "it has only games from the war room")
 
-    def _choose(self, entries: Iterable[_Entry]) -> dict[str, _Entry]:
+    def _choose(self, entries: Iterable[MarkEntry]) -> dict[str, MarkEntry]:
         """The attempt that counts at each level. Ties go to the first."""
-        levels: dict[str, list[_Entry]] = {}
+        levels: dict[str, list[MarkEntry]] = {}
         for each in entries:
             levels.setdefault(each.attempt.level, []).append(each)
         return {id: self._counted(own) for id, own in levels.items()}
 
-    def _counted(self, entries: Sequence[_Entry]) -> _Entry:
+    def _counted(self, entries: Sequence[MarkEntry]) -> MarkEntry:
         latest = max(each.when for each in entries)
         pool = [each for each in entries if not self._last or each.when == latest]
         attempts = [each.attempt for each in pool]
@@ -183,7 +183,7 @@ class Marks:
         main, *others = (pool[at] for at in mark.sources)
         return main._replace(attempt=mark.attempt, partner=others[0] if others else None)
 
-    def _is_suspect(self, entry: _Entry) -> bool:
+    def _is_suspect(self, entry: MarkEntry) -> bool:
         """Whether it has a suspicion, its file may be another student's, or another team has it too."""
         owners = 1 + len(entry.graded.teammates)
         return bool(entry.graded.doubt or entry.attempt.suspicion) or any(
@@ -211,7 +211,7 @@ class Marks:
         by_night = rejected.wins is not None
         return stars > chosen.stars or (by_night and self.homework.points_of(rejected) > self._points(chosen))
 
-    def _is_beaten(self, pending: _Entry, chosen: _Entry) -> bool:
+    def _is_beaten(self, pending: MarkEntry, chosen: MarkEntry) -> bool:
         """Whether an attempt that is not graded yet cannot change the mark, whatever its result."""
         best, beaten_by = chosen.attempt, pending.attempt.beaten_by
         if beaten_by and self._last and pending.when < chosen.when:
@@ -233,7 +233,7 @@ class Marks:
         for _, rows in groupby(sorted(self._unowned, key=itemgetter(0)), itemgetter(0)):
             yield [row for _, row in rows]
 
-    def _rows_of(self, person: _Person, entries: Sequence[_Entry]) -> Iterator[tuple[Mark, Attempt | None]]:
+    def _rows_of(self, person: Person, entries: Sequence[MarkEntry]) -> Iterator[tuple[Mark, Attempt | None]]:
         """A student's rows if only these entries count, with the attempt that each is about."""
         name, levels = self._name(person.id), self._choose(entries)
         plays = Counter(each.attempt.level for each in person.entries)
@@ -264,7 +264,7 @@ class Marks:
                 yield _missing_row(person, name, id, files), None
 
     def _disputes(
-        self, person: _Person, name: str, entries: Sequence[_Entry], levels: dict[str, _Entry]
+        self, person: Person, name: str, entries: Sequence[MarkEntry], levels: dict[str, MarkEntry]
     ) -> Iterator[tuple[Mark, Attempt]]:
         """A row for each level at which the files record more points than the judge gives."""
         claims = {each.attempt.level: each.attempt.claim for each in entries if each.attempt.claim}
@@ -295,13 +295,13 @@ class Marks:
 
     def fingerprints(self) -> dict[str, frozenset[str]]:
         """The fingerprints of each student's attempts, by ID."""
-        return {person.id: _fingerprints(person.entries) for person in self._people.values()}
+        return {person.id: fingerprints(person.entries) for person in self._people.values()}
 
     def _name(self, id: str) -> str:
         student = None if self.roster is None else self.roster.find(id)
         return "" if student is None or student.name == id else student.name
 
-    def _row(self, person: _Person, name: str, chosen: _Entry, plays: int) -> Mark:
+    def _row(self, person: Person, name: str, chosen: MarkEntry, plays: int) -> Mark:
         attempt, graded = chosen.attempt, chosen.graded
         same = sorted(self._sharers(attempt) - {person.id} - person.teammates)
         nights = self.homework.nights_of(attempt)
@@ -332,7 +332,7 @@ class Marks:
             suspicion=kind,
         )
 
-    def _late(self, person: _Person, attempt: Attempt, graded: Graded) -> str:
+    def _late(self, person: Person, attempt: Attempt, graded: Graded) -> str:
         student = None if self.roster is None else self.roster.by_id.get(person.id)
         if graded.late or (student is not None and student.late):
             return "late"
@@ -342,7 +342,7 @@ class Marks:
         return "late, as reported" if start_time(attempt) + (attempt.seconds or 0) > due.timestamp() else ""
 
 
-def _total_help(person: _Person, attempt: Attempt) -> int:
+def _total_help(person: Person, attempt: Attempt) -> int:
     """The help in all attempts at a level. One that was submitted again, perhaps longer, counts once."""
     help: Counter[object] = Counter()
     for each, *_ in person.entries:
@@ -351,7 +351,7 @@ def _total_help(person: _Person, attempt: Attempt) -> int:
     return help.total()
 
 
-def _missing_row(person: _Person, name: str, level: str, files: Sequence[tuple[int, Mark]]) -> Mark:
+def _missing_row(person: Person, name: str, level: str, files: Sequence[tuple[int, Mark]]) -> Mark:
     """The row for a level without an attempt. It is only missing if everything submitted could be read."""
     if any(mark.verdict == "pending" for _, mark in files):
         return Mark(person.id, name, level, "pending", "not graded yet")
@@ -361,7 +361,7 @@ def _missing_row(person: _Person, name: str, level: str, files: Sequence[tuple[i
     return Mark(person.id, name, level, "missing", reason)
 
 
-def _fingerprints(entries: Iterable[_Entry]) -> frozenset[str]:
+def fingerprints(entries: Iterable[MarkEntry]) -> frozenset[str]:
     return frozenset(each.attempt.fingerprint[:16] for each in entries)
 
 

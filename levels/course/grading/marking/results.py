@@ -20,7 +20,7 @@ from levels.course.grading.marking.lateness import (
     Lateness,
     lateness,
 )
-from levels.course.grading.marking.marks import Mark, Marks, _Entry, _fingerprints, _Person
+from levels.course.grading.marking.marks import Mark, MarkEntry, Marks, Person, fingerprints
 from levels.course.grading.reports.cells import Cell
 from levels.course.numbers import out_of, points_text
 from levels.course.pack import round_points
@@ -215,7 +215,7 @@ def _copies(results: Sequence[Result]) -> dict[str, dict[str, Suspect]]:
 
 
 def _result(
-    marks: Marks, person: _Person, own: Decisions, statuses: Mapping[str, str], per_day: float
+    marks: Marks, person: Person, own: Decisions, statuses: Mapping[str, str], per_day: float
 ) -> Result:
     status = statuses.get(person.id, "")
     result = _Submissions(marks, person, own, status, per_day).best()
@@ -231,7 +231,7 @@ def _result(
 class _Submissions:
     """One student's submissions. Each is graded together with the earlier ones, and the best mark counts."""
 
-    def __init__(self, marks: Marks, person: _Person, own: Decisions, status: str, per_day: float) -> None:
+    def __init__(self, marks: Marks, person: Person, own: Decisions, status: str, per_day: float) -> None:
         self._marks, self._person, self._own, self._per_day = marks, person, own, per_day
         files = {number: list(group) for number, group in groupby(person.entries, lambda each: each.number)}
         times = {number: self._lateness(entries, status) for number, entries in files.items()}
@@ -241,7 +241,7 @@ class _Submissions:
             case for case in _cases(list(marks._rows_of(person, self._entries))) if case.attempt is None
         ]
 
-    def _lateness(self, file: Sequence[_Entry], status: str) -> Lateness:
+    def _lateness(self, file: Sequence[MarkEntry], status: str) -> Lateness:
         marks = self._marks
         chosen = marks._choose(sorted(file, key=lambda each: each.attempt.began)).values()
         rows = [
@@ -251,13 +251,13 @@ class _Submissions:
         return max(lateness(row, status, file[0].graded.submitted, marks.homework.due) for row in counted)
 
     def _decided_times(
-        self, files: Mapping[int, Sequence[_Entry]], times: Mapping[int, Lateness]
+        self, files: Mapping[int, Sequence[MarkEntry]], times: Mapping[int, Lateness]
     ) -> dict[int, Lateness]:
         """Apply `late` to the work it was made for, except submissions that the platform dates earlier."""
         if self._own.late is None:
             return {}
         decided, known = Lateness(timedelta(days=self._own.late), LECTURER), self._own.work.get("late")
-        covered = {key: times[key] for key in files if known is None or _fingerprints(files[key]) <= known}
+        covered = {key: times[key] for key in files if known is None or fingerprints(files[key]) <= known}
         limit = min(decided.delay, max(covered.values(), default=decided).delay)
         return {
             number: decided
@@ -283,7 +283,7 @@ class _Submissions:
             rows=rows,
             cases=list({(case.code, case.row.level): case for each in options for case in each.cases}.values()),
             times=list(self._times.values()),
-            work=_fingerprints(self._entries),
+            work=fingerprints(self._entries),
             omits_late_work=omitted,
             cleared=frozenset(
                 _case_code(level, attempt.overruled, attempt.fingerprint)
@@ -321,7 +321,7 @@ class _Submissions:
             return case
         return case._replace(code=_case_code("copy", *self._marks._copy_evidence(case.attempt)))
 
-    def _result(self, entries: Sequence[_Entry]) -> Result:
+    def _result(self, entries: Sequence[MarkEntry]) -> Result:
         homework, own = self._marks.homework, self._own
         evidence = list(self._marks._rows_of(self._person, entries))
         cases = [
@@ -347,7 +347,7 @@ class _Submissions:
         return Result(rows, _maximum(homework, rows), own, cases, late, self._per_day, homework.due)
 
 
-def _disqualifies(case: Case, entry: _Entry) -> bool:
+def _disqualifies(case: Case, entry: MarkEntry) -> bool:
     """Whether confirming a case takes away points, which the student's next best attempt may earn instead."""
     same = case.attempt is not None and case.attempt.fingerprint == entry.attempt.fingerprint
     return entry.attempt.counts and (same or case.is_about_file(entry.graded.file))

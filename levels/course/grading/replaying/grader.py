@@ -225,7 +225,7 @@ class Grader:
             seconds=play.times[-1] if play.times else None,
         )
         if header.nights != level.set_nights and self.homework.pack:
-            return replace(attempt, verdict="other-level", reason=_as_clause(OTHER_NIGHTS))
+            return replace(attempt, verdict="other-level", reason=as_clause(OTHER_NIGHTS))
         # A level file's games have its ID as their pack.
         if header.pack and not self.homework.pack and (header.deal or header.pack != header.level):
             return replace(attempt, verdict="other-level", reason=_OTHER_PACK.format(header.pack))
@@ -256,7 +256,7 @@ class Grader:
                 play, form, self._level_cache, self.verdicts, rough=True, watch=watch, results=results
             )
         except Refused as refused:
-            return replace(attempt, verdict="other-level", reason=_as_clause(str(refused)))
+            return replace(attempt, verdict="other-level", reason=as_clause(str(refused)))
         if (
             played.has_nights
             and RulesVersion(header.rules).scores_lines_and_tests
@@ -329,7 +329,7 @@ class Grader:
             return _rejected(attempt, "other-level", reason)
         if replayed.line:
             line = play.lines[replayed.line - 1] if play.lines else replayed.line
-            return replace(attempt, verdict="edited", reason=f"line {line}: {_as_clause(replayed.reason)}")
+            return replace(attempt, verdict="edited", reason=f"line {line}: {as_clause(replayed.reason)}")
         return attempt
 
     def _searches(self, play: Transcript, level: Level, needs: Needs) -> Searches | None:
@@ -442,7 +442,7 @@ def _rejected(attempt: Attempt, verdict: Verdict, reason: str) -> Attempt:
     return replace(attempt, verdict=verdict, reason=reason, counts=False)
 
 
-def _as_clause(sentence: str) -> str:
+def as_clause(sentence: str) -> str:
     text = sentence.removesuffix(".")
     return text[:1].lower() + text[1:]
 

@@ -30,7 +30,7 @@ from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.course.grading.graded import Graded
 from levels.course.grading.ownership.submissions import Submission
-from levels.course.grading.replaying.grader import NOT_GRADED, Grader, _as_clause
+from levels.course.grading.replaying.grader import NOT_GRADED, Grader, as_clause
 from levels.course.grading.replaying.searches import Guard, Interrupted
 from levels.format.io.sanitize import clean
 
@@ -146,7 +146,7 @@ class _WorkerGuard(Guard):
                 yield
         except SimulatorUnavailableError as error:
             self.enemy_error = self.enemy_error or str(error)
-            raise Interrupted(_as_clause(clean(str(error).partition("\n")[0]))) from error
+            raise Interrupted(as_clause(clean(str(error).partition("\n")[0]))) from error
 
     @contextmanager
     def untimed(self) -> Iterator[None]:

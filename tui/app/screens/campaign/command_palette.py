@@ -10,6 +10,7 @@ from textual.types import IgnoreReturnCallbackType
 
 from engine.util.grammar import upper
 from levels.key_text import fill_keys
+from tui.app.game_app import GameApp
 from tui.app.input.keymap import BY_ID, shown
 from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.after_win import LessonEnd, PathEnd
@@ -24,7 +25,6 @@ from tui.view.pages.campaign.summaries import LESSON_TITLE, lesson_won
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card
-    from tui.app.main import StrategikonApp
 
 _BY_ID: Final = 3_000
 _BY_NAME: Final = 2_000
@@ -38,7 +38,7 @@ class Commands(Provider):
     _lesson_won = _has_ended = False
 
     async def startup(self) -> None:
-        game = cast("StrategikonApp", self.app)
+        game = cast("GameApp", self.app)
         self._lesson_won = lesson_won(game.lesson, game.home)
         last = game.pack.chapter_of(main_path(game.pack)[-1]) if game.pack.exams else None
         progress = game.home.progress()
@@ -46,7 +46,7 @@ class Commands(Provider):
 
     def _entries(self) -> Iterator[tuple[str, str, IgnoreReturnCallbackType]]:
         """Yield (title, help, callback) for each entry."""
-        game, screen = cast("StrategikonApp", self.app), self.screen
+        game, screen = cast("GameApp", self.app), self.screen
         if isinstance(screen, GameScreen):
             words = {letter.key: letter.words for letter in screen.letters()}
             for command in screen.available_commands():
@@ -71,13 +71,13 @@ class Commands(Provider):
         yield from self._exam()
 
     def _exam(self) -> Iterator[tuple[str, str, IgnoreReturnCallbackType]]:
-        game = cast("StrategikonApp", self.app)
+        game = cast("GameApp", self.app)
         exam = exam_card(game.pack)
         if exam is not None:
             yield exam.title, "Ten questions on the lecture, different each time.", game.open_exam
 
     def _level(self, card: "Card") -> tuple[str, str, IgnoreReturnCallbackType]:
-        game = cast("StrategikonApp", self.app)
+        game = cast("GameApp", self.app)
         number, dot, chapter = chapter_name(game.pack, card.id).partition(" · ")
         if number.isdecimal() and int(number) < len(NUMERALS):
             number = NUMERALS[int(number)]  # As in the list of levels.
@@ -85,15 +85,15 @@ class Commands(Provider):
         return f"Play: {card.title}", bug_label(game.pack, card.id) or about, partial(self._open, card.id)
 
     def _open(self, id: str) -> None:
-        cast("StrategikonApp", self.app).start_level(id)
+        cast("GameApp", self.app).start_level(id)
 
     async def discover(self) -> Hits:
-        levels = map(self._level, cards(cast("StrategikonApp", self.app).pack))
+        levels = map(self._level, cards(cast("GameApp", self.app).pack))
         for title, help, act in (*self._entries(), *levels):
             yield DiscoveryHit(title, act, help=help)
 
     async def search(self, query: str) -> Hits:
-        pack, matcher = cast("StrategikonApp", self.app).pack, self.matcher(query)
+        pack, matcher = cast("GameApp", self.app).pack, self.matcher(query)
         found = find_levels(pack, query)
         for place, card in enumerate(found):
             title, help, act = self._level(card)
@@ -113,7 +113,7 @@ class Levels(Commands):
         return self._exam()
 
     def _open(self, id: str) -> None:
-        cast("StrategikonApp", self.app).select_level(id)
+        cast("GameApp", self.app).select_level(id)
 
 
 class Palette(CommandPalette, ClosesOnce[None]):
@@ -122,7 +122,7 @@ class Palette(CommandPalette, ClosesOnce[None]):
     CSS_PATH = str(STYLES / "palette.tcss")
 
     def on_mount(self) -> None:
-        cast("StrategikonApp", self.app).blocker = self
+        cast("GameApp", self.app).blocker = self
 
     def holds(self, event: events.Key) -> bool:
         """The keys that choose a command wait for the search, or they would act on an outdated list."""
@@ -133,7 +133,7 @@ class Palette(CommandPalette, ClosesOnce[None]):
         return False
 
     def on_worker_state_changed(self) -> None:
-        cast("StrategikonApp", self.app).resume_input()
+        cast("GameApp", self.app).resume_input()
 
     def _action_command_list(self, action: str) -> None:
         # Textual raises KeyError if it looks up the cursor's line before the list is drawn.

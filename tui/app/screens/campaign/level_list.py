@@ -144,7 +144,7 @@ class Road(Static):
 
     def set_progress(self, progress: "Progress", next_id: str, new: frozenset[str] = frozenset()) -> None:
         """Set the player's progress, the recommended level, and the levels added by an update."""
-        self._progress, self._next, self._new = progress, next_id, new
+        self._progress, self.next_id, self._new = progress, next_id, new
         self._unlisted = unlisted(self._pack, progress)
 
     @property
@@ -228,7 +228,7 @@ class Road(Static):
         if level.id == EXAM:
             return self._exam(level.title)
         on, won = self.ids[self.cursor] == level.id, self._progress.won(level.id)
-        is_next = level.id == self._next
+        is_next = level.id == self.next_id
         mark = (done, "$holds") if won else (open, "$gold bold" if is_next else "$line")
         style = "$gold bold" if on else "$foreground"
         if won:

@@ -10,6 +10,7 @@ from levels.format.nicknames import with_names
 from levels.format.tracks import Track
 from levels.store.drafts import DRAFTS
 from levels.store.progress import SELECTED, marks_of
+from tui.app.game_app import GameApp
 from tui.app.look.rich_text import prose
 from tui.app.screens.campaign.level_list import NUMERALS, stars
 from tui.platform import IN_BROWSER, SET_ID
@@ -38,7 +39,6 @@ from tui.view.pages.campaign.tracks import SCORES_LEGEND, pages_of, recommended
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Chapter
     from levels.store.progress import Progress, Unfinished
-    from tui.app.main import StrategikonApp
     from tui.view.draw.lines import Tone
 
 ROLES = {
@@ -61,7 +61,7 @@ ROLES = {
 class Overview:
     """`next` is the id of the level to play next. `saved_games` has the unfinished games, newest first."""
 
-    def __init__(self, game: "StrategikonApp", progress: "Progress") -> None:
+    def __init__(self, game: GameApp, progress: "Progress") -> None:
         self._game, self.progress = game, progress
         self.next = recommended(game.pack, progress, game.lesson)
         exam = exam_card(game.pack)
@@ -85,7 +85,7 @@ class Overview:
         return max(times, key=times.__getitem__, default="")
 
     @property
-    def _awaits_marks(self) -> bool:
+    def awaits_marks(self) -> bool:
         """Whether this is homework with games that have yet to be replayed."""
         is_played = any(map(self.progress.tried, self._game.pack.ids))
         return self._game.home in SELECTED and is_played and marks_of(self.progress) is None
@@ -175,7 +175,7 @@ class Overview:
         if selected == self.drafted != "":
             return self._draft_status, "gold"
         if (homework := homework_of(game.pack)) is not None:
-            if self._awaits_marks:
+            if self.awaits_marks:
                 return f"{MARKING} {key('hand-in')} saves your submission.", "muted"
             return mark_summary(homework, self.progress, key("hand-in")), "muted" if self.next else "loyal"
         if self._is_new_player and (asked := _id_prompt(game.home.student, self.progress.others, key("quit"))):

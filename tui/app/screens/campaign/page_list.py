@@ -101,7 +101,7 @@ class PageList(Road):
             mark = done, "$holds"
             state = (stars(self._progress.stars(card.id), self.ascii).ljust(5), "$gold")
         else:
-            is_next = card.id == self._next
+            is_next = card.id == self.next_id
             mark = open, "$gold bold" if is_next else "$line"
             is_open = any(each.level_id == card.id for each in self._progress.unfinished)
             state = ("next " if is_next else "open " if is_open else " " * 5, "$holds")

@@ -98,7 +98,7 @@ class CampaignScreen(GameScreen):
 
     def on_screen_resume(self) -> None:
         self.after_refresh_if_open(self._load_scores)
-        if self._overview._awaits_marks and self._marking is None:
+        if self._overview.awaits_marks and self._marking is None:
             from tui.app.screens.campaign.hand_in import start_marking
 
             self._marking = start_marking(self, self.game.home, self._show_marks)
@@ -131,7 +131,7 @@ class CampaignScreen(GameScreen):
         for track, road in {Track.LECTURE: self._lecture, **self._pages}.items():
             own = [id for id in (wanted, overview.latest) if track_of(pack, home, id) is track]
             following = (
-                next_in_track(pack, self._progress, track) if track in self._pages else self._lecture._next
+                next_in_track(pack, self._progress, track) if track in self._pages else self._lecture.next_id
             )
             road.cursor = next((road.ids.index(id) for id in (*own, following) if id in road.ids), 0)
         self._show_track(shown)

@@ -82,12 +82,12 @@ class Attacking(OrdersMode):
     def act(self) -> None:
         trace = self._board.now.trace
         if self._screen.session.drafts:
-            self._controls.send(moves.Dispatch(), partial(self._follow, None))
+            self._screen.send(moves.Dispatch(), partial(self._follow, None))
         elif (trace and trace.failure) or self._board.night.futile:
             self._make(None)
         else:
             self.tried = self._screen.session.step.position.node
-            self._controls.replay()
+            self._films.replay()
 
     def run(self, id: str) -> None:
         wanted, box = "remove" if id == "delete-line" else id, self._box

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from engine.language.setup import HandlerId, Handlers, Line
 from levels.cards.edits import Edit, move_out
@@ -12,7 +12,9 @@ from levels.format.orders.night import MAX_LINES
 from levels.game import moves
 from levels.key_text import KeyText
 from levels.tasks.orders import Action, StandingOrders, label_of
-from tui.app.screens.generals.keys.controls import PlayControls
+from tui.app.screens.generals.display.story_line import MoveAnimations
+from tui.app.screens.generals.host import BoardHost
+from tui.app.screens.generals.keys.drafting import DraftEditor
 from tui.app.screens.worker import Finder
 from tui.view.board.cards.board import CardsBoard
 from tui.view.board.cards.orders import Card, blocks_in_order, dealt_to, other_settings, spare_cards
@@ -20,16 +22,12 @@ from tui.view.board.scene import Scene
 from tui.view.draw.lines import Place
 from tui.view.stages.scenes.orders.listing import WRITING, line_at, place_of
 
-if TYPE_CHECKING:
-    from tui.app.screens.generals.play import PlayScreen
-
-
 # What editing and attacking share: reading the board of standing orders, and making a move on it.
 
 
 class OrdersMode:
-    def __init__(self, screen: "PlayScreen") -> None:
-        self._screen, self._view, self._controls = screen, screen.view, PlayControls(screen)
+    def __init__(self, screen: BoardHost, drafts: DraftEditor, films: MoveAnimations) -> None:
+        self._screen, self._view, self._drafts, self._films = screen, screen.view, drafts, films
 
     @property
     def _scene(self) -> Scene:
@@ -64,7 +62,7 @@ class OrdersMode:
         self._send_all(lambda _: made, then or partial(self._follow, actions[-1]), is_edit=len(actions) > 1)
 
     def _send_all(self, find: Finder, then: Callable[[], None], is_edit: bool = True) -> None:
-        self._controls.send_all(find, self._controls.drafting.as_one_edit(then) if is_edit else then)
+        self._screen.send(find, self._drafts.as_one_edit(then) if is_edit else then, kind="dispatch")
 
     def _follow(self, action: Action) -> None:
         """Place the cursor after a move."""

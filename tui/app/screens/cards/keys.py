@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import pairwise
 from time import monotonic
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from textual.binding import Binding
 from textual.content import Content
@@ -32,6 +32,9 @@ from tui.app.screens.cards.attack import COMMANDS, TRICKS, Attacking
 from tui.app.screens.cards.editing import EDITS, Editing, OrdersMode
 from tui.app.screens.dialogs import Confirm, Notice
 from tui.app.screens.friend import ToFriend
+from tui.app.screens.generals.display.story_line import MoveAnimations
+from tui.app.screens.generals.host import BoardHost
+from tui.app.screens.generals.keys.drafting import DraftEditor
 from tui.app.screens.worker import Wait
 from tui.view.board.cards.board import CardsBoard
 from tui.view.board.cards.scene import cards_scene
@@ -41,18 +44,14 @@ from tui.view.draw.body import Prose
 from tui.view.draw.glyphs import spell
 from tui.view.stages.scenes.orders.beaten import beaten_scene, caption
 
-if TYPE_CHECKING:
-    from tui.app.screens.generals.play import PlayScreen
-
-
 _STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
 _OWN: Final = frozenset((*EDITS, *TRICKS, "cycle", "last-run", "hand-over", "no-orders"))
 
 
 class CardsEditor(OrdersMode):
-    def __init__(self, screen: "PlayScreen") -> None:
-        super().__init__(screen)
-        self._editing, self._attack = Editing(screen), Attacking(screen)
+    def __init__(self, screen: BoardHost, drafts: DraftEditor, films: MoveAnimations) -> None:
+        super().__init__(screen, drafts, films)
+        self._editing, self._attack = Editing(screen, drafts, films), Attacking(screen, drafts, films)
 
     @property
     def _mode(self) -> Editing | Attacking:
@@ -153,7 +152,7 @@ class CardsEditor(OrdersMode):
             self._go_live()
         elif id == "dare":
             position = screen.session.step.position
-            self._controls.worker.start(partial(dare, position), self._share, self.wait, self._explain)
+            self._screen.worker.start(partial(dare, position), self._share, self.wait, self._explain)
         elif id not in _OWN:
             return False
         elif refusal := self._refusal(id):
@@ -163,7 +162,7 @@ class CardsEditor(OrdersMode):
         elif id == "no-orders":
             self._claim()
         elif id == "last-run":
-            self._controls.replay()
+            self._films.replay()
         else:
             self._mode.run(id)
         return True
@@ -180,7 +179,7 @@ class CardsEditor(OrdersMode):
         Esc also closes dialogs and pages, so no number of presses may leave a level that is not over.
         """
         screen = self._screen
-        if self._view.opened or self._controls.worker.wait.text or screen.session.over:
+        if self._view.opened or self._screen.worker.wait.text or screen.session.over:
             return False
         text = "Your game is saved after every move."
         question = Confirm("Leave this level?", text, yes="leave", no="keep playing")
@@ -212,7 +211,7 @@ class CardsEditor(OrdersMode):
             self._screen.say(NOTHING_TO_UNDO, "gold")
             return True
         if move := self._before_last_edit():
-            self._controls.send(move, partial(self._editing.select_change, self._board.now.orders))
+            self._screen.send(move, partial(self._editing.select_change, self._board.now.orders))
         return move is not None
 
     def _before_last_edit(self) -> moves.Move | None:
@@ -228,7 +227,7 @@ class CardsEditor(OrdersMode):
             if attacked or before.run.now.orders != now.orders:
                 # After an attack, only a repeat of the run on the board is skipped.
                 skips = entry is not node and (not attacked or entry.run.now == now)
-                return moves.Goto(self._controls.drafting.before_edit(entry).number) if skips else None
+                return moves.Goto(self._drafts.before_edit(entry).number) if skips else None
         return None
 
     def _refusal(self, id: str) -> str:
@@ -298,7 +297,7 @@ class CardsEditor(OrdersMode):
             self._make(None)  # Other orders have run since, so the enemy has to break these again.
             return
         self._view.close()
-        self._controls.replay()
+        self._films.replay()
 
 
 @cache_by_identity(1)
@@ -357,7 +356,7 @@ _EACH_SECONDS: Final = 1.5
 class Watching:
     """One search. It is called in the job's thread whenever that reports progress."""
 
-    def __init__(self, screen: "PlayScreen", cards: CardsBoard, doing: str) -> None:
+    def __init__(self, screen: BoardHost, cards: CardsBoard, doing: str) -> None:
         self._screen, self._cards, self._doing = screen, cards, doing
         self._due, self._has_shown = monotonic() + _FIRST_SECONDS, False
         self._attacks: Iterator[Beaten | None] | None = None

@@ -16,57 +16,49 @@ from levels.game.session import Session
 from levels.key_text import template
 from levels.stage.snapshot import MoveKind
 from tui.app.input.keymap import BY_ID, Scope, bindings
-from tui.app.screens.animator import Animator
-from tui.app.screens.base import GameScreen
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.generals.display.story_line import MoveAnimations, StoryLine, SymbolHints, symbols_on
-from tui.app.screens.generals.keys import board_keys as _board_keys
+from tui.app.screens.generals.host import BoardHost
+from tui.app.screens.generals.keys import board_keys
 from tui.app.screens.generals.keys.board_keys import Navigation
 from tui.app.screens.generals.moves.history import History, MoveSender
 from tui.app.screens.generals.moves.oracle_queries import OracleQueries
-from tui.app.screens.worker import QUICK, Finder, Wait, Worker
+from tui.app.screens.worker import Finder, Worker
 from tui.app.stylesheets import STYLES
-from tui.app.widgets.board import BoardView
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.footer import ANY_KEY
 from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView
-from tui.view.board.key_action import KeyAction
-from tui.view.board.model import Board, Panel, with_dots
-from tui.view.board_queries import batch_of, step_from, story_text
+from tui.view.board.model import Panel, with_dots
+from tui.view.board_queries import step_from, story_text
 from tui.view.draw.body import Prose
 from tui.view.draw.goal import Goal
 from tui.view.draw.lines import Line, Tone
 from tui.view.draw.pair import Pair
 from tui.view.draw.timeline import Timeline
-from tui.view.game_board import board_of
 from tui.view.pages.campaign.codex_entry import entry_named
 
-REPLAYS = _board_keys.REPLAY_COMMANDS
+REPLAYS = board_keys.REPLAY_COMMANDS
 
 
-class BoardScreen(GameScreen):
+class BoardScreen(BoardHost):
     """The base class of the play, watch and replay screens."""
 
     SCOPE: Scope = "play"
-    END = "This is as far as you have played."
     BINDINGS = bindings("play")
     CSS_PATH = [STYLES / name for name in ("panels.tcss", "play.tcss")]
     # The board lays itself out, and setting the app's size classes would restyle every widget.
     HORIZONTAL_BREAKPOINTS = VERTICAL_BREAKPOINTS = []
-    READ_ONLY = False
-    """Whether the player can only step through the game."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__()
-        self.session: Session = session
-        self.view = BoardView()
-        self.animator = Animator(self)
-        self.films, self.history, self._navigation = MoveAnimations(self), History(self), Navigation(self)
-        self.worker = Worker(self, lambda: self._oracle.resume(), self._replaces_job)
+        super().__init__(session, Worker(self, lambda: self._oracle.resume(), self._replaces_job))
+        self.story_line = StoryLine(self)
+        self.films = MoveAnimations(self, self.story_line)
+        self.history = History(self, self.story_line, self.films)
+        self._sender = MoveSender(self, self.story_line, self.films, self.history)
+        self._navigation = Navigation(self, self.history)
         self._oracle: OracleQueries = OracleQueries(self, self.worker)
         self._glyphs: object = None
-        self.story_line, self._sender = StoryLine(self), MoveSender(self)
         self._notes: SymbolHints | None = None
 
     def compose(self) -> ComposeResult:
@@ -92,15 +84,6 @@ class BoardScreen(GameScreen):
         self.follow()
 
     # Drawing.
-
-    @property
-    def board(self) -> Board:
-        """The board of the last step. It stays on the screen while the worker plays the next move."""
-        return board_of(self.session)
-
-    @property
-    def panel(self) -> PanelView | None:
-        return self.view.focused_panel
 
     @property
     def cursor_screen_offset(self) -> Offset | None:
@@ -154,10 +137,6 @@ class BoardScreen(GameScreen):
             self.view.show_detail_text(headline, 3)
         return False
 
-    @property
-    def stage_over(self) -> bool:
-        return self.session.over or self.session.status == "between"
-
     def skip_animation(self) -> bool:
         """End any animation. Returns True if a move was being animated."""
         filming = self.films.playing
@@ -178,10 +157,6 @@ class BoardScreen(GameScreen):
     def update_status(self) -> None:
         """Show the story, or describe the selected row if it is not described below the scene."""
         self.story_line.describe_selection()
-
-    def cursor_key(self) -> tuple[str, object]:
-        panel = self.panel
-        return (panel.panel.id, panel.cursor) if panel is not None and panel.panel is not None else ("", None)
 
     def help_panel(self) -> Panel | None:
         focused, _ = self.cursor_key()
@@ -223,16 +198,8 @@ class BoardScreen(GameScreen):
 
     # Available commands.
 
-    def letters(self) -> tuple[KeyAction, ...]:
-        return self.board.letters if "set" in self.board.moves and not self.covered else ()
-
-    @property
-    def covered(self) -> bool:
-        """Whether a panel hides the player's drafts, which must not be sent unseen."""
-        return self.view.covered
-
     def unsupported_commands(self) -> set[str]:
-        return _board_keys.unsupported_commands(self)
+        return board_keys.unsupported_commands(self)
 
     def unoffered_commands(self) -> set[str]:
         """Offering the claim before any try would give the answer away."""
@@ -243,15 +210,10 @@ class BoardScreen(GameScreen):
         return self.session.step.position.has_failed
 
     def inactive_commands(self) -> set[str]:
-        return _board_keys.inactive_commands(self)
-
-    @property
-    def enter_label(self) -> str:
-        """What enter does while the player steps through a game; "" at its end."""
-        return "" if self.session.refusal("redo") else "next step"
+        return board_keys.inactive_commands(self)
 
     def footer_keys(self) -> list[tuple[str, str]]:
-        return [(ANY_KEY, "skip")] if self.films.playing else _board_keys.replay_footer(self)
+        return [(ANY_KEY, "skip")] if self.films.playing else board_keys.replay_footer(self)
 
     # Moves.
 
@@ -283,23 +245,12 @@ class BoardScreen(GameScreen):
         """See `MoveSender.send`."""
         self._sender.send(move, then, **options)
 
-    def wait_for(self, kind: MoveKind | None) -> Wait:
-        if kind is not None and self.session.step.position.is_slow(kind):
-            return Wait("Generating messages for a large army") if self.session.slow else Wait()
-        if self.session.slow_board:
-            return Wait("Drawing the board for a large army")
-        return QUICK
-
     def failed(self, error: Exception) -> None:
         """Show why a move was refused. Any other error is a bug, and is re-raised."""
         if not isinstance(error, Refused):
             raise error
         self.redraw()
         self.say(str(error), "gold")
-
-    def turn_key(self) -> object:
-        """A key that identifies the pending choices, for detecting a new round."""
-        return self.board.turn if self.board.scene else (self.session.stage, batch_of(self.board))
 
     def begin_if_new(self, before: object) -> None:
         """If the pending choices have changed, select the first one."""
@@ -347,13 +298,6 @@ class BoardScreen(GameScreen):
     def do_timeline(self) -> None:
         if not self._navigation.open(Timeline):
             self.say("This board has no timeline.", "gold")
-
-    def do_panel(self, number: int) -> None:
-        """Open a panel by its position in `Board.panels`."""
-        if self.view.focus_panel(number):
-            self.cursor_moved()
-        else:
-            self.say(f"There are {len(self.board.panels)} panels.", "gold")
 
     def _digit(self, digit: int) -> None:
         self._navigation.jump(digit)

@@ -23,7 +23,7 @@ from tui.app.input.keymap import BY_ID, Scope, scope_commands, shown
 from tui.app.screens.base import END_DISTANCE
 from tui.app.screens.dialogs import Argue, BeginAgain, Confirm, Missed
 from tui.app.screens.generals.board_screen import BoardScreen
-from tui.app.screens.generals.keys import controls
+from tui.app.screens.generals.keys import board_keys
 from tui.app.screens.generals.keys.board_keys import footer
 from tui.app.screens.generals.keys.handler import KeyHandler
 from tui.app.screens.generals.moves.oracle_queries import INVITATION, PredictionPrompt
@@ -51,7 +51,7 @@ class PlayScreen(BoardScreen):
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)
-        self.keys = KeyHandler(self)
+        self.keys = KeyHandler(self, self.films)
         self._orders = self.keys.cards
         if self._orders:
             self._use_scope("orders")
@@ -89,7 +89,10 @@ class PlayScreen(BoardScreen):
         if ended != self._result_of:
             from tui.app.screens.generals.display.result import Result
 
-            self._result_of, self.result = ended, Result(self) if ended else None
+            if self.result:
+                self.result.is_shown = False
+            self._result_of = ended
+            self.result = Result(self, self.story_line, self.history, self.keys.answers) if ended else None
             if self.result is None:
                 self.view.show_detail_text(None)
             else:
@@ -118,23 +121,23 @@ class PlayScreen(BoardScreen):
 
     @property
     def takes_moves(self) -> bool:
-        """Whether keys go to the board, rather than to a result or a question."""
         return not (self.result or self.predicting)
 
     @property
-    def _scope(self) -> Scope:
+    def takes_edits(self) -> bool:
+        return not self.predicting and (self.result is None or self.result.is_retry)
+
+    @property
+    def current_scope(self) -> Scope:
         return "debrief" if self.result else self.SCOPE
 
     def footer_keys(self) -> list[tuple[str, str]]:
         is_retry = self.result is not None and self.result.is_retry and self.is_on_scene
         if (shown := self.result or self.predicting) and not is_retry:
             return shown.footer()
-        return super().footer_keys() if self.films.playing or self.READ_ONLY else footer(self)
-
-    @property
-    def is_on_scene(self) -> bool:
-        """Whether the keys go to a scene, and not to a panel."""
-        return self.view.stage.scene is not None and self.view.focused_panel is self.view.stage
+        if self.films.playing or self.READ_ONLY:
+            return super().footer_keys()
+        return footer(self, self.keys, self.story_line)
 
     @property
     def _harmful_keys(self) -> list[str]:
@@ -146,7 +149,7 @@ class PlayScreen(BoardScreen):
         if not self.is_on_scene:
             super().do_next_panel()
         else:
-            controls.next_pane(self)
+            board_keys.next_pane(self)
 
     def button_labels(self) -> dict[str, str]:
         """The labels of the touch buttons that depend on the moment; "" if the command does not apply."""
@@ -282,11 +285,6 @@ class PlayScreen(BoardScreen):
         """Every level that can be tried again offers the claim, so that it gives nothing away."""
         level = self.session.level
         return super().unsupported_commands() - ({"claim"} if level and not level.once else set())
-
-    @property
-    def is_challenge(self) -> bool:
-        """Whether this is a challenge of free play, the only game without a level that has a claim."""
-        return self.session.level is None and "claim" in self.session.step.position.game.kinds
 
     def unoffered_commands(self) -> set[str]:
         return set() if self._has_failed or self.is_challenge else {"claim", "no-orders"}

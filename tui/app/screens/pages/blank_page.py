@@ -291,8 +291,8 @@ class PageScreen(GameScreen):
                 self.session, last, self._is_finale_due, ends_path(self, self._level.id), self._has_next, edit
             )
             if not self._search.running and self._proof.start(last):
-                victory._show_proof(last, PROVING, "network")
-            self.app.push_screen(victory, lambda wanted: self._go_on(victory._ruling, wanted))
+                victory.show_proof(last, PROVING, "network")
+            self.app.push_screen(victory, lambda wanted: self._go_on(victory.ruling, wanted))
 
     @property
     def _has_next(self) -> bool:

@@ -191,7 +191,7 @@ class Victory(Reading[Next]):
     ) -> None:
         super().__init__()
         self._cured, self._shows_details = edit.cured if edit else "", False
-        self._session, self._ruling, self._finale = session, ruling, ruling.page.file.finale
+        self._session, self.ruling, self._finale = session, ruling, ruling.page.file.finale
         self._is_finale_due = is_finale_due and self._finale is not None
         back = "edit" if all(each.earned for each in session.stars) else "improve"
         onward = "the ending" if ends_path else "next level" if has_next else "leave"
@@ -217,11 +217,11 @@ class Victory(Reading[Next]):
     @property
     def _headline(self) -> str:
         """The dialog's title. A fix alone does not win a page that opens with an attack."""
-        return "You win!" if self._session.stars else victory(self._ruling)
+        return "You win!" if self._session.stars else victory(self.ruling)
 
-    def _show_proof(self, ruling: Ruling, note: str, style: str) -> None:
+    def show_proof(self, ruling: Ruling, note: str, style: str) -> None:
         """Show a note about the search for a proof. If `ruling` is a win too, it replaces the one shown."""
-        self._ruling, self._proof = ruling if ruling.verdict.holds else self._ruling, (note, style)
+        self.ruling, self._proof = ruling if ruling.verdict.holds else self.ruling, (note, style)
         if self.is_mounted:
             self.query_one(".dialog").border_title = self._headline
             self._show_text()
@@ -248,15 +248,15 @@ class Victory(Reading[Next]):
     def _begin(self, mark: OwnMark | None) -> None:
         self._mark, self._is_marking = mark, False
         self._show_text()
-        self._storm.start(self._ruling, is_shown=not self._ruling.page.target)
+        self._storm.start(self.ruling, is_shown=not self.ruling.page.target)
 
     def on_resize(self) -> None:
         self._show_text()
 
     def _picture(self, width: int, height: int) -> list[InkLine]:
-        if target := self._ruling.page.target:
-            return changes(target.starter.text, self._ruling.text, width, height, self.game.glyphs)
-        return self._storm.frame(self._ruling, width, height)
+        if target := self.ruling.page.target:
+            return changes(target.starter.text, self.ruling.text, width, height, self.game.glyphs)
+        return self._storm.frame(self.ruling, width, height)
 
     def _show_text(self) -> None:
         """Update the text, and give the picture the rest of the height."""
@@ -264,7 +264,7 @@ class Victory(Reading[Next]):
         lines = list(self._details(width) if self._shows_details else self._lines(width))
         spare = self.app.size.height - FRAME_ROWS - len(lines)
         rows = 0 if self._shows_details or spare < MIN_ROWS else min(spare, MAX_ROWS)
-        if rows and self._ruling.page.target:
+        if rows and self.ruling.page.target:
             rows = min(spare, len(self._picture(width, spare)) + 1)
         picture = self.query_one("#storm")
         picture.display, picture.styles.height = bool(rows), rows
@@ -274,7 +274,7 @@ class Victory(Reading[Next]):
         self.query_one(".keys", Static).update(keys_line(*keys))
 
     def _lines(self, width: int) -> Iterator[InkLine]:
-        ruling, level = self._ruling, self._session.level
+        ruling, level = self.ruling, self._session.level
         assert level is not None
         yield from paragraph(level.text.won, width)
         yield from name_lines(ruling, width)
@@ -289,7 +289,7 @@ class Victory(Reading[Next]):
             yield from paragraph(self._finale.story, width, "gold bold")
 
     def _details(self, width: int) -> Iterator[InkLine]:
-        ruling, glyphs = self._ruling, self.game.glyphs
+        ruling, glyphs = self.ruling, self.game.glyphs
         yield from detail_lines(ruling, self._session.run.now.winners, width, glyphs)
         if self._cured:
             cure = f"The enemy could not repeat this failure of your previous version: {self._cured}"
@@ -299,7 +299,7 @@ class Victory(Reading[Next]):
 
     def _standing(self) -> Iterator[str]:
         """The sentences on the stars, and on the mark for homework."""
-        ruling, session, glyphs = self._ruling, self._session, self.game.glyphs
+        ruling, session, glyphs = self.ruling, self._session, self.game.glyphs
         assert session.level is not None
         earned, count = sum(each.earned for each in session.stars), len(session.stars)
         stars = f"{glyphs.star * earned}{glyphs.star_open * (count - earned)} {earned} of {count} stars."
@@ -328,17 +328,17 @@ class Victory(Reading[Next]):
         self.query_one(VerticalScroll).scroll_home(animate=False)
 
     def action_longer(self) -> None:
-        if longer_offer(self._ruling):
+        if longer_offer(self.ruling):
             self.dismiss("longer")
         else:
             self.game.keyboard.explain("Every run has been tried, so a longer attack would find nothing.")
 
     def action_save(self) -> None:
         if self._storm.is_ready:
-            save_film(self, self._worker, partial(win_film, self._ruling))
+            save_film(self, self._worker, partial(win_film, self.ruling))
 
     def action_task(self) -> None:
-        self.app.push_screen(task_notice(self._ruling.page, self.game.glyphs))
+        self.app.push_screen(task_notice(self.ruling.page, self.game.glyphs))
 
     def action_first(self) -> None:
         self.dismiss(self._first)

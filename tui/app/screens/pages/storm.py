@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from itertools import cycle
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, cast
+from typing import Any, Final, cast
 
 from textual.screen import Screen
 
@@ -13,6 +13,7 @@ from levels.format.io.files import reason
 from levels.format.io.sanitize import clean
 from levels.typed.live import Film
 from levels.typed.rulings import Ruling
+from tui.app.game_app import GameApp
 from tui.app.screens.animator import Animator
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.pages.asking import pins_of
@@ -23,9 +24,6 @@ from tui.view.debugger.board.animation import pacing, show_frame, win_film
 from tui.view.debugger.board.board import ProtocolBoard
 from tui.view.debugger.board.live import clock_board
 from tui.view.draw.lines import InkLine
-
-if TYPE_CHECKING:
-    from tui.app.main import StrategikonApp
 
 FRAME_ROWS: Final = 3
 """The rows that a full-screen dialog needs for its two borders and its keys."""
@@ -89,7 +87,7 @@ class Storm:
 def save_film(screen: Screen[Any], worker: Worker, make_film: Callable[[], Film]) -> None:
     from tui.capture.film import animation_of, save
 
-    app = cast("StrategikonApp", screen.app)
+    app = cast("GameApp", screen.app)
     folder = Path() if IN_BROWSER else app.home.path / "animations"
 
     def work(limits: SearchLimits) -> list[str]:

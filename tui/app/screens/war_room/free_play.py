@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from random import Random
-from typing import TYPE_CHECKING
 
 from textual import events
 from textual.app import ComposeResult
@@ -13,6 +12,7 @@ from levels.game.position import Position
 from levels.game.session import Session
 from levels.war_room.challenges import Army, Challenge, best_streak, deal, save_streak
 from levels.war_room.free_play import CHALLENGES, TITLE, Dials, Value
+from tui.app.game_app import GameApp
 from tui.app.input.keymap import BY_ID, bindings
 from tui.app.screens.base import GameScreen
 from tui.app.screens.loading import load_game
@@ -27,9 +27,6 @@ from tui.view.board.scene import footer_for
 from tui.view.debugger.board.story import story_lines
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing, InkLine
-
-if TYPE_CHECKING:
-    from tui.app.main import StrategikonApp
 
 _ACTIONS = {"cycle": "change", "left": "turn(-1)", "right": "turn(1)", "undo": "undo"}
 """The commands of other boards that work here, under the player's own keys."""
@@ -164,18 +161,18 @@ class FreePlayScreen(GameScreen):
 # Deals the challenges of free play, one after another. Leaving one ends the streak.
 
 
-def open_challenge(game: "StrategikonApp", streak: int = 0, last: Army | None = None) -> None:
+def open_challenge(game: GameApp, streak: int = 0, last: Army | None = None) -> None:
     def make(limits: SearchLimits) -> Session:
         return Session(position=deal(Random(), streak, best_streak(game.home), last, limits).start(TITLE))
 
     load_game(game, make, game.show_board, slow=True)
 
 
-def record_streak(game: "StrategikonApp", end: Position) -> None:
+def record_streak(game: GameApp, end: Position) -> None:
     assert isinstance(end.game, Challenge)
     save_streak(game.home, end.game.streak_after(end))
 
 
-def open_next_challenge(game: "StrategikonApp", end: Position) -> None:
+def open_next_challenge(game: GameApp, end: Position) -> None:
     assert isinstance(end.game, Challenge)
     open_challenge(game, end.game.streak_after(end), end.game.army)

@@ -38,7 +38,7 @@ from tui.view.debugger.board.frame import (
 )
 from tui.view.debugger.board.network import tone_of_flight
 from tui.view.debugger.board.survey import MAX_FRAMES, Survey
-from tui.view.debugger.wrapping import _caption, _paragraph, _wrapped, highlighted
+from tui.view.debugger.wrapping import caption_lines, highlighted, paragraph_lines, wrapped_line
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, fill, restyle, width_of
@@ -101,7 +101,7 @@ class Queue:
 
     def _lines(self, item: Item, width: int, glyphs: Glyphs) -> list[InkLine]:
         text, is_selected = self._text(item, width - 1, glyphs), item == self.selected
-        first, *rest = [text] if width_of(text) < width else _wrapped(text, width - 1, _INDENT)
+        first, *rest = [text] if width_of(text) < width else wrapped_line(text, width - 1, _INDENT)
         lines: list[InkLine] = [((glyphs.cursor if is_selected else " ", "gold bold"), *first)]
         lines += (((" ", "plain"), *each) for each in rest)
         return [restyle(fill(each, width), "chosen") for each in lines] if is_selected else lines
@@ -201,7 +201,7 @@ def listing(text: str, first: int, width: int, glyphs: Glyphs) -> list[InkLine]:
     is_tight = max(map(len, sources)) > width - _GUTTER
     for number, source in enumerate(sources[first - 1 :], first):
         margin = " " * min((len(source) - len(source.lstrip())) // (1 + is_tight), width // 2)
-        parts = list(_wrapped(highlighted(source.strip()), width - _GUTTER - len(margin), 2))
+        parts = list(wrapped_line(highlighted(source.strip()), width - _GUTTER - len(margin), 2))
         rows += [((f"{number:>3} {margin}", "line"), *each) for each in parts[:1] or ([] if is_tight else [()])]
         rows += (((" " * _GUTTER + f"{margin}{glyphs.wire_draft} ", "muted"), *each[1:]) for each in parts[1:])
     return rows
@@ -327,7 +327,7 @@ class AttackView:
         It is padded to `lines`, so that nothing moves. The oldest news and clients are dropped to fit.
         """
         if self.verdict:
-            shown = _caption(
+            shown = caption_lines(
                 [(spell(text, glyphs), style) for text, style in self.verdict], width, most, glyphs
             )
         else:
@@ -378,7 +378,7 @@ class AttackView:
         is_choosing = self.queue.selected.kind != "process"
         if self.step.number <= self._summed_up:
             most = max(1, height - 2 * has_queue)
-            lines = _caption([(spell(self.so_far, glyphs), "plain")], width, most, glyphs)
+            lines = caption_lines([(spell(self.so_far, glyphs), "plain")], width, most, glyphs)
             summary = Box("So far", width, Drawing(lines), f"{self.step_keys} step through it")
             if not has_queue:
                 return summary
@@ -439,7 +439,7 @@ def _latest(
     """Join and wrap as many of the last `texts` as fit in `height` lines, after the prefix `start`."""
     lines = list[InkLine]()
     for first in reversed(range(len(texts))):
-        longer = _paragraph(
+        longer = paragraph_lines(
             [(start + (f"{glyphs.more} " if first else "") + " ".join(texts[first:]), style)], width
         )
         if lines and len(longer) > height:

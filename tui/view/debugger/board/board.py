@@ -28,7 +28,7 @@ from tui.view.debugger.board.frame import (
 )
 from tui.view.debugger.board.survey import Shape, Survey, Variable
 from tui.view.debugger.board.tables import Fit, Table, fitted
-from tui.view.debugger.wrapping import _wrapped
+from tui.view.debugger.wrapping import wrapped_line
 from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import ASCII, Glyphs
@@ -459,7 +459,7 @@ class Cast:
         """One process's cells of a variable, with as many on a line as fit."""
         own = [each for each in drawn.columns if process in each.cells]
         filled = [each for each in own if plain(each.cells[process]).strip() != self._room.glyphs.dot]
-        *above, line = [()] if self._margin or not own else _wrapped(self._title(drawn), self.lane, 1)
+        *above, line = [()] if self._margin or not own else wrapped_line(self._title(drawn), self.lane, 1)
         yield from above
         for column in filled or own[:1]:
             (key, style), cell = column.key, column.cells[process]
@@ -469,7 +469,7 @@ class Cast:
                 if line and width_of(line) + cell_len(plain(part).rstrip()) > self.lane - (not self._margin):
                     yield line
                     line = () if plain(part).startswith((" ", "*")) else ((" ", "plain"),)
-                *whole, line = list(_wrapped((*line, *part), self.lane, 1)) or [()]
+                *whole, line = list(wrapped_line((*line, *part), self.lane, 1)) or [()]
                 yield from whole
         yield from [line] if own else ()
         yield from [((f" (+{drawn.more})", "muted"),)] if own and drawn.more else ()

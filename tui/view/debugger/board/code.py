@@ -16,7 +16,7 @@ from levels.explain.long_values import changed_part
 from levels.explain.narrator import Narrator
 from levels.explain.story import DEATH, StoryStep
 from tui.view.debugger.board.frame import CodeLine, CodeWindow, target
-from tui.view.debugger.wrapping import _paragraph, _scroll_marks, _wrapped, highlighted
+from tui.view.debugger.wrapping import highlighted, paragraph_lines, scroll_marks, wrapped_line
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span, crop, fill, restyle
 
@@ -98,7 +98,7 @@ class CodePane:
         lines = _lines_of(story.program.text)
         notes = _notes(narrator, scene, heading) if heading and scene.event != DEATH else {}
         if not notes and self.marked not in lines:
-            return Drawing(_paragraph([(f" {narrator.sentence(scene)}", "muted")], width))
+            return Drawing(paragraph_lines([(f" {narrator.sentence(scene)}", "muted")], width))
         rows = self._listing(lines, notes, width, height, glyphs)
         findings = narrator.inquiry.summary.findings
         described = next((e.line for e in findings if e.step == scene.number and e.line and not e.depth), 0)
@@ -107,7 +107,7 @@ class CodePane:
         drawn = [each.line for each in shown]
         spots = [target(CodeLine(each.number), y, 0, width) for y, each in enumerate(shown) if each.number]
         if len(shown) < len(rows):
-            drawn.append(_scroll_marks(window.top, len(rows) - window.top - len(shown), glyphs, self.keys))
+            drawn.append(scroll_marks(window.top, len(rows) - window.top - len(shown), glyphs, self.keys))
             spots += (target(window, y, 0, width) for y in range(height))
         return Drawing([crop(each, width, glyphs) for each in drawn[:height]], spots)
 
@@ -234,11 +234,11 @@ def _rows(
         code = more, *code
     elif depth > len(margin):
         code = (f"+{depth - len(margin)} ", "lie"), *code
-    first, *rest = list(_wrapped(code, room, 2)) or [()]
+    first, *rest = list(wrapped_line(code, room, 2)) or [()]
     blank = " " * _GUTTER + margin, "plain"
     rows: list[InkLine] = [(*gutter, (margin, "plain"), *first), *((blank, more, *part[1:]) for part in rest)]
     if runs:
         rows = [restyle(fill(each, width), "chosen") for each in rows]
     for text, style in notes or ():
-        rows += ((blank, *part) for part in _wrapped(((f"{glyphs.branch} {text}", style),), room, 2))
+        rows += ((blank, *part) for part in wrapped_line(((f"{glyphs.branch} {text}", style),), room, 2))
     return rows

@@ -37,10 +37,10 @@ from tui.view.debugger.board.frame import (
     target,
 )
 from tui.view.debugger.board.survey import MAX_FRAMES, Survey
-from tui.view.debugger.chart import Chart, _is_crowded
+from tui.view.debugger.chart import Chart, has_large_cast
 from tui.view.debugger.chart import Row as StepRow
 from tui.view.debugger.why import Reading, open_answer, outcome
-from tui.view.debugger.wrapping import _from
+from tui.view.debugger.wrapping import between_columns
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, fill, plain, restyle
 
@@ -82,7 +82,7 @@ class Debugger:
         self, step: StoryStep, caption: Sequence[Span], width: int, height: int, glyphs: Glyphs
     ) -> Drawing:
         frame, is_framed = recording_of(self.narrator).frame(step), height >= _TALL and width >= WIDE
-        if self.reading and (height < _TALL or _is_crowded(self.narrator.story)):
+        if self.reading and (height < _TALL or has_large_cast(self.narrator.story)):
             if is_framed:
                 width, height = width - 4, height - 1
             height -= 2  # Both rows have a title.
@@ -130,7 +130,7 @@ class Debugger:
             drawing = self.code.draw(self.narrator, step, width, height, glyphs)
             return Box("Code", width, drawing, self.narrator.story.names[step.process])
 
-        left = width * 11 // 20 if _is_crowded(self.narrator.story) else width // 2 - (width < WIDE)
+        left = width * 11 // 20 if has_large_cast(self.narrator.story) else width // 2 - (width < WIDE)
         beside = code(width - left - GAP)
         scrolls = any(isinstance(each, CodeWindow) for each in subjects(beside.drawing))
         if height < _MIN_CHART or (self.favours_code and scrolls):
@@ -162,7 +162,7 @@ class Debugger:
         own = [at for at, row in enumerate(rows) if row.scene is step]
         top = max(0, min((own[0] + own[-1] + 1 - room) // 2, own[0], len(rows) - room))
         more = f" {glyphs.up if top > 0 else ''}{glyphs.down if top + room < len(rows) else ''}"
-        lines = [((more.ljust(_GUTTER), "gold"), *_from(chart.heading, _GUTTER))]
+        lines = [((more.ljust(_GUTTER), "gold"), *between_columns(chart.heading, _GUTTER))]
         spots = [
             Spot((-1, 0), y, 0, width, node=e.scene.number) for y, e in enumerate(rows[top : top + room], 1)
         ]
@@ -182,7 +182,7 @@ def _parts(chart: Chart, rows: Sequence[StepRow], glyphs: Glyphs) -> Iterator[Ch
     for scene, own in groupby(rows, lambda each: each.scene):
         part = -1
         for row in own:
-            part += bool(plain(row.line)[_GUTTER : _GUTTER + chart._width].strip(f" {glyphs.wall}"))
+            part += bool(plain(row.line)[_GUTTER : _GUTTER + chart.width].strip(f" {glyphs.wall}"))
             yield ChartRow(scene.number, part)
 
 

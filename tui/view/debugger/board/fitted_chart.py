@@ -6,8 +6,8 @@ from typing import Final
 from engine.language.readable import shortened
 from levels.explain.narrator import Narrator
 from levels.explain.story import StoryStep
-from tui.view.debugger.chart import _MARGIN, Chart, Row, _is_crowded
-from tui.view.debugger.wrapping import _wrapped
+from tui.view.debugger.chart import MARGIN, Chart, Row, has_large_cast
+from tui.view.debugger.wrapping import wrapped_line
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import width_of
 
@@ -22,7 +22,7 @@ _MIN_ROOM: Final = 12
 class FittedChart(Chart):
     def __init__(self, narrator: Narrator, glyphs: Glyphs, selected: StoryStep, width: int) -> None:
         self._room = width
-        super().__init__(narrator, glyphs, selected, _is_crowded(narrator.story) and width >= _FULL_NAMES)
+        super().__init__(narrator, glyphs, selected, has_large_cast(narrator.story) and width >= _FULL_NAMES)
 
     def fitted_rows(self, folds: Sequence[range], height: int) -> list[Row]:
         """The rows around the selected step, with the names of a letter's values wherever there is room.
@@ -44,12 +44,12 @@ class FittedChart(Chart):
 
     def _continued(self, row: Row) -> list[Row]:
         """Wrap a row's label onto further rows, if it is too wide."""
-        left = _MARGIN + self._width
+        left = MARGIN + self.width
         if width_of(row.brief) <= self._room or self._room - left < _MIN_ROOM or len(row.line) == 1:
             return [row]
         at = next(at for at in range(len(row.line)) if width_of(row.line[:at]) >= left)
         label = tuple((shortened(text, _MAX_WRAPPED), style) for text, style in row.brief[at:])
-        first, *rest = _wrapped(label, self._room - left, 1)
+        first, *rest = wrapped_line(label, self._room - left, 1)
         lanes = self._lanes_with([], set(self._story.trace.states[row.scene.at].down))
-        below = (Row(row.scene, ((" " * _MARGIN, "plain"), *lanes, *each)) for each in rest)
+        below = (Row(row.scene, ((" " * MARGIN, "plain"), *lanes, *each)) for each in rest)
         return [Row(row.scene, (*row.line[:at], *first)), *below]

@@ -23,7 +23,7 @@ from tui.view.debugger.board.debugger import recording_of
 from tui.view.debugger.board.frame import Flight, Frame, Process, Status, service_deeds, shown_values
 from tui.view.debugger.board.network import MIN_HEIGHT, message_list
 from tui.view.debugger.board.survey import MAX_FRAMES, Survey
-from tui.view.debugger.wrapping import _paragraph
+from tui.view.debugger.wrapping import paragraph_lines
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span
@@ -141,7 +141,7 @@ def live_parts(
 def steady_text(texts: Sequence[Span], lines: int, glyphs: Glyphs, width: int, _: int) -> list[InkLine]:
     """Wrap texts into exactly `lines` lines, dropping whole texts from the end if they do not fit."""
     spelled = [(spell(text, glyphs), style) for text, style in texts]
-    while len(found := _paragraph(spelled, width)) > lines and spelled[1:]:
+    while len(found := paragraph_lines(spelled, width)) > lines and spelled[1:]:
         spelled.pop()
     return [*found, *[()] * lines][:lines]
 

@@ -12,7 +12,7 @@ from levels.explain.facts import contains
 from tui.view.debugger.board.columns import block
 from tui.view.debugger.board.frame import Flight, Frame, Process
 from tui.view.debugger.board.survey import Survey
-from tui.view.debugger.wrapping import _wrapped
+from tui.view.debugger.wrapping import wrapped_line
 from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs
@@ -204,7 +204,7 @@ def message_list(
     for at, (flight, row) in enumerate(zip(flights, rows, strict=True)):
         spots.append(Spot((-1, 0), len(lines), 0, width, node=flight.serial))
         spare = height - len(lines) - len(frame.flights[at + 1 :])
-        whole = list(_wrapped(row, width, size + 1)) if width < width_of(row) <= spare * width else []
+        whole = list(wrapped_line(row, width, size + 1)) if width < width_of(row) <= spare * width else []
         lines += whole if 0 < len(whole) <= spare else [_cut(row, width)]
     if more := len(frame.flights) - len(flights):
         lines.append(((f"and {more} more", "muted"),))

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from tui.view.debugger.wrapping import _paragraph
+from tui.view.debugger.wrapping import paragraph_lines
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import InkLine, Span
 
@@ -10,5 +10,5 @@ from tui.view.draw.lines import InkLine, Span
 def story_lines(paragraphs: Sequence[Sequence[Span]], width: int, glyphs: Glyphs) -> list[InkLine]:
     """A rule, and below it the wrapped paragraphs."""
     spelled = ([(spell(words, glyphs), style) for words, style in each] for each in paragraphs)
-    text = [((" ", "plain"), *line) for each in spelled for line in _paragraph(each, width - 2)]
+    text = [((" ", "plain"), *line) for each in spelled for line in paragraph_lines(each, width - 2)]
     return [((f" {glyphs.rule * (width - 2)}", "line"),), *text]

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from tui.view.debugger.board.columns import REMOVED, Column, Drawn
 from tui.view.debugger.board.frame import Cell, Frame, Process, is_deed, target
 from tui.view.debugger.board.survey import Shape, is_collection
-from tui.view.debugger.wrapping import _wrapped
+from tui.view.debugger.wrapping import wrapped_line
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, crop, fill, width_of
@@ -332,7 +332,7 @@ def _continued(drawn: Drawn, room: int) -> Drawn:
         if column.width <= room:
             columns.append(column)
             continue
-        parts = zip_longest(*(_wrapped(each, room, 1) for each in column.cells.values()), fillvalue=())
+        parts = zip_longest(*(wrapped_line(each, room, 1) for each in column.cells.values()), fillvalue=())
         for at, lines in enumerate(parts):
             cells = {process: each for process, each in zip(column.cells, lines, strict=True) if each}
             columns.append(Column(("continued", "muted") if at else column.key, cells, column.weight - at))

@@ -274,19 +274,19 @@ class Show(Presentation):
 
 def show_for(level: Level, home: Home) -> Presentation:
     """Resume a level's presentation at the saved page. May raise `NothingToVoteOn`."""
-    saved = str(home.settings.get(_setting_name(level, home)) or "")
+    saved = str(home.settings.get(setting_name(level, home)) or "")
     if level.is_page and has_vote(level):
         return AttackShow(level, saved)
     return Show(level, saved)
 
 
 def save_show(show: Presentation, home: Home) -> None:
-    name = _setting_name(show.level, home)
+    name = setting_name(show.level, home)
     if (home.settings.get(name) or "") != show.saved_state:
         home.save_settings({**home.settings, name: show.saved_state})
 
 
-def _setting_name(level: Level, home: Home) -> str:
+def setting_name(level: Level, home: Home) -> str:
     return home.personal(f"hall.{level.id}")
 
 

@@ -13,7 +13,7 @@ from levels.store.home import Home
 from tui.view.pages.hall.evidence import first_position, stage_evidence, with_evidence
 from tui.view.pages.hall.pages import HallSlide, answers, paragraphs
 from tui.view.pages.hall.presentation import Presentation
-from tui.view.pages.hall.show import _setting_name
+from tui.view.pages.hall.show import setting_name
 
 
 class _Vote:
@@ -42,7 +42,7 @@ class Talk(Presentation):
         self._votes = {
             each.level: _Vote(pack.level(each.level), each.stands_alone) for each in self._slides if each.level
         }
-        saved = str(home.settings.get(_setting_name(self.level, home)) or "")
+        saved = str(home.settings.get(setting_name(self.level, home)) or "")
         self._resume(saved, {id: each.ballot for id, each in self._votes.items()})
         self.refresh_pages()
 

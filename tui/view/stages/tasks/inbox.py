@@ -57,7 +57,6 @@ def _answer(scene: Snapshot, task: Inbox) -> Rows:
 class FriendsLetters(Exhibit):
     map: Map
     answers: tuple[Row, ...]
-    most_liars: int
 
     def choices(self) -> dict[Place, Row]:
         return {(index, 0): row for index, row in enumerate(self.answers)}
@@ -81,4 +80,4 @@ class FriendsLetters(Exhibit):
 def build_scene(snapshot: Snapshot, task: Inbox) -> Scene:
     sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
     rows = _answer(snapshot, task).rows if snapshot.batch else ()
-    return scene_of(FriendsLetters(view(sight, task.general), rows, task.given.most), covers=("answer",))
+    return scene_of(FriendsLetters(view(sight, task.general), rows), covers=("answer",))

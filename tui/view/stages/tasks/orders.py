@@ -113,8 +113,8 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
     if task.shortening:
         return f"{count(night.length(now.orders), 'line')}, best {night.best_lines}"
     if night.par:
-        used = now.trace.fault_count if now.trace else 0
-        return f"{amount(used, 'tricks')}, {night.par.name} {night.par.tricks}"
+        tricks = now.trace.fault_count if now.trace else 0
+        return f"{amount(tricks, 'tricks')}, {night.par.name} {night.par.tricks}"
     if now.phase != "attacking" or now.trace is None or starts_drafted(night):
         return ""
     used, enemy = powers_used(now.trace), now.trace.world.faults

@@ -181,7 +181,7 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path, monkeyp
             await you.press("escape")
             with quick_wins():
                 await run(you, text)
-            is_tested = you.screen._ruling.tested  # After the proof in the background.
+            is_tested = you.screen.ruling.tested  # After the proof in the background.
             won = "passed every test" if is_tested else "survived every run" if id == "road" else "holds"
             assert "You win!" in screen_text(you)
             assert ("Tested, not proved" if is_tested else "Proved") in screen_text(you)

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from engine.util.grammar import quantity
 from levels.game import moves, par
@@ -18,8 +17,11 @@ from tui.app.input.keymap import LETTERS, scope_commands
 from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.after_win import ends_path, go_on, has_summary, show_summary
 from tui.app.screens.friend import ToFriend
-from tui.app.screens.generals.keys.board_keys import fitting_keys, tab_labels
-from tui.app.screens.generals.keys.controls import tab_label
+from tui.app.screens.generals.display.story_line import StoryLine
+from tui.app.screens.generals.host import BoardHost
+from tui.app.screens.generals.keys.board_keys import fitting_keys, tab_label, tab_labels
+from tui.app.screens.generals.keys.handler import AnswerEditor
+from tui.app.screens.generals.moves.history import History
 from tui.app.screens.worker import Wait
 from tui.view.draw.body import Prose
 from tui.view.draw.lines import Tone
@@ -27,9 +29,6 @@ from tui.view.ending import ending
 from tui.view.pages.campaign.cards import card_of, title_of
 from tui.view.pages.campaign.tracks import level_after_win
 from tui.view.result_pages import VICTORY_TICKS, ResultPage, pages
-
-if TYPE_CHECKING:
-    from tui.app.screens.generals.play import PlayScreen
 
 _REVIEWING = Wait("", "nothing")
 _FOOTER_KEYS = 5
@@ -46,7 +45,11 @@ class Result:
     The first page appears immediately. The rest are added when the worker has computed the debrief.
     """
 
-    def __init__(self, screen: "PlayScreen") -> None:
+    def __init__(
+        self, screen: BoardHost, story_line: StoryLine, history: History, answers: AnswerEditor
+    ) -> None:
+        self._story_line, self._history, self._answers = story_line, history, answers
+        self.is_shown = True
         self._screen, self._game, self._session = screen, screen.game, screen.session
         game, level = self._game, self._session.level
         self._status, self.ending = self._session.status, ending(self._session.step)
@@ -83,7 +86,7 @@ class Result:
 
     def _celebrate(self, tick: int) -> None:
         self._tick = tick
-        if self._screen.result is self:
+        if self.is_shown:
             self.draw()
 
     # The debrief.
@@ -344,7 +347,7 @@ class Result:
                 midway = tree.now.run.picks != tree.root.run.picks
                 # Not "the losing move": there is none in a stage that cannot be won, which is a secret.
                 where = " Your earlier moves are kept." if midway else ""
-                screen.story_line.show(f"Last try: {self.ending.headline}{where}", "gold")
+                self._story_line.show(f"Last try: {self.ending.headline}{where}", "gold")
                 screen.show_keys()
             then()
 
@@ -355,13 +358,13 @@ class Result:
                 position = self._session.step.position
                 run = position.tree.entry(self.debrief.fatal).run
                 drafted = (each.number for each in position.node.back() if each.run is run)
-                screen.history.goto(next(drafted, self.debrief.fatal), then=arrive)
+                self._history.goto(next(drafted, self.debrief.fatal), then=arrive)
             else:
-                screen.history.goto(with_drafts(self._session.step.position, self.debrief.fatal), then=arrive)
+                self._history.goto(with_drafts(self._session.step.position, self.debrief.fatal), then=arrive)
 
         last_turn = self._session.step.position.node.parent
         if self.is_retry:
-            screen.keys.answers.reopen(arrive)
+            self._answers.reopen(arrive)
         elif (
             first is not None
             and first.subject.kind == "seat"
@@ -369,7 +372,7 @@ class Result:
             and screen.board.scene.keys
             and last_turn
         ):
-            screen.history.goto(last_turn.number, then=arrive)
+            self._history.goto(last_turn.number, then=arrive)
         elif first is not None and first.subject.kind == "seat":
             screen.send(moves.Restart(), arrive)
         else:
@@ -388,7 +391,7 @@ class Result:
             screen.do_undo()
         else:
             node = start_of_action(self._session.step.position, self.debrief.fatal)
-            screen.history.goto(node, then=undo_fault)
+            self._history.goto(node, then=undo_fault)
 
     def _restart(self) -> None:
         if self._once:

@@ -1,13 +1,13 @@
 """What a board adds to its scene: the story or feedback below it, notes on new symbols, and animations."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from levels.game.position import Step
 from levels.stage.snapshot import MoveKind
 from levels.stage.task import Rejection
 from levels.store.records import KnownSymbols
 from tui.app.screens.base import GameScreen
+from tui.app.screens.generals.host import BoardHost
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.header import HeaderLine
 from tui.view.board.model import story_with_rule, tells_of_run
@@ -19,12 +19,9 @@ from tui.view.game_board import board_of
 from tui.view.result_pages import pages
 from tui.view.stages.scenes.film import Animation
 
-if TYPE_CHECKING:
-    from tui.app.screens.generals.board_screen import BoardScreen
-
 
 class StoryLine:
-    def __init__(self, screen: "BoardScreen") -> None:
+    def __init__(self, screen: BoardHost) -> None:
         self._screen = screen
         self._cursor: tuple[str, object] = ("", None)
         """The panel and cursor position that the text refers to."""
@@ -131,8 +128,8 @@ def symbols_on(view: BoardView, header: HeaderLine, glyphs: Glyphs) -> list[tupl
 class MoveAnimations:
     """Plays a screen's move animations. The screen is not redrawn while `playing` is set."""
 
-    def __init__(self, screen: "BoardScreen") -> None:
-        self._screen = screen
+    def __init__(self, screen: BoardHost, story_line: StoryLine) -> None:
+        self._screen, self._story_line = screen, story_line
         self.playing = False
 
     def play(self, before: Step, kind: MoveKind | None, then: Callable[[], None]) -> None:
@@ -177,5 +174,5 @@ class MoveAnimations:
             film.ticks, lambda tick: screen.view.show_frame(film.at(tick)), done, smooth=not film.after.exhibit
         )
         self.playing = True
-        screen.story_line.show("")
+        self._story_line.show("")
         return True

@@ -1,23 +1,24 @@
 """The keys of a board: which are available, which the footer shows, and how they move the cursor."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from typing import Final
 
 from levels.game import practice
 from tui.app.input.keymap import BY_ID, LETTERS, fit
 from tui.app.screens.dialogs import Find
-from tui.app.screens.generals.keys import controls
+from tui.app.screens.generals.display.story_line import StoryLine
+from tui.app.screens.generals.host import BoardHost
+from tui.app.screens.generals.keys.handler import KeyHandler
+from tui.app.screens.generals.moves.history import History
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.regions import PINNED, name_of
-from tui.view.board.description import NEXT_PAGE
+from tui.view.board.description import ALL_ORDERS, NEXT_PAGE
+from tui.view.board.layout import has_spare_room
 from tui.view.board.scene import footer_for
 from tui.view.board_queries import adjacent_node
+from tui.view.draw.body import Row
 from tui.view.draw.chronicle import Chronicle
 from tui.view.draw.timeline import Timeline
-
-if TYPE_CHECKING:
-    from tui.app.screens.generals.board_screen import BoardScreen
-    from tui.app.screens.generals.play import PlayScreen
 
 _FOOTER_ORDER = {
     "act": -2,
@@ -33,7 +34,7 @@ REPLAY_COMMANDS = frozenset(("losing-move", "by-itself"))
 """The commands that only work in a replay."""
 
 
-def unsupported_commands(screen: "BoardScreen") -> set[str]:
+def unsupported_commands(screen: BoardHost) -> set[str]:
     never = screen.session.never
     ids = {command.id for command in BY_ID.values() if command.needs in never} | REPLAY_COMMANDS
     if practice.refusal(screen.session.step.position) in (practice.NO_SERIES, practice.FULL_SERIES):
@@ -43,7 +44,7 @@ def unsupported_commands(screen: "BoardScreen") -> set[str]:
     return ids
 
 
-def inactive_commands(screen: "BoardScreen") -> set[str]:
+def inactive_commands(screen: BoardHost) -> set[str]:
     board, position = screen.board, screen.session.step.position
     ids = {each.id for each in BY_ID.values() if each.needs is not None and each.needs not in board.moves}
     letters, panels = {letter.key for letter in screen.letters()}, {panel.id for panel in board.panels}
@@ -53,14 +54,14 @@ def inactive_commands(screen: "BoardScreen") -> set[str]:
         "worlds": "worlds" in panels or position.viewers,
         "search": "chronicle" in panels,
         "story": screen.session.level is not None,
-        "move-on": position.may_move_on,
+        "move-on": practice.may_move_on(position),
         "timeline": "timeline" in panels,
         "act": screen.enter_label if screen.READ_ONLY else not screen.covered,
     }
     return (ids - {"act"}) | REPLAY_COMMANDS | {id for id, can in acts.items() if not can}
 
 
-def replay_footer(screen: "BoardScreen") -> list[tuple[str, str]]:
+def replay_footer(screen: BoardHost) -> list[tuple[str, str]]:
     """The keys of a game that the player only steps through."""
     view, idle = screen.view, screen.inactive_commands() | screen.unoffered_commands()
     long, brief = tab_labels(view)
@@ -70,7 +71,7 @@ def replay_footer(screen: "BoardScreen") -> list[tuple[str, str]]:
     return fitting_keys(screen, {id: text for id, text in labels.items() if text}, long)
 
 
-def fitting_keys(screen: "BoardScreen", words: Mapping[str, str], long_tab: str = "") -> list[tuple[str, str]]:
+def fitting_keys(screen: BoardHost, words: Mapping[str, str], long_tab: str = "") -> list[tuple[str, str]]:
     """The footer for as many of these commands and labels as fit, which are given most important first."""
     keyring, width = screen.game.keyring, screen.app.size.width - 2
     for count in reversed(range(len(words) + 1)):
@@ -100,29 +101,29 @@ def tab_labels(view: BoardView) -> tuple[str, str]:
 # The footer of the play screen.
 
 
-def footer(screen: "PlayScreen") -> list[tuple[str, str]]:
+def footer(screen: BoardHost, keys: KeyHandler, story_line: StoryLine) -> list[tuple[str, str]]:
     """The keys that work now."""
     view = screen.view
     idle = screen.inactive_commands() | screen.unsupported_commands() | screen.unoffered_commands()
     labels = {
         "act": _enter_label(screen),
-        "cycle": _space_label(screen),
+        "cycle": _space_label(screen, keys.drafts.row),
         "up": "move" if view.focused_panel and len(view.focused_panel.choices) > 1 else "",
-        "story": "" if screen.story_line.is_telling else "story",
+        "story": "" if story_line.is_telling else "story",
         **{id: BY_ID[id].words for id in ("move-on", "finish")},
-        **(screen.keys.cards.footer_labels() if screen.keys.cards else {}),
+        **(keys.cards.footer_labels() if keys.cards else {}),
         "next-panel": _tab_label(screen),
         "consult": "oracle" if screen.session.level is None else "",
         "leave": "close" if view.in_drawer else "",
     }
     working = {"undo", "hint", "claim"} | {id for id, text in labels.items() if text}
-    undoes_loss = {"undo"} if screen.result and "back-to-fatal" not in idle else set()
+    undoes_loss = {"undo"} if not screen.takes_moves and "back-to-fatal" not in idle else set()
     if labels["next-panel"] and "claim" not in idle:
         working.remove("undo")  # Or else the arrows would give way.
     return footer_for(screen.game.keyring, (working - idle) | undoes_loss, labels)
 
 
-def _enter_label(screen: "PlayScreen") -> str:
+def _enter_label(screen: BoardHost) -> str:
     level, scene = screen.session.level, screen.board.scene
     if screen.covered:
         return "back"
@@ -131,9 +132,9 @@ def _enter_label(screen: "PlayScreen") -> str:
     return "go on" if scene and not (scene.rows or scene.cards) else "run"
 
 
-def _space_label(screen: "PlayScreen") -> str:
+def _space_label(screen: BoardHost, row: Row) -> str:
     """If space takes the first option in the tray, that option's verb; "" if it does the same as enter."""
-    stage, row = screen.view.stage, screen.keys.drafts.row
+    stage = screen.view.stage
     if row.sets:
         return "" if row.at_once else "choose"
     options = stage.scene.options_at(stage.cursor) if stage.scene and not row.options else {}
@@ -141,14 +142,14 @@ def _space_label(screen: "PlayScreen") -> str:
     return row.verb or (first[:1].lower() + first[1:] if first.count(" ") < 3 else "") or "change"
 
 
-def _tab_label(screen: "PlayScreen") -> str:
+def _tab_label(screen: BoardHost) -> str:
     """Bands say on the board itself what tab adds, apart from Orders."""
     stage = screen.view.stage
     if not screen.is_on_scene:
         return tab_labels(screen.view)[1]
     if stage.scene and stage.scene.exhibit:
-        return controls.tab_label(screen)
-    return "Orders" if controls.hides_orders(screen) and not stage.offers(NEXT_PAGE) else ""
+        return tab_label(screen)
+    return "Orders" if hides_orders(screen) and not stage.offers(NEXT_PAGE) else ""
 
 
 # Moves the cursor and the focus around a board.
@@ -157,8 +158,8 @@ def _tab_label(screen: "PlayScreen") -> str:
 class Navigation:
     """Handles arrow keys, digits and search, and explains keys that have no effect."""
 
-    def __init__(self, screen: "BoardScreen") -> None:
-        self._screen = screen
+    def __init__(self, screen: BoardHost, history: History) -> None:
+        self._screen, self._history = screen, history
 
     def open(self, kind: type) -> bool:
         """Open the first panel with this body type. Returns False if there is none."""
@@ -191,7 +192,7 @@ class Navigation:
         if panel is None:
             return
         if dx and panel.panel is not None and isinstance(panel.panel.body, Timeline):
-            screen.history.step_to(adjacent_node(panel.panel.body.steps, dx), dx, stay=True)
+            self._history.step_to(adjacent_node(panel.panel.body.steps, dx), dx, stay=True)
             return
         if panel.move(dx, dy):
             screen.cursor_moved()
@@ -206,3 +207,54 @@ class Navigation:
         if screen.panel is not None:
             screen.panel.move_far(way)
             screen.cursor_moved()
+
+
+# The tab key on a board: the pages of Messages, Orders in full, and the pages of the drawer.
+
+_FOR_REFERENCE: Final = ("goal", "story", "facts", "dawn")
+"""Pages that only repeat the board or the story. Tab passes them by, and shift+tab opens them."""
+
+
+def next_page(screen: BoardHost) -> str:
+    """The id of the first page that has more to say than the board; "" if there is none."""
+    drawer = screen.view.drawer
+    pages = [id for id in drawer.pages if id not in _FOR_REFERENCE]
+    return drawer.unread or next(iter(pages), "")
+
+
+def hides_orders(screen: BoardHost) -> bool:
+    """Whether there are Orders that the cast has left no room for."""
+    stage = screen.view.stage
+    board = stage.scene.content if stage.scene and not stage.swapped else None
+    return board is not None and board.side == "spare" and not has_spare_room(board, screen.app.size.width)
+
+
+def tab_label(screen: BoardHost) -> str:
+    if screen.view.stage.offers(NEXT_PAGE):
+        return "more steps"
+    if hides_orders(screen):
+        return "Orders"
+    if screen.view.next_stop == "#hand":
+        return "details"
+    if page := next_page(screen):
+        return name if len(name := name_of(screen.view.drawer.pages[page])) <= 8 else "more"
+    return ""
+
+
+def next_pane(screen: BoardHost) -> None:
+    """Go through the pages of Messages, then Orders in full, and then the drawer's pages."""
+    stage = screen.view.stage
+    if stage.offers(NEXT_PAGE):
+        stage.turn_to(stage.page + 1)
+    elif not stage.swapped and (hides_orders(screen) or stage.offers(ALL_ORDERS)):
+        stage.turn_to(0, swapped=True)
+    elif stage.swapped or stage.page:
+        stage.turn_to(0)
+    elif screen.view.next_stop == "#hand":
+        screen.view.next_panel(1)
+    elif page := next_page(screen):
+        screen.view.open_page(page)
+    else:
+        screen.say("Everything is on the screen already.", "muted")
+        return
+    screen.cursor_moved()

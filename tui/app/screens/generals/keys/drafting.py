@@ -9,6 +9,7 @@ from levels.game.run_moves import displaced_draft
 from levels.key_text import template
 from levels.stage.tree import Entry
 from tui.app.input.keymap import LETTERS
+from tui.app.screens.generals.host import BoardHost
 from tui.view.board.key_action import KeyAction
 from tui.view.board.scene import allowed, append_digit, numbers
 from tui.view.board_queries import cycle_direction, next_blank, places_of
@@ -16,7 +17,6 @@ from tui.view.draw.body import Row
 from tui.view.stages.panels.letter_keys import letter_for
 
 if TYPE_CHECKING:
-    from tui.app.screens.generals.board_screen import BoardScreen
     from tui.app.widgets.board import BoardView
 
 
@@ -31,7 +31,7 @@ def slides(board: "BoardView") -> bool:
 class DraftEditor:
     """Edits the selected row of a screen. The session decides whether a draft is allowed."""
 
-    def __init__(self, screen: "BoardScreen") -> None:
+    def __init__(self, screen: BoardHost) -> None:
         self._screen, self._view = screen, screen.view
         self._typed: str | None = None
         self._slow: tuple[object, int, str] | None = None

@@ -8,6 +8,8 @@ from levels.game import moves
 from levels.game.answers import answers_of, moves_to_answer, moves_to_run
 from levels.stage.snapshot import MoveKind
 from tui.app.input.keymap import LETTERS
+from tui.app.screens.generals.display.story_line import MoveAnimations
+from tui.app.screens.generals.host import BoardHost
 from tui.app.screens.generals.keys.drafting import DraftEditor
 from tui.app.screens.worker import Finder
 from tui.view.board.description import ALL_ORDERS, FIRST_PAGE, NEXT_PAGE, TOOLS, Tray
@@ -17,7 +19,6 @@ from tui.view.stages.panels.letter_keys import letter_for
 
 if TYPE_CHECKING:
     from tui.app.screens.cards.keys import CardsEditor
-    from tui.app.screens.generals.play import PlayScreen
 
 
 class Editor(Protocol):
@@ -40,14 +41,15 @@ class Editor(Protocol):
 
 
 class KeyHandler:
-    def __init__(self, screen: "PlayScreen") -> None:
+    def __init__(self, screen: BoardHost, films: MoveAnimations) -> None:
         self._screen, self._stage = screen, screen.view.stage
-        self.drafts, self.answers = DraftEditor(screen), AnswerEditor(screen)
+        self.drafts = DraftEditor(screen)
+        self.answers = AnswerEditor(screen, self.drafts)
         self.cards: CardsEditor | None = None
         if screen.session.level and screen.session.level.has_nights:
             from tui.app.screens.cards import keys
 
-            self.cards = keys.CardsEditor(screen)
+            self.cards = keys.CardsEditor(screen, self.drafts, films)
 
     @property
     def editor(self) -> Editor:
@@ -110,19 +112,14 @@ class KeyHandler:
 class AnswerEditor:
     """For a protocol's run. The dials of a task are drafts of its one turn, which `DraftEditor` changes."""
 
-    def __init__(self, screen: "PlayScreen") -> None:
-        self._screen = screen
+    def __init__(self, screen: BoardHost, drafts: DraftEditor) -> None:
+        self._screen, self._drafts = screen, drafts
 
     @property
     def scene(self) -> Scene | None:
         """The scene, if the keys go to one whose letters can be changed now."""
         screen, scene = self._screen, self._screen.view.stage.scene
-        is_over = screen.result is not None and not screen.result.is_retry
-        return (
-            scene
-            if scene and scene.keys and not (is_over or screen.predicting or screen.view.in_drawer)
-            else None
-        )
+        return scene if scene and scene.keys and screen.takes_edits and not screen.view.in_drawer else None
 
     @property
     def _row(self) -> Row:
@@ -176,4 +173,4 @@ class AnswerEditor:
         self._play(partial(moves_to_answer, self._screen.session.step.position, {}), "set", then)
 
     def _play(self, find: Finder, kind: MoveKind, then: Callable[[], None] = lambda: None) -> None:
-        self._screen.send(find, self._screen.keys.drafts.as_one_edit(then), kind=kind)
+        self._screen.send(find, self._drafts.as_one_edit(then), kind=kind)

@@ -4,7 +4,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from levels.game import moves
 from levels.game.move_rules import Refused
@@ -12,17 +11,16 @@ from levels.game.position import Position, Step
 from levels.game.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
 from levels.stage.tree import Entry, diverging
+from tui.app.screens.generals.display.story_line import MoveAnimations, StoryLine
+from tui.app.screens.generals.host import BoardHost
 from tui.app.screens.worker import Finder
 from tui.app.widgets.board import Bookmark
 from tui.view.board_queries import only_place, step_from
 
-if TYPE_CHECKING:
-    from tui.app.screens.generals.board_screen import BoardScreen
-
 
 class History:
-    def __init__(self, screen: "BoardScreen") -> None:
-        self._screen = screen
+    def __init__(self, screen: BoardHost, story_line: StoryLine, films: MoveAnimations) -> None:
+        self._screen, self._story_line, self._films = screen, story_line, films
         self._cursors: dict[Entry, Bookmark] = {}
         """Where the cursor was when the player last changed a draft at each entry."""
 
@@ -45,7 +43,7 @@ class History:
             if entry in self._cursors:
                 screen.view.return_to(self._cursors[entry])
                 break
-        screen.story_line.note_cursor()
+        self._story_line.note_cursor()
         screen.show_keys()
 
     def undo_or_redo(self, move: moves.Move, kind: MoveKind) -> None:
@@ -96,7 +94,7 @@ class History:
         forward = not stay and node == step_from(screen.session.steps, 1)
 
         def show(step: Step) -> None:
-            screen.films.play(start, "redo" if forward else None, arrive)
+            self._films.play(start, "redo" if forward else None, arrive)
 
         def arrive() -> None:
             screen.redraw()
@@ -119,8 +117,10 @@ class History:
 
 
 class MoveSender:
-    def __init__(self, screen: "BoardScreen") -> None:
-        self._screen = screen
+    def __init__(
+        self, screen: BoardHost, story_line: StoryLine, films: MoveAnimations, history: History
+    ) -> None:
+        self._screen, self._story_line, self._films, self._history = screen, story_line, films, history
         self.count = 0
         """The number of moves made, not counting drafts."""
 
@@ -141,14 +141,14 @@ class MoveSender:
         screen = self._screen
         kind, before = kind or ("set" if callable(move) else move.kind), screen.turn_key()
         start = screen.session.step
-        screen.history.note(kind if callable(move) else move.kind)
+        self._history.note(kind if callable(move) else move.kind)
 
         def arrive() -> None:
             self.show_step(kind, before)
             # An edit may go back in the history too, but that is no business of the cursor's.
             is_travel = isinstance(move, moves.Undo | moves.Redo | moves.Goto | moves.Restart)
             if is_travel and kind not in ("set", "dispatch"):
-                screen.history.restore_cursor(start.position)
+                self._history.restore_cursor(start.position)
             then()
 
         def show(step: Step) -> None:
@@ -162,7 +162,7 @@ class MoveSender:
                 and screen.session.level.has_nights
             ):
                 screen.worker.discard_typed_ahead()  # An impatient enter would skip the lesson.
-            screen.films.play(start, kind, arrive)
+            self._films.play(start, kind, arrive)
 
         prepare = screen.view.layout_precomputer()
         wait = replace(screen.wait_for(kind), slow=slow)
@@ -189,4 +189,4 @@ class MoveSender:
             place = min(screen.session.undecided, default=None)
         if panel is not None and place is not None and panel.place != place:
             panel.point_at(place)
-            screen.story_line.note_cursor()
+            self._story_line.note_cursor()

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
 
 from levels.format.level import Prediction
 from levels.game import moves
@@ -15,20 +14,17 @@ from levels.key_text import KeyText, template
 from levels.stage.snapshot import MoveKind
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.dialogs import Hint, Notice, PaidHelp
+from tui.app.screens.generals.host import BoardHost
 from tui.app.screens.worker import THINKING, Wait, Worker
 from tui.app.widgets.board import BoardView
 from tui.view.draw.goal import Question
 from tui.view.game_board import board_of
 
-if TYPE_CHECKING:
-    from tui.app.screens.generals.board_screen import BoardScreen
-    from tui.app.screens.generals.play import PlayScreen
-
 
 class OracleQueries:
     """Runs queries while the worker is idle. A query that is interrupted by a move is retried."""
 
-    def __init__(self, screen: "BoardScreen", worker: Worker) -> None:
+    def __init__(self, screen: BoardHost, worker: Worker) -> None:
         self._screen, self._worker = screen, worker
         self._request: tuple[moves.Move, Callable[[Step], None], str] | None = None
 
@@ -174,7 +170,7 @@ _CHOOSE = KeyText("Choose an answer with the arrows, or press {leave} to skip th
 class PredictionPrompt:
     """Draws the question and handles its keys. Nothing is preselected, so a stray enter is harmless."""
 
-    def __init__(self, screen: "PlayScreen", prediction: Prediction) -> None:
+    def __init__(self, screen: BoardHost, prediction: Prediction) -> None:
         self._screen, self.prediction = screen, prediction
         self._selected: int | None = None
 

@@ -1,16 +1,14 @@
 """What the parts of the editor may use of its screen, and how they report a problem."""
 
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from engine.simulator.host import SimulatorUnavailableError
 from levels.format.io.errors import LevelErrors
 from levels.game.move_rules import Refused
 from levels.game.session import Session
+from tui.app.game_app import GameApp
 from tui.app.widgets.code_editor import CodeEditor
 from tui.view.draw.lines import Tone
-
-if TYPE_CHECKING:
-    from tui.app.main import StrategikonApp
 
 
 class Host(Protocol):
@@ -20,7 +18,7 @@ class Host(Protocol):
     editor: CodeEditor
 
     @property
-    def game(self) -> "StrategikonApp": ...
+    def game(self) -> GameApp: ...
 
     @property
     def is_active(self) -> bool: ...

@@ -247,6 +247,6 @@ class ProofSearch:
         """Show a note in the victory dialog if that is open, and otherwise in the editor."""
         shown = [each for each in self._screen.game.screen_stack if isinstance(each, Victory)]
         for each in shown:
-            each._show_proof(ruling, note, tone)
+            each.show_proof(ruling, note, tone)
         if not shown:
             self._screen.announce(note, tone)
