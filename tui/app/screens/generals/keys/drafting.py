@@ -72,6 +72,12 @@ class DraftEditor:
     def draft(self, place: int, label: str, then: Callable[[], None] = lambda: None) -> None:
         """Draft an option, or the next one if `label` is empty. A slow draft is shown as pending."""
         screen, replaces = self._screen, self.pending is not None
+        scene, is_blank = screen.board.scene, not replaces and place not in screen.session.drafts
+        if is_blank and scene and scene.defaults.get(place) == label:
+            # The board shows this already, so there would be nothing to see when it is undone.
+            screen.redraw()
+            then()
+            return
 
         def show() -> None:
             if label and place == self.row.place:
