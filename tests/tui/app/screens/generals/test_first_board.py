@@ -20,8 +20,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 ARROWS = {"arrows", "↑↓", "←→", "↑↓←→", "←↑↓→"}
 SKIPPED = {"esc", "?", "F4", "ctrl+p", "d", "h", "v", "w", "i", "R", "[ ]", "F6", "t", "y", "tab", *ARROWS}
 """Keys that leave, open a dialog, start the oracle or only move."""
-NAMED = {"three-tents": 3}
-"""The number of main panels whose names fit in the footer."""
 
 
 def check_buttons(you):
@@ -39,7 +37,7 @@ def check_buttons(you):
         # Where space does the same as a letter, they share a button.
         shared = command.letter and keys.get("space") in [each.words for each in you.screen.letters()]
         # In the editor, the attack's key for losing a letter deletes a line, and shares that button.
-        shared = shared or (command.id == "remove" and keys.get("minus") == "delete")
+        shared = shared or (command.id == "remove" and keys.get("minus") == "remove")
         if not shared and command.id not in ("leave", "previous-panel", *you.screen.unsupported_commands()):
             # The claim gets its button with its place in the footer, after the first failed try.
             offered = command.id not in you.screen.unoffered_commands()
@@ -47,20 +45,21 @@ def check_buttons(you):
 
 
 async def check_main_panels(you):
-    """They are beside the scene on a large screen, or one key away if it needs the room."""
-    session = you.session
-    label, panels = you.footer.get("tab", ""), {panel.id: panel for panel in board_of(session).panels}
-    names = {id: name_of(panels[id]) for id in PINNED if id in panels}
-    if you.screen.is_on_scene:
+    """Bands have them on the board. With an exhibit they are one key away, or beside it on a large screen."""
+    board = board_of(you.session)
+    if not board.scene.exhibit:
+        assert "─ Messages" in you.shown()
+        if all(world.is_scrolling and world.has_long_labels for world in board.scene.content.worlds):
+            await you.resize(120, 36)  # On a small screen, a long list of letters displaces an empty Outcome.
         assert re.search("(?s)─ Messages.*─ Outcome", you.shown())
+        await you.resize(80, 24)
         return
-    assert label
-    assert not names or next(iter(names.values())) in label
-    assert len(you.panel.choices) < 2 or {"arrows", "↑↓←→", "↑↓"} & set(you.footer)
-    assert not board_of(session).header.par or "best" in you.shown().splitlines()[0]
+    panels = {panel.id: panel for panel in board.panels}
+    names = {id: name_of(panels[id]) for id in PINNED if id in panels}
+    assert not names or you.footer.get("tab") in names.values()
+    assert len(you.panel.choices) < 2 or ARROWS & set(you.footer)
+    assert not board.header.par or "best" in you.shown().splitlines()[0]
     await you.resize(120, 36)
-    if board_of(session).scene.ROOMY_WIDTH > 80:
-        await you.press("tab")
     scene, shown = you.board.stage.region, you.shown()
     assert scene.width == 80 or (scene.width, names) == (120, {})
     for id, name in names.items():
@@ -68,9 +67,6 @@ async def check_main_panels(you):
         assert page.region.x == scene.right
         assert page.content_size.height >= min(3, len(page.lines)) > 0
         assert f"─ {name}" in shown
-    if count := NAMED.get(session.level.id):
-        assert list(names.values()) == ["Messages", "Votes", "Outcome"]
-        assert label.split("/") == list(names.values())[:count]
     await you.resize(80, 24)
 
 
