@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from levels.format.campaign import shipped
 from tests.earlier_levels import earlier_level
 from tests.tui.app.screens.player import PlayScreen, player
 from tui.app.screens.dialogs import Argue, Missed, Notice
@@ -53,16 +54,17 @@ async def test_a_stage_without_undo_is_lost_and_restarted(tmp_path: Path) -> Non
     async with player(tmp_path, level=earlier_level("last-word")) as city:
         await city.settled()
         await city.press("down*2 enter")
-        await city.press("enter*3 x enter enter*2")
+        await city.press("down*3 x enter")
+        await city.onwards()
         assert city.session.stage == 1
         # Here nothing is taken back, and the game says so.
-        await city.press("enter u")
+        await city.press("down x u")
         assert city.sentence == "Moves cannot be undone in this stage."
         assert "u" not in city.footer
-        await city.press("x enter")
+        await city.press("enter")
         assert city.is_over
         assert "u" not in city.footer
-        assert city.footer["R"] == "restart"
+        assert "restart" not in city.screen.inactive_commands()
         await city.press("u")
         assert city.sentence == "Moves cannot be undone in this stage."
 
@@ -70,7 +72,7 @@ async def test_a_stage_without_undo_is_lost_and_restarted(tmp_path: Path) -> Non
         assert isinstance(city.screen, PlayScreen)
         assert city.session.stage == 1
         assert city.sentence == board_of(city.session).story
-        await city.press("enter*4 x enter")
+        await city.press("end x enter")
         assert city.session.status == "won"
         assert city.stars == 3
 
@@ -127,7 +129,8 @@ async def test_a_claim_can_follow_a_loss_and_a_wrong_number_leaves_it_open(tmp_p
 @pytest.mark.soak
 @pytest.mark.usefixtures("ring")
 async def test_a_hint_and_a_false_claim_can_follow_a_loss(tmp_path: Path) -> None:
-    async with player(tmp_path, start="retreat-to-be-safe") as traitor:
+    homework = shipped().level("retreat-to-be-safe").as_homework()  # Elsewhere a false claim is free.
+    async with player(tmp_path, level=homework) as traitor:
         await traitor.press("enter enter")
         assert traitor.footer["enter"] == "try again"
         await traitor.press("h y")

@@ -73,7 +73,8 @@ async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
 @pytest.mark.soak
 @pytest.mark.usefixtures("ring")
 async def test_a_claim_is_made_and_argued_with_the_mouse_alone(tmp_path: Path) -> None:
-    async with player(tmp_path, start="three-all") as traitor:
+    homework = shipped().level("three-all").as_homework()  # Elsewhere a claim is free, and needs no dialog.
+    async with player(tmp_path, level=homework) as traitor:
         await traitor.click_key("enter")
         await traitor.click_key("enter")
         for key in ("esc", "enter"):

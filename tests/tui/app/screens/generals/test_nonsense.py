@@ -79,6 +79,7 @@ async def test_stray_keys_at_every_step_of_a_claim(tmp_path: Path) -> None:
         assert moves(traitor) == []
         traitor.screen._move(road.ids.index("three-all") - road.cursor)
         await traitor.press("enter")
+        await traitor.press("enter")  # Only a failed run opens the claim.
 
         # Arguing: of all the signs only digits, and a sign before them, can be an answer.
         await traitor.press("i")

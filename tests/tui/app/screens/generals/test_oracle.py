@@ -99,11 +99,14 @@ def at_the_board(somebody: Player) -> bool:
 
 @asynccontextmanager
 async def at_the_tents(
-    folder: Path, size: tuple[int, int] = (80, 24), slow: Slow | None = None
+    folder: Path, size: tuple[int, int] = (80, 24), slow: Slow | None = None, homework: bool = False
 ) -> AsyncIterator[Player]:
-    """On the board of the three tents in which one lie is enough. All its hints are the oracle's."""
+    """On the board of the three tents in which one lie is enough. All its hints are the oracle's.
+
+    Only in `homework` is a claim confirmed first, and does a false one cost a star.
+    """
     async with player(folder, size) as traitor:
-        traitor.app.open_level(replace(shipped().level("retreat-to-be-safe"), hints=()))
+        traitor.app.open_level(replace(shipped().level("retreat-to-be-safe"), hints=(), homework=homework))
         await traitor.settled()
         try:
             yield traitor
@@ -262,8 +265,8 @@ async def test_worlds_key_cycles_through_the_generals_and_then_off(tmp_path: Pat
 @pytest.mark.soak
 @pytest.mark.usefixtures("ring")
 async def test_missed_solution_can_be_watched_after_a_false_claim(tmp_path: Path) -> None:
-    async with at_the_tents(tmp_path) as traitor:
-        await traitor.press("i")
+    async with at_the_tents(tmp_path, homework=True) as traitor:
+        await traitor.press("enter enter R i")
         assert isinstance(traitor.screen, Confirm)
         await traitor.press("enter")
         assert isinstance(traitor.screen, Missed)
@@ -316,8 +319,8 @@ async def test_level_help_omits_war_room_keys(tmp_path: Path) -> None:
 @pytest.mark.soak
 @pytest.mark.usefixtures("ring")
 async def test_watching_the_missed_solution_is_optional(tmp_path: Path) -> None:
-    async with at_the_tents(tmp_path) as traitor:
-        await traitor.press("i enter")
+    async with at_the_tents(tmp_path, homework=True) as traitor:
+        await traitor.press("enter enter R i enter")
         assert isinstance(traitor.screen, Missed)
         await traitor.press("escape")
         assert at_the_board(traitor)
@@ -427,9 +430,12 @@ async def test_oracle_line_updates_in_the_background_for_the_latest_position(
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("ring")
-async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(tmp_path: Path, slow: Slow) -> None:
-    async with at_the_tents(tmp_path, slow=slow) as traitor:
-        await quick(traitor, "i")
+async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(
+    tmp_path: Path, slow: Slow, monkeypatch
+) -> None:
+    monkeypatch.setattr(PlayScreen, "_has_failed", True)
+    async with at_the_tents(tmp_path, slow=slow, homework=True) as traitor:
+        await quick(traitor, "i enter")
         await until(traitor, "Checking your claim")
         assert traitor.session.false_claims == 0
         here = traitor.chosen
@@ -455,7 +461,8 @@ async def test_cancelled_claim_costs_nothing(tmp_path: Path, slow: Slow, monkeyp
 @pytest.mark.soak
 @pytest.mark.usefixtures("number_claims")
 @pytest.mark.usefixtures("ring")
-async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow) -> None:
+async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow, monkeypatch) -> None:
+    monkeypatch.setattr(PlayScreen, "_has_failed", True)
     async with at_the_tents(tmp_path, slow=slow) as traitor:
         await quick(traitor, "i 1 enter")
         await until(traitor, "Checking your claim")
