@@ -74,12 +74,13 @@ async def test_a_won_game_has_the_oracles_comments_and_autoplay(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(replay, "AUTOPLAY_SECONDS", 3600.0)
-    async with player(tmp_path, start="the-last-word") as city:
+    # Only a wide screen has room for the list of moves beside the bands.
+    async with player(tmp_path, (120, 36), start="the-last-word") as city:
         await city.press("x enter")
         await city.onwards()
-        await city.press("enter x enter")
+        await city.press("down x enter")
         await city.onwards()
-        await city.press("right right x enter right x enter escape")
+        await city.press("down*2 x down x enter escape")
         assert city.home.progress().won("the-last-word")
         await city.press("r")
         screen = city.screen

@@ -97,6 +97,14 @@ async def test_the_timer_needs_motion_and_a_local_terminal_and_stops_when_late(p
                 assert not animator.enabled
                 patch.delenv(name)
             await you.press("enter enter")
+            film, now = animator._animation, 2000.3
+            animator.advance()
+            assert (animator.running, film.tick) == (True, 4), "a film of bands drops frames instead"
+            now = film.ticks * 500.0
+            animator.advance()
+            assert (animator.running, film.timer._task) == (False, None)
+            now = 0.0
+            animator.play(10, lambda _: None, lambda: None)
             timer, now = animator._animation.timer, 1000.1
             animator.advance()
             assert animator.running
@@ -142,7 +150,7 @@ async def test_win_shows_stars_pages_through_the_text_and_is_animated_in_the_rep
         assert (you.screen, screen.result.page) == (screen, 0)
         await you.press("end")
         await you.resize(120, 36)
-        await you.press("tab escape enter")
+        await you.press("shift+tab escape enter")
         assert you.session.level.id == "three-worlds"
 
         you.app.replay_last_play("last-word", pytest.fail)

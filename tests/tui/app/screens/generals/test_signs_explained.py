@@ -31,7 +31,7 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
 
     async def look_around(newcomer: Player, *moves: str) -> None:
         # Each page is drawn before the next key. One that is skipped quickly may or may not explain a symbol.
-        for key in (*["tab"] * len(newcomer.board.drawer.pages), *moves):
+        for key in (*["shift+tab"] * (len(newcomer.board.drawer.pages) + 1), *moves):
             await newcomer.press(key)
             told.extend(explained(newcomer))
 
@@ -43,7 +43,7 @@ async def test_each_symbol_is_explained_only_on_first_sight(tmp_path: Path) -> N
         await newcomer.press("enter")
         await look_around(newcomer, "u", "u")
     assert ("common knowledge", "both know that both know, and so on") in told
-    assert len(set(told)) == len(told) == 7
+    assert len(set(told)) == len(told) == 8
 
 
 async def test_new_symbol_is_explained_immediately(tmp_path: Path, ring: None) -> None:
@@ -60,8 +60,10 @@ async def test_new_symbol_is_explained_immediately(tmp_path: Path, ring: None) -
 async def test_explanation_fits_in_the_drawer(id: str, size: tuple[int, int], tmp_path: Path) -> None:
     async with player(tmp_path, size, start=id) as newcomer:
         await newcomer.begin()
+        # Among bands, tab skips the pages that only repeat the board.
+        key = "tab" if newcomer.board.stage.scene.exhibit else "shift+tab"
         for _ in range(len(newcomer.board.drawer.pages) + 1):
-            await newcomer.press("tab")
+            await newcomer.press(key)
             if explained(newcomer):
                 break
         assert len(explained(newcomer)) == 1

@@ -38,7 +38,7 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
     """The earlier level has four letters, a timeline and then a stage without undo."""
     async with player(tmp_path, level=earlier_level("last-word")) as city:
         await city.begin()
-        await city.press("enter*2")
+        await city.press("down*2 x")  # The game goes forward to letter 3.
         assert city.session.run.picks == (0, 0)
         await city.press("[")
         assert city.session.run.picks == (0,)
@@ -50,7 +50,7 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
         assert city.sentence == "This is as far as you have played."
 
         # Another fate for letter 2: the evening is lost, and the old one is still there.
-        await city.press("[ x enter")
+        await city.press("[ up x enter")
         assert city.is_over
         await city.press("u")
         assert branches(city) == [("the beginning", 0), ("let through", 0), ("let through", 1), ("capture", 0)]
@@ -62,12 +62,12 @@ async def test_the_timeline_keeps_an_old_branch(tmp_path: Path) -> None:
         old = next(step.node for step in city.body("timeline").steps if step.branch == 1)
         await city.click("timeline", node=old)
         assert city.session.run.picks == (0, 0)
-        await city.press("enter x enter")
+        await city.press("escape end x enter")
         await city.onwards()
         assert city.session.stage == 1
         assert isinstance(city.screen, PlayScreen)
         assert branches(city) == [("the beginning", 0)]
-        await city.press("enter [")
+        await city.press("down x [")
         assert city.sentence == "Moves cannot be undone in this stage."
 
 
@@ -126,7 +126,7 @@ async def test_the_log_is_searched_and_then_shown_in_full(tmp_path: Path) -> Non
         assert view is not None
         assert view.search == "reached"
         found = [line for line in city.shown().splitlines() if "passed the gate and reached" in line]
-        assert len(found) == 2
+        assert len(found) == 8
         assert "wrote letter" not in city.shown()
         await city.press("f6 escape")
         assert view.search == ""
