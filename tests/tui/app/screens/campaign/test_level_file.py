@@ -35,6 +35,11 @@ async def test_game_resumes_where_it_left_off(home: Path) -> None:
         drafts = author.session.drafts
         assert drafts
     async with player(home, pack=mine, level=mine.levels[0]) as author:
+        # A game that has barely begun is resumed at once.
+        assert isinstance(author.screen, PlayScreen)
+        assert author.session.drafts == drafts
+        await author.press("a r")
+    async with player(home, pack=mine, level=mine.levels[0]) as author:
         assert isinstance(author.screen, CampaignScreen)
         assert "mine.toml" in author.shown()
         await author.press("enter")

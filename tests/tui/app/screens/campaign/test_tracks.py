@@ -128,7 +128,8 @@ def test_a_win_without_a_proof_is_listed_as_tested(tmp_path):
     session.play(moves.Write(solution(level.id)))
     session.play(moves.Dispatch())
     assert session.run.now.last.tested
-    assert best_scores(level, home.plays(), home.verdicts) == Best(session.run.now.last.scores, "tested")
+    best = best_scores(level, home.plays(), home.verdicts)
+    assert best == Best(session.run.now.last.scores, "tested", "tested")
 
 
 @pytest.mark.parametrize("keys", ["left enter", ""])

@@ -63,5 +63,8 @@ async def test_undoing_a_fault_selects_its_letter(tmp_path):
         faulty = next(keys for at, keys in routes(you.panel) if keys and you.panel.choices[at].keys)
         await you.strike(*faulty)
         letter = you.chosen
-        await you.press("x home u")
+        await you.press("z home")
+        assert you.session.run.picks
+        assert you.chosen != letter
+        await you.press("u")
         assert you.chosen == letter != start

@@ -108,7 +108,7 @@ async def test_orders_are_written_with_the_mouse(tmp_path):
         await you.play("paymaster")
         night = you.screen.board.scene.cards.night
         mouse = Mouse(you)
-        await mouse.select(place_of(night, CLERK, 1))
+        await mouse.select(place_of(night, CLERK, 0))
         await mouse.option(0)
         added = cards(you)[1]
         assert cards(you) == ["pay", added, "done"]
@@ -140,7 +140,8 @@ async def test_the_attacker_can_crash_a_process(tmp_path):
         await reach(you, 4)
         await attack(you)
         assert any(each.crash is not None for each in you.session.run.now.trace.moves)
-        assert you.sentence.startswith("Your attack works!")
+        assert you.says("Your attack works. Now repair the orders")
+        assert you.sentence.startswith("Rider 1 has been paid more than once.")
 
 
 @pytest.mark.soak
@@ -214,7 +215,8 @@ async def test_the_attacker_holds_a_letter_back(tmp_path):
         await you.play("granary")
         await you.press("down down 1 enter")
         assert "hold" in {each.kind for each in you.session.run.now.trace.moves}
-        assert you.sentence.startswith("Your attack works!")
+        assert you.says("Your attack works. Now repair the orders")
+        assert you.sentence.startswith("The granary has 2 sacks, but its count says 1.")
 
 
 @pytest.mark.soak

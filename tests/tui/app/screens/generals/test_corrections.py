@@ -42,7 +42,7 @@ async def test_a_strip_replaces_the_one_in_its_column_and_a_correction_is_not_co
         await you.press("enter")
         assert you.says("Right, but not at the first try.")
         assert you.says("Now get 2 right in a row.")
-        assert you.shown().splitlines()[0].endswith("corrected")
+        assert you.shown().splitlines()[0].endswith("corrected · ●●")
         await you.press("enter")
         await mark(*task.case(you.session.run.now).answer)
         await you.press("enter")

@@ -39,7 +39,10 @@ async def test_exam_is_answered_by_keyboard_and_cannot_be_undone(
         assert isinstance(student.screen, BriefingScreen)
         assert "Exam 1000353" in student.shown()
         await student.press("enter")
-        assert student.sentence == "Choose an answer, then submit it."
+        assert student.sentence.splitlines() == [
+            "Choose an answer, then submit it.",
+            "Rule: Submitted answers are final, and there are no hints.",
+        ]
         assert not {"u", "h", "v", "R"} & student.footer.keys()
         await answer(student)
         assert "1 right so far" in student.shown()
