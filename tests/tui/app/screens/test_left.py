@@ -72,7 +72,7 @@ async def test_game_resumes_between_stages_after_a_loss_or_during_a_claim(tmp_pa
         assert city.session.step.position.predicted == predicted != {}
         await city.press("R escape")
         await city.play("the-fourth-general")
-        await city.press("i enter")
+        await city.hands.claim()
     async with player(tmp_path) as traitor:
         await traitor.press("g")
         assert "Find the flaw in this attack" in traitor.shown()
@@ -94,7 +94,7 @@ async def test_two_instances_sharing_a_folder_do_not_interfere(tmp_path: Path) -
         await first.onwards()
         await first.press("a enter r enter")
         await first.onwards()
-        await first.press("right*2 enter*3 left*2 right enter*3 left*2 enter*2")
+        await win_stage(first)
         assert first.stars == 3
     assert first.home.progress().stars("the-order") == 3
     assert first.home.progress().stars("three-tents") == 3
