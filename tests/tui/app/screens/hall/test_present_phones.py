@@ -28,6 +28,7 @@ def started(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[RoomApp]:
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("retired_levels_start")
 async def test_a_phone_from_host_votes_in_secret(tmp_path: Path, started: list[RoomApp]) -> None:
     room = Room()
     token = room.join(room.code)

@@ -15,6 +15,7 @@ from levels.tasks.orders import OrdersState, StandingOrders
 from tests.campaign.plain_player import opened
 from tests.tui.app.screens.player import player
 from tui.app.screens.generals.play import PlayScreen
+from tui.view.stages.scenes.orders.listing import place_of
 from tui.view.stages.tasks.orders import _ending
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
@@ -118,11 +119,13 @@ async def test_undo_skips_a_run_and_the_cursor_comes_back_to_its_line(tmp_path):
         await you.app.push_screen(PlayScreen(opened("the-urn", 2)))
         await you.press("l")
         before = you.session.run.now.orders
-        await you.hands.select(you.screen.board.scene.first_line)
+        cards = you.screen.board.scene.cards
+        await you.hands.select(place_of(cards.night, *cards.blamed))
         await you.press("<")  # The line leaves its block, which takes two moves.
         line = you.panel.cursor
+        assert sum(you.session.run.now.orders[block] != before[block] for block in cards.night.open) == 2
         await you.press("enter enter")
-        assert you.panel.cursor == line != you.screen.board.scene.first_line
+        assert you.panel.cursor == line != you.screen.board.scene.first()
         await you.press("u")
         assert you.session.run.now.orders == before
         await you.press("u")
