@@ -59,7 +59,7 @@ def assert_each_fact_happens_in_its_step(night, failing):
                     == attack.moves[: len(play(attack.world).moves)]
                 )
             if line is not None:
-                assert f"“{night.text(attack.world.orders[run.block(step)][line])}”" in text
+                assert f"“{night.text(attack.world.handlers[run.block(step)][line])}”" in text
                 assert line < len(run.reactions[step].lines)
 
 

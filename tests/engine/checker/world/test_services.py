@@ -181,23 +181,23 @@ def test_in_a_timely_weather_letters_arrive_in_order_and_before_any_timeout(weat
 
 def test_a_dead_server_reads_nothing_but_its_letters_arrive():
     game = Game("Plague", PINGS).do("write S1", "write S2", "kill S2")
-    assert game.in_flight == ["PING S3", "PING S1", "PING S3"]
+    assert game.road == ["PING S3", "PING S1", "PING S3"]
     assert game.options("kill") == []
 
 
 def test_a_partition_stops_the_letters_that_would_cross_it_but_no_client_or_timer():
     game = Game("Flood", PINGS).do("write S1", "write S2", "partition S2")
-    assert (game.in_flight, game.options("partition")) == (["PING S3"], [])
+    assert (game.road, game.options("partition")) == (["PING S3"], [])
     game.do("deliver PING S3", "write S2")
-    assert (game.in_flight, game.timers) == ([], ["None S1", "None S2"])
-    assert game.do("heal").in_flight == []
+    assert (game.road, game.timers) == ([], ["None S1", "None S2"])
+    assert game.do("heal").road == []
     assert game.options("heal") == []
-    assert game.do("write S2", "partition S3").in_flight == ["PING S1"]
+    assert game.do("write S2", "partition S3").road == ["PING S1"]
 
 
 def test_a_server_that_is_cut_off_can_write_to_itself():
     game = Game("Flood", PINGS.replace("OTHERS", "SCRIBES"))
-    assert game.do("partition S2", "write S2").in_flight == ["PING S2"]
+    assert game.do("partition S2", "write S2").road == ["PING S2"]
 
 
 # The calm clients.
