@@ -12,6 +12,7 @@ from benchmarks import (
     chronicle,
     class_report,
     cluster,
+    everyday,
     frame,
     fresh_clone,
     grading,
@@ -48,6 +49,7 @@ from benchmarks import (
 from benchmarks.compare import compared
 
 PARTS = {
+    "everyday": (everyday,),
     "engine": (matches,),
     "oracle": (
         oracle_lies,

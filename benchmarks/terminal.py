@@ -9,6 +9,7 @@ import tempfile
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise
+from math import inf
 from pathlib import Path
 from statistics import median
 from time import perf_counter
@@ -101,9 +102,10 @@ class Terminal:
                 return perf_counter() - self._began
         raise TimeoutError(f"“{words}” never came: {_ESCAPES.sub(b'', seen)[-200:]!r}")
 
-    def rest(self, quiet: float = 0.5) -> None:
+    def rest(self, quiet: float = 0.5, at_most: float = inf) -> None:
         """Wait until nothing has been written for `quiet` seconds."""
-        while self._read(quiet):
+        end = perf_counter() + at_most
+        while self._read(quiet) and perf_counter() < end:
             pass
 
     def fileno(self) -> int:
@@ -135,6 +137,13 @@ class Terminal:
         """The CPU time of the process so far, in milliseconds. Linux only."""
         threads = Path(f"/proc/{self._process.pid}/task").iterdir()
         return sum(int((thread / "schedstat").read_bytes().split()[0]) for thread in threads) / 1e6
+
+    def key_cost(self, key: bytes) -> float:
+        """Press a key, and return the CPU time until its response is written, in milliseconds."""
+        before = self.cpu()
+        self.send(key)
+        self.rest(0.15, at_most=1)
+        return self.cpu() - before
 
     def frames(self, key: bytes) -> list[float]:
         """Press a key, and return the CPU time of each repaint that follows, in milliseconds."""

@@ -12,6 +12,7 @@ from levels.game import moves
 from levels.game.debrief import Debrief
 from levels.game.level_cache import LevelCache
 from levels.game.level_game import LevelGame
+from levels.game.move_rules import Refused
 from levels.game.moves import Move
 from levels.game.play import in_current_wording, play, recorded_move
 from levels.game.position import Position, Step
@@ -76,12 +77,14 @@ class Session:
         """Play a line of a transcript. See `play` for the other arguments."""
         position = self.step.position
         if move := recorded_move(in_current_wording(record, position), position.game.kinds):
+            self._require(move)
             with self._lock:
                 self.commit(play(position, move, limits, answers=False, known=known))
         self._show_cached()
 
     def compute_step(self, move: Move, limits: SearchLimits = DEFAULT_LIMITS, *, answers: bool = True) -> Step:
         """The step that a move would lead to. Commits nothing, so it can run in any thread."""
+        self._require(move)
         return play(self.step.position, move, limits, answers=answers)
 
     def commit(self, step: Step) -> None:
@@ -223,6 +226,11 @@ class Session:
         debrief = self.step.debrief or self.compute_step(moves.AskDebrief(), answers=False).debrief
         assert debrief is not None
         return debrief
+
+    def _require(self, move: Move) -> None:
+        """A subclass may refuse more than the rules do."""
+        if move.kind and move.kind == move.name and (reason := self.refusal(move.kind)):
+            raise Refused(reason)
 
     def _make(self, move: Move, answers: bool = False) -> Step:
         with self._lock:

@@ -4,6 +4,7 @@ import doctest
 import re
 import subprocess
 import sys
+from annotationlib import Format, get_annotations
 from pathlib import Path
 
 import pytest
@@ -22,10 +23,21 @@ def test_the_examples_run() -> None:
     assert result.failed == 0
 
 
-def test_the_page_lists_the_exports_and_imports_nothing_else():
+def test_the_page_lists_the_exports_with_members_that_exist_and_imports_nothing_else():
     text = PAGE.read_text(encoding="utf-8")
-    table = "".join(line for line in text.partition("## New names")[0].splitlines() if line.startswith("|"))
-    assert sorted(re.findall(r"`(\w+)`", table)) == sorted(strategikon.__all__)
+    rows = [(re.findall(r"`(\w+)`", names), more) for names, more in re.findall(r"(?m)^\| (`.*?) \|(.*)", text)]
+    assert sorted(name for names, _ in rows for name in names) == sorted(strategikon.__all__)
+    objects = {
+        "Run": strategikon.Run(strategikon.LevelSession(strategikon.shipped().level("seven-tents")).run.model)
+    }
+    for (name, *_), members in rows:
+        found = objects.get(name) or getattr(strategikon, name)
+        declared = {
+            field
+            for each in getattr(found, "__mro__", ())
+            for field in get_annotations(each, format=Format.STRING)
+        }
+        assert set(re.findall(r"`\.(\w+)`", members)) <= {*dir(found), *declared}, name
     assert set(re.findall(r">>> from (\S+) import", text)) == {"strategikon"}
 
 
