@@ -4,6 +4,7 @@ It uses only the installed command and this checkout's files, so `BASELINE` can 
 Linux only. `ONLY` is a regular expression that selects figures by their title.
 """
 
+import ctypes
 import os
 import re
 import resource
@@ -12,6 +13,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -27,6 +29,7 @@ _FILES: Final = {
     "protocols": ROOT / "tests/levels/typed/protocols",
     "scenarios": ROOT / "levels/war_room/scenarios",
 }
+_PR_SET_CHILD_SUBREAPER: Final = 36
 _KEY: Final = "--roster course/students.csv --key-file course/course.key"
 
 COMMANDS: Final = (
@@ -55,12 +58,12 @@ COMMANDS: Final = (
     f"grade course/submissions --levels course/week-3.pack {_KEY} -o new.csv --format csv",
     "grade path-course/submissions --levels path-course/week-4.pack -o new.csv --format csv --html new.html",
     "--plain",
-    "--plain play one-last-letter",
-    "--plain play seventh-general",
-    "--plain play last-city",
-    "--plain play treaty",
-    "--plain play raft-cluster",
-    "--plain exam 7",
+    "play one-last-letter --plain",
+    "play seventh-general --plain",
+    "play last-city --plain",
+    "play treaty --plain",
+    "play raft-cluster --plain",
+    "exam --seed 7 --plain",
 )
 """Each runs in a fresh copy of 0.10.0's recorded data. Plain mode gets no input, so it only opens."""
 
@@ -76,7 +79,7 @@ SCREENS: Final = (
     "play stale-read",
     "play free",
     "play scenarios/paxos.toml",
-    "exam 7",
+    "exam --seed 7",
     "present seventh-general",
     "replay --watch games/another-round-0001.jsonl",
 )
@@ -100,6 +103,11 @@ def _fill(folder: str) -> None:
 
 
 def _children_seconds() -> float:
+    """The CPU time of all commands so far. Orphans are waited for, or a fork server would hide its workers."""
+    ctypes.CDLL(None).prctl(_PR_SET_CHILD_SUBREAPER, 1)
+    with suppress(ChildProcessError):
+        while True:
+            os.wait()
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from levels.course.archive import is_archive, text_files
-from levels.course.grading.platforms.uploads import HANDOUT_ZIP
+from levels.course.moodle_zip import HANDOUT_ZIP
 from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE
 from levels.format import campaign
 from levels.format.friend_code import FriendCodeError, Letters, OrdersCode, find_letters, letters_text

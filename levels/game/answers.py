@@ -8,7 +8,6 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
-from engine.checker.world.trace import Trace
 from engine.model.agents import agent_for
 from engine.model.configuration import Choice
 from engine.model.machine import Timing
@@ -16,7 +15,6 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.question import SearchLimits
 from engine.util.grammar import upper
-from levels.cards.attack_edits import route
 from levels.game import moves
 from levels.game.level_game import LevelGame
 from levels.game.play import play
@@ -206,24 +204,3 @@ def next_change(position: Position, limits: SearchLimits) -> str:
     return next(
         (f"{upper(e.choice.subject.text)}: {option_text(turns.model, e.choice, e.label)}." for e in wrong), ""
     )
-
-
-# The moves behind one edit of an attack on cards. They are ordinary moves, so saved games need nothing new.
-
-
-def moves_to_attack(position: Position, wanted: Trace) -> list[moves.Move]:
-    """The moves after which the board shows this attack, going back in the history if they must.
-
-    A trick that breaks the orders stays a draft, since only running the attack may end it.
-    """
-    earlier = [each for each in position.node.back() if each.step is each]
-    for entry in earlier:
-        if entry.run.now.phase != "attacking":
-            break
-        start, (tricks, reached) = entry, route(entry.run.now.trace, wanted)
-        if reached.moves == wanted.moves:
-            break
-    made: list[moves.Move] = [] if start is position.node else [moves.Goto(start.number)]
-    for each in tricks:
-        made += moves.Draft(0, each.label), moves.Dispatch()
-    return made[:-1] if tricks and reached.failure else made

@@ -24,7 +24,7 @@ from levels.format.io.problems import Problem
 from levels.format.network import KNOBS
 from levels.format.scenario import NETWORK, Scenario
 from levels.format.validate import problems_of
-from levels.war_room.ready_made import example
+from levels.war_room.examples import example
 from levels.war_room.setting import Controller, PartField, Setting, parts
 from levels.war_room.typed import (
     advice,

@@ -1,4 +1,4 @@
-"""The ready-made situations that the war room opens on, and its example scenario for each protocol."""
+"""The ready-made situations that the war room opens on. `strategikon play ID` starts one."""
 
 from dataclasses import dataclass, replace
 from functools import cache
@@ -39,26 +39,3 @@ def situation(id: str) -> Situation:
 def id_of(setting: Setting) -> str:
     """The id of the situation with this setting; "" if there is none."""
     return next((id for id in IDS if situation(id).setting == setting), "")
-
-
-# The example scenarios of the war room, one for each protocol.
-
-EXAMPLES_FOLDER: Final = Path(__file__).with_name("scenarios")
-
-
-@dataclass(frozen=True, slots=True)
-class Example:
-    """An example scenario. `sentence` suggests what to try; it is the comment on the file's first line."""
-
-    protocol: str
-    sentence: str
-    setting: Setting
-
-
-@cache
-def example(protocol: str) -> Example | None:
-    path = EXAMPLES_FOLDER / f"{protocol}.toml"
-    if not path.is_file():
-        return None
-    first = path.read_text(encoding="utf-8").partition("\n")[0]
-    return Example(protocol, first.lstrip("# ").strip(), setting_of_file(path))

@@ -11,7 +11,7 @@ from levels.format.io.problems import Problem
 from levels.format.io.sanitize import clean
 from levels.format.parameter_values import parameter_problems, short_value
 from levels.phrases import format_sentence
-from levels.war_room.ready_made import example
+from levels.war_room.examples import example
 
 _LETTERS = {"a": "attack", "r": "retreat"}
 _FLAGS: Final = dict.fromkeys(("yes", "y", "true", "on", "1"), True) | dict.fromkeys(

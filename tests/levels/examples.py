@@ -7,7 +7,7 @@ import tomli
 
 from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
-from levels.war_room.ready_made import EXAMPLES_FOLDER
+from levels.war_room.examples import EXAMPLES_FOLDER
 
 
 def example(id: str) -> str:

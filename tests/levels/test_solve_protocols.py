@@ -9,7 +9,7 @@ import pytest
 
 from engine.protocols import PROTOCOLS
 from levels.format.level_schema import schema
-from levels.war_room.ready_made import EXAMPLES_FOLDER
+from levels.war_room.examples import EXAMPLES_FOLDER
 from tests.levels.examples import example
 from tui.cli.commands.solve import solve_files
 

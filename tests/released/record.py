@@ -39,8 +39,8 @@ from levels.typed.attack.progress import attack_text
 from levels.typed.protocol_code import puzzle_text
 from levels.war_room import ready_made
 from levels.war_room.cluster import moment_of
+from levels.war_room.examples import EXAMPLES_FOLDER, example
 from levels.war_room.opening import open_war_room
-from levels.war_room.ready_made import EXAMPLES_FOLDER, example
 from tests.levels.cards.examples import SUPPER
 from tests.levels.course.grading.plays import win
 

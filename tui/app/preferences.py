@@ -19,8 +19,8 @@ from textual.screen import Screen
 from tui.app.input.guard import AUTO_REPEAT, InputGuard
 from tui.app.input.keymap import BY_ID, KeyBindings, Scope, layout_hint, shown
 from tui.app.input.own_keys import on_screen, validate_bindings
-from tui.app.input.terminal import AsciiFilter
 from tui.app.look.repaint import Painted, Repaint
+from tui.app.look.spelling import AsciiFilter
 from tui.app.look.theme import NIGHT, depth_of, themes
 from tui.app.notices import Notices
 from tui.app.widgets.selectable import HIDE, SHOW, cursor_of

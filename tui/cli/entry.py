@@ -60,7 +60,7 @@ def _prints_json(arguments: Sequence[str]) -> bool:
 def _set_encoding(stream: TextIOWrapper) -> None:
     """Choose an encoding that the stream's reader understands, and an error handler that never fails."""
     if stream.isatty() and not supports_unicode(os.environ):
-        from tui.app.input.terminal import ASCII_ERROR_HANDLER
+        from tui.app.look.spelling import ASCII_ERROR_HANDLER
 
         stream.reconfigure(encoding="ascii", errors=ASCII_ERROR_HANDLER)
     elif sys.platform == "win32" and not stream.isatty():

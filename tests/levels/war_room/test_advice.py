@@ -13,7 +13,7 @@ from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits
 from engine.protocols import PROTOCOLS, machine
 from levels.war_room import Sandbox
-from levels.war_room.ready_made import example
+from levels.war_room.examples import example
 from tests.soak import soak
 
 STATES: Final = 3_000

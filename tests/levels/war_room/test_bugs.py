@@ -14,7 +14,8 @@ from levels.game import moves
 from levels.war_room import open_war_room
 from levels.war_room.bugs import BUGS, CORRECT, bug_as_cause, bugs_of, find_bug
 from levels.war_room.cluster import ClusterGame, moment_of
-from levels.war_room.ready_made import example, situation
+from levels.war_room.examples import example
+from levels.war_room.ready_made import situation
 from levels.war_room.setting import Setting
 from tests.soak import soak, soak_except
 

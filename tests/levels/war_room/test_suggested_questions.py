@@ -7,7 +7,7 @@ import pytest
 from engine.protocols import PROTOCOLS
 from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, example
-from levels.war_room.ready_made import EXAMPLES_FOLDER
+from levels.war_room.examples import EXAMPLES_FOLDER
 from tests.levels.test_solve_protocols import solved
 
 VERDICTS = [

@@ -9,7 +9,8 @@ from urllib.parse import urlsplit
 import segno
 from textual.content import Content
 
-from tui.app.widgets.wall import block_letters, block_text, centred, table_lines, text_lines
+from tui.app.look.block_letters import block_letters
+from tui.app.widgets.wall import block_text, centred, table_lines, text_lines
 from tui.view.pages.hall.pages import HallSlide
 
 _TEXT_WIDTH = 25

@@ -15,10 +15,10 @@ from levels.course.assignment_folder import (
 )
 from levels.course.course_file import COURSE_FILE, make_key, open_course, read_key, week_or_path
 from levels.course.grading.platforms.ledger import Enrollment
-from levels.course.grading.platforms.uploads import HANDOUT_ZIP, feedback_zip, participant_number
 from levels.course.grading.reports.cells import table
 from levels.course.identity import names_differ
 from levels.course.instructions import Access, course_instructions
+from levels.course.moodle_zip import HANDOUT_ZIP, feedback_zip, participant_number
 from levels.course.pack import Pack, has_own_cases, open_pack
 from levels.course.publishing import handout_notes, pack_file
 from levels.course.roster import Roster, Student, read_roster

@@ -11,11 +11,11 @@ from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.ownership.submissions import count_submissions
 from levels.course.grading.ownership.teams import shared_with_groups, with_namesakes_apart
 from levels.course.grading.platforms.ledger import Enrollment
-from levels.course.grading.platforms.uploads import participant_number
 from levels.course.grading.replaying.assigned_variants import ByKey
 from levels.course.grading.replaying.corrections import CorrectedGrader, with_earlier_versions
 from levels.course.grading.replaying.grader import Grader
 from levels.course.identity import values
+from levels.course.moodle_zip import participant_number
 from levels.course.roster import Roster, read_roster
 from levels.format.io.errors import file_error, line_errors
 from levels.format.io.sanitize import clean

@@ -7,7 +7,7 @@ from math import sin, tau
 from typing import Final, NamedTuple
 
 from engine.model.events import Message
-from tui.app.widgets.wall import block_letters
+from tui.app.look.block_letters import block_letters
 from tui.view.cluster.details import SMALL_RING, Details, Look
 from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len

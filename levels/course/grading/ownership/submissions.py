@@ -144,7 +144,7 @@ def _metadata_files(files: Mapping[str, object]) -> list[str]:
 
 
 def _read_submitters(stream: IO[bytes], name: str) -> _Submitters:
-    from levels.course.grading.platforms.downloads import read_submitters
+    from levels.course.grading.platforms.gradescope import read_submitters
 
     found = read_submitters(stream, name)
     return {name.removesuffix(GRADESCOPE_METADATA) + folder: people for folder, people in found.items()}

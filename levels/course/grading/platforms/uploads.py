@@ -1,12 +1,11 @@
 """The files that Canvas and Moodle import: which column takes the marks, and which marks they would skip."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final, Protocol
 
-from levels.course.archive import archive_of
 from levels.course.grading.reports.cells import Cell, table
-from levels.course.identity import plain_words, same_id, values
+from levels.course.identity import plain_words, same_id
 from levels.course.roster import PARENTHESIZED, Roster, Student, holds_dates
 from levels.course.sheet import MAX_BYTES, Row
 from levels.format.io.errors import LevelErrors, file_error
@@ -226,32 +225,3 @@ def _find_column(gradebook: Roster, headers: Mapping[int, str], wanted: str, sub
 
 def _error(gradebook: Roster, message: str) -> LevelErrors:
     return file_error(gradebook.file, message)
-
-
-# Zip files for Moodle's “Upload multiple feedback files in a zip”.
-#
-# Moodle (mod/assign/feedback/file/importziplib.php) splits each name at its first four underscores, into the
-# student's name, participant number, plugin type, plugin name and file name. Only the number identifies the
-# student. Names that start with “.” or “~” are ignored.
-
-HANDOUT_ZIP = "moodle-assignments.zip"
-"""The zip that `assign` writes."""
-
-
-def participant_number(student: Student) -> str:
-    """The student's number in the grading worksheet that was joined last; "" if there is none."""
-    numbers = [value for value in values(student.identifiers, "participant") if value.isdecimal()]
-    return numbers[-1] if numbers else ""
-
-
-def feedback_zip(files: Iterable[tuple[Student, str, bytes]]) -> bytes:
-    """Zip (student, file name, content) triples. Every student needs a `participant_number`."""
-    return archive_of({_prefix(student) + name: content for student, name, content in files})
-
-
-def _prefix(student: Student) -> str:
-    number = participant_number(student)
-    if not number:
-        raise ValueError(f"{student.label} has no Moodle participant number")
-    name = "-".join(re.findall("[a-z0-9]+", plain_words(student.name)))[:40] or "participant"
-    return f"{name}_{number}_assignsubmission_file_"

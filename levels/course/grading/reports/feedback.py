@@ -13,10 +13,10 @@ from levels.course.grading.marking.marks import Mark
 from levels.course.grading.marking.results import Result
 from levels.course.grading.ownership.submissions import NOT_EXPORTED
 from levels.course.grading.platforms.publishing import first_few
-from levels.course.grading.platforms.uploads import feedback_zip, participant_number
 from levels.course.grading.replaying.failed_tries import LastTry
 from levels.course.grading.replaying.grader import UNCHECKED
 from levels.course.identity import same_id
+from levels.course.moodle_zip import feedback_zip, participant_number
 from levels.course.numbers import out_of
 from levels.course.roster import Student
 from levels.format.io.errors import LevelErrors, file_error, whole_file_error, write_file

@@ -5,7 +5,8 @@ from typing import Any
 import pytest
 
 from levels.lecture.hall.ballot import Ballot, Option
-from tui.app.widgets.wall import block_letters, render_slide
+from tui.app.look.block_letters import block_letters
+from tui.app.widgets.wall import render_slide
 from tui.view.pages.hall.pages import HallSlide
 
 ALONE = HallSlide(

@@ -18,7 +18,7 @@ from levels.cards.lie_form import LieForm, Part
 from levels.cards.outcome_table import Toggle
 from levels.cards.tricks import Trick, nearest, why_not
 from levels.game import moves
-from levels.game.answers import moves_to_attack
+from levels.game.edits import moves_to_attack
 from levels.game.move_rules import Refused
 from levels.key_text import KeyText
 from levels.tasks.orders import Action

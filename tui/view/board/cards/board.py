@@ -28,9 +28,10 @@ from tui.view.board.description import (
 )
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing, Place
-from tui.view.stages.scenes.orders.listing import WRITING, Listing, Progress, draw_code, draw_handler, line_at
+from tui.view.stages.scenes.orders.listing import WRITING, Listing, Progress, line_at
 from tui.view.stages.scenes.orders.picture import progress_at
 from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.stages.scenes.orders.typed import draw_code, draw_handler
 
 
 class CardsBoard(NamedTuple):

@@ -3,19 +3,13 @@
 The counts and the current page are saved as a short string, so a presentation can be resumed.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
-from itertools import cycle
 from typing import Final
 
-from engine.checker.by_hand.position import Position
-from engine.checker.by_hand.rules import follow, readers
-from engine.language.readable import readable
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.util.grammar import join_names
 from levels.format.level import Bet, Level, Prediction
 from levels.format.orders.stages import nights_of
-from levels.format.page.page import page_of
 from levels.format.placeholders import fill_outcome
 from levels.game.level_cache import LevelCache
 from levels.game.play import start
@@ -25,9 +19,6 @@ from levels.phrases import format_sentence
 from levels.stage.solution import Solution
 from levels.stage.turns import CannotBePlayed, Stopped
 from levels.store.home import Home
-from levels.typed.attack.progress import lies_in, played_out, with_lies
-from levels.typed.attack.words import consequence
-from tui.view.debugger.board.attack import frame_of
 from tui.view.game_board import bet_panel
 from tui.view.pages.hall.evidence import (
     evidence_pages,
@@ -275,8 +266,12 @@ class Show(Presentation):
 def show_for(level: Level, home: Home) -> Presentation:
     """Resume a level's presentation at the saved page. May raise `NothingToVoteOn`."""
     saved = str(home.settings.get(setting_name(level, home)) or "")
-    if level.is_page and has_vote(level):
-        return AttackShow(level, saved)
+    if level.is_page:
+        # Other levels do not need the page's board.
+        from tui.view.pages.hall.attack import AttackShow, has_vote
+
+        if has_vote(level):
+            return AttackShow(level, saved)
     return Show(level, saved)
 
 
@@ -288,67 +283,3 @@ def save_show(show: Presentation, home: Home) -> None:
 
 def setting_name(level: Level, home: Home) -> str:
     return home.personal(f"hall.{level.id}")
-
-
-# Presents a page's attack that has a forecast. The audience chooses the numbers that the traitor sends.
-
-_VOTE = "attack"
-
-
-def has_vote(level: Level) -> bool:
-    target = page_of(level).target
-    return bool(target and target.table.forecast and target.solution)
-
-
-class AttackShow(Presentation):
-    """The options are the solution, and three ways to use the extreme numbers. Check `has_vote` first."""
-
-    def __init__(self, level: Level, kept: str = "") -> None:
-        super().__init__(level)
-        self._page = page_of(level)
-        target = self._page.target
-        assert target is not None
-        assert target.table.forecast is not None
-        self._target, self._forecast = target, (forecast := target.table.forecast)
-        start = target.start()
-        self._receivers, numbers = readers(start, forecast.lie), sorted(forecast.offers)
-        patterns = numbers[-1:], (numbers[0], numbers[-1]), (*numbers[:2], numbers[-1])
-        options = [dict(zip(self._receivers, cycle(each), strict=False)) for each in patterns]
-        options.insert(2, lies_in(follow(start, target.solution), forecast.lie))
-        self._ends = {
-            self._caption(start, each): played_out(with_lies(start, forecast.lie, each), forecast.lie)
-            for each in options
-        }
-        question = f"{format_sentence(target.table.goal)} What do you send?"
-        self._ballot = Ballot(question, tuple(map(Option, self._ends)))
-        self._resume(kept, {_VOTE: self._ballot})
-        self.refresh_pages()
-
-    @property
-    def saved_state(self) -> str:
-        return self._place_and_counts()
-
-    def _caption(self, start: Position, lies: Mapping[int, int]) -> str:
-        return ", ".join(f"{lies.get(each, 'nothing')} to {start.names[each]}" for each in self._receivers)
-
-    def _build_pages(self) -> Iterator[HallSlide]:
-        level, table = self.level, self._target.table
-        yield HallSlide("title", big=level.title)
-        yield from paragraphs(level.text.before)
-        yield from paragraphs(table.story)
-        yield HallSlide("vote", vote=_VOTE, ballot=self._ballot)
-        counts = [each or 0 for each in self.combined_counts(_VOTE, self._ballot)]
-        groups = sorted(zip(self._ends.items(), counts, strict=True), key=lambda each: each[0][1].is_broken)
-        for (caption, end), count in groups:
-            deed = "won" if end.is_broken else "lost"
-            yield tally(caption, count, sum(counts), deed, self._results(end), end.is_broken)
-        yield from paragraphs(table.broken)
-        yield from paragraphs(level.text.won, "What it means")
-        yield HallSlide("end", big="Questions?")
-
-    def _results(self, end: Position) -> tuple[str, str]:
-        starter = self._target.starter
-        voters = (frame_of(starter, end).processes[each] for each in self._receivers)
-        picks = (f"{e.name} picks {readable(e.values[self._forecast.pick].get(e.name))}" for e in voters)
-        result = consequence(self._page, starter, end) if end.is_broken else self._forecast.survived
-        return f"{join_names(list(picks))}.", result

@@ -33,9 +33,9 @@ from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
-from tui.view.stages.scenes.orders.listing import code_lines, task_lines
 from tui.view.stages.scenes.orders.picture import first_picture, picture_in
 from tui.view.stages.scenes.orders.run import NightRun, table_of
+from tui.view.stages.scenes.orders.typed import code_lines, task_lines
 
 HELP: Final = KeyText(
     "When the event in a heading happens, its lines run from top to bottom, until one says stop. {Act} lets the"

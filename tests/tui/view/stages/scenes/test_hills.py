@@ -7,8 +7,8 @@ import pytest
 
 from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
+from levels.war_room.examples import example
 from levels.war_room.opening import Sandbox
-from levels.war_room.ready_made import example
 from levels.war_room.setting import Setting
 from tests.earlier_levels import earlier_level
 from tests.levels.stages import at_stage

@@ -5,7 +5,7 @@ from functools import partial
 
 from levels.format.page.page import Page
 from levels.game import moves
-from levels.game.best_scores import with_own_roles, won_orders
+from levels.game.earlier_orders import with_own_roles, won_orders
 from levels.game.position import Step
 from levels.store.drafts import Draft
 from levels.typed.versions import drops_edits, is_stored_whole
