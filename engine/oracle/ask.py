@@ -77,5 +77,5 @@ def solver_modules(machine: Machine) -> Iterator[str]:
 def solvers(machine: Machine, function: str) -> Iterator[Callable[..., Any]]:
     """The functions with this name in the machine's modules."""
     for module in solver_modules(machine):
-        if found := vars(import_module(module)).get(function):
+        if found := getattr(import_module(module), function, None):
             yield found

@@ -89,6 +89,29 @@ def test_headless_commands_import_no_screen(arguments: list[str], tmp_path: Path
     assert done.stdout
 
 
+@pytest.mark.parametrize(
+    "command", ["solve seven-tents", "check one-last-letter", "play payday --plain", "challenge treaty"]
+)
+def test_lazy_imports_load_fewer_modules_and_change_no_output(command: str, tmp_path: Path) -> None:
+    def output_and_modules(call: str) -> tuple[str, int]:
+        code = "import atexit, sys; atexit.register(lambda: print(len(sys.modules), file=sys.stderr))\n"
+        code += f"from tui.cli.entry import main, run; sys.exit({call})"
+        environment = os.environ | {"STRATEGIKON_HOME": str(tmp_path / call[:-2])}
+        done = subprocess.run(
+            [sys.executable, "-c", code, *command.split()],
+            input="",
+            capture_output=True,
+            text=True,
+            env=environment,
+        )
+        assert done.returncode == 0, done.stderr
+        return done.stdout, int(done.stderr.split()[-1])
+
+    (lazy, fewer), (eager, more) = map(output_and_modules, ("main()", "run()"))
+    assert lazy == eager != ""
+    assert fewer < more
+
+
 def test_plain_works_without_a_command_but_not_before_one(tmp_path: Path) -> None:
     done = strategikon("--plain", home=tmp_path, stdin="quit\n")
     assert done.returncode == 0

@@ -16,6 +16,9 @@ from tui.cli.common import NAME, CommandError
 from tui.cli.launch import play_game
 
 INTERRUPTED = 130
+_LAYERS = ("engine", "levels", "tui")
+_SCREENS = ("play", "today", "exam", "present", "host")
+"""The commands that open a screen without `--watch`."""
 
 
 def run(arguments: Sequence[str] | None = None) -> int:
@@ -114,7 +117,29 @@ def _report_error(error: Exception, as_json: bool = False) -> int:
     return 2
 
 
+def _import_lazily() -> None:
+    """From now on, load one of our modules only when another first uses a name from it (PEP 810).
+
+    Most commands use a small part of what their modules import, so this saves them a third of their time.
+    Module-level code must therefore not rely on the side effects of an import.
+    """
+
+    def is_ours(importer: str | None, imported: str, names: object) -> bool:
+        return all((each or "").partition(".")[0] in _LAYERS for each in (importer, imported))
+
+    if sys.version_info >= (3, 15):  # The browser has 3.14.
+        sys.set_lazy_imports_filter(is_ours)
+        sys.set_lazy_imports("all")
+
+
+def _may_open_screen(arguments: Sequence[str]) -> bool:
+    """A screen loads all that it needs before the first key, which must be answered at once."""
+    return "--plain" not in arguments and (not arguments or arguments[0] in _SCREENS or "--watch" in arguments)
+
+
 def main() -> None:
+    if not _may_open_screen(sys.argv[1:]):
+        _import_lazily()
     # Commands create many objects and little garbage, and what is left at the end need not be collected.
     gc.set_threshold(20_000)
     code = run()

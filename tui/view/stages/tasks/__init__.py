@@ -51,9 +51,9 @@ def views_of(owner: object, package: str = __name__) -> Iterator[object]:
 
 def view_functions(views: Iterator[object], interface: Any) -> dict[str, Any]:
     """For each field of the dataclass `interface`, the function from the first view that defines it."""
-    names = {field.name for field in fields(interface)}
-    members = (member for view in reversed([*views]) for member in vars(view).items())
-    return {name: value for name, value in members if name in names and callable(value)}
+    names = [field.name for field in fields(interface)]
+    members = ((name, getattr(view, name, None)) for view in reversed([*views]) for name in names)
+    return {name: value for name, value in members if callable(value)}
 
 
 @cache
