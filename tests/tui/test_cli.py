@@ -189,7 +189,7 @@ def test_write_failure_gives_a_one_line_error(command: str, tmp_path: Path) -> N
     assert done.returncode == 2
     assert len(done.stderr.splitlines()) == 1
     assert "no space left" in done.stderr
-    for line in (f"game {command} >&-", "game play last-word <&-"):
+    for line in (f"game {command} >&-", "game play one-last-letter <&-"):
         done = shell(line, tmp_path)
         assert done.returncode == 2
         assert len(done.stderr.splitlines()) == 1
