@@ -19,276 +19,6 @@ if TYPE_CHECKING:
     from engine.model.transitions import Faults, Model
 
 
-# `Machine` methods that describe a run to the player. No rule or saved game depends on them.
-
-
-def facts(self: "Machine", process: int, state: Any) -> tuple[tuple[str, str], ...]:
-    """The state of a process as (name, value) pairs, such as ("ballot", "3").
-
-    All processes that have facts list the same names in the same order.
-    """
-    return ()
-
-
-def ballots(self: "Machine", process: int, state: Any) -> tuple[Ballot, ...]:
-    """The majority votes that a process would take now, the final vote first."""
-    return ()
-
-
-def reads(self: "Machine", process: int, state: Any) -> tuple[str, ...] | None:
-    """The titles of the messages that a process has read, in order; None if it is not a reader."""
-    return None
-
-
-def is_present(self: "Machine", process: int, round_: int) -> bool:
-    """Whether a process exists at this address. If not, messages to it are shown as lost."""
-    return True
-
-
-def secret(self: "Machine", key: Any) -> bool:
-    """Whether the answer to `Ask(key, ...)` is hidden from everyone but the asker until the run is over."""
-    return False
-
-
-def message_text(self: "Machine", payload: Any) -> str:
-    return self.words(payload)
-
-
-def message_texts(self: "Machine", payloads: Sequence[Any]) -> list[str]:
-    """The texts for a list of messages. They may omit what all the messages have in common."""
-    return [self.message_text(payload) for payload in payloads]
-
-
-def message_effect(self: "Machine", payload: Any) -> str:
-    """What a message requests or causes, to complete "This letter ..."; "" if its text is clear enough."""
-    return ""
-
-
-def seals(self: "Machine", payload: Any) -> tuple[int, ...]:
-    """The signers of a payload, in signing order."""
-    return ()
-
-
-def titled(self: "Machine") -> tuple[str, ...]:
-    """The default titles of the messages that a level may rename through `Machine.titles`."""
-    return ()
-
-
-def number(self: "Machine", payload: Any, serial: int) -> int:
-    """The number shown for a message: its position in the protocol's plan, or else its serial number.
-
-    Identical messages in a plan all get the number of the first.
-    """
-    return serial
-
-
-def numbers(self: "Machine", letters: Iterable[tuple[Any, int]]) -> tuple[int, ...]:
-    """Distinct numbers for several messages, each given as (payload, serial number)."""
-    found: list[int] = []
-    for payload, serial in letters:
-        candidate = self.number(payload, serial)
-        while candidate in found:
-            candidate += 1
-        found.append(candidate)
-    return tuple(sorted(found))
-
-
-def round_name(self: "Machine", round_: int) -> str:
-    return f"round {round_}"
-
-
-def round_subtitle(self: "Machine", round_: int) -> str:
-    """What happens in a round, in a word or two ("proposals", "the king speaks"), or ""."""
-    return ""
-
-
-def timeout_text(self: "Machine", process: int, key: Any) -> str:
-    """What a process does when this timer fires, such as "calls again"."""
-    return f"timer runs out: {key}" if str(key) else "timer runs out"
-
-
-def decision_text(self: "Machine", value: Any, plural: bool = False) -> str:
-    """A decision as a verb phrase: "attacks", "decides 3"."""
-    if value in ORDERS:
-        return str(value) if plural else f"{value}s"
-    return f"decide{'' if plural else 's'} {value}"
-
-
-# `Machine` methods for what the oracle knows about a protocol without a search.
-
-
-def tolerated_traitors(self: "Machine") -> int:
-    """The number of traitors that the protocol is set up for."""
-    return int(getattr(self, "depth", getattr(self, "faults", 0)))
-
-
-def explaining_inboxes(
-    self: "Machine", general: int, inboxes: Mapping[int, Sequence[Message]], traitors: Collection[int]
-) -> "Machine":
-    """A machine in which these traitors can send a general what he received: round -> messages."""
-    return self
-
-
-def duty_is_certain(self: "Machine", general: int, traitors: Collection[int], rounds: int) -> bool:
-    """Whether a theorem gives a general the same duty in all runs that look alike to him after `rounds` rounds.
-
-    The runs have these traitors, and no other faults.
-    """
-    return False
-
-
-# `Machine` methods for asynchronous protocols that set timers.
-
-
-def needs_timer(self: "Machine", process: int, state: Any, key: Any) -> bool:
-    """Whether a running timer is still needed in this state. If not, it is cancelled."""
-    return True
-
-
-def timer_commands(
-    self: "Machine", process: int, state: Any, event: Event, running: Sequence[Any]
-) -> tuple[Command, ...]:
-    """The timers to cancel or restart after a step; by default, cancel those that are no longer needed.
-
-    `state` is the state after the step, and `running` has the keys of the process's timers. `step` may return
-    these commands too, but here they apply only from rules version 4, so the same `step` replays older games.
-    """
-    return tuple(CancelTimer(key) for key in running if not self.needs_timer(process, state, key))
-
-
-def timer_priority(self: "Machine", key: Any) -> int:
-    """A fair scheduler fires timers with lower numbers first. Other schedulers may ignore this."""
-    return 0
-
-
-# `Machine` methods for running an asynchronous protocol under a clock (`engine.model.cluster`).
-
-
-def timer_duration(self: "Machine", process: int, key: Any) -> tuple[int, int] | None:
-    """The shortest and longest duration of a timer, in milliseconds; None if only a poke can fire it.
-
-    A message takes 10 to 30 ms. By default, each step of `timer_priority` triples the duration.
-    """
-    least = 100 * 3 ** self.timer_priority(key)
-    return least, 2 * least
-
-
-def is_request(self: "Machine", key: Any) -> bool:
-    """Whether a timer stands for the next request of a client."""
-    return False
-
-
-def request_refusal(self: "Machine", process: int) -> str:
-    """Why a client's request is refused, when no process on this one's side has a timer for it."""
-    return f"Nobody that {self.names[process]} can reach takes a client request at the moment."
-
-
-def current_leader(self: "Machine", states: Mapping[int, Any]) -> int | None:
-    """The leader among these processes, if the protocol has one."""
-    return None
-
-
-def without_limits(self: "Machine") -> "Machine":
-    """Lift the limits that only exist so that a run ends. `self` is a copy, which may be changed."""
-    return self
-
-
-# `Machine` methods for what traitors and a faulty network can do. Most protocols need only `forgeries`.
-
-
-def forgeries(self: "Machine", process: int, payload: Payload, receiver: int) -> tuple[Any, ...]:
-    """The payloads that a traitor could send instead of `payload`; None means silence.
-
-    They include the honest payload, in a fixed order that does not reveal which one it is.
-    """
-    return (payload, None)
-
-
-def injectable_messages(self: "Machine", process: int) -> tuple[tuple[int, Any], ...]:
-    """Every (receiver, payload) that a traitor may send unprompted, each at most once (ASYNC)."""
-    return ()
-
-
-def byzantine_choices(
-    self: "Machine",
-    process: int,
-    round_: int,
-    states: tuple[Any, ...],
-    traitors: tuple[int, ...],
-    honest: tuple[tuple[int, Any], ...],
-) -> tuple[tuple[int, Any, tuple[Any, ...]], ...] | None:
-    """The choices of the traitor `process` in a round, if it can do more than replace honest messages.
-
-    Traitors share what they know, so this may read the `states` of all traitors, but no others. `honest` has
-    the (receiver, payload) pairs that a loyal process would send. `round_` is 0 in asynchronous runs.
-
-    Returns:
-        One row per choice: (receiver, honest payload or None, possible payloads). The possible payloads include
-        the honest one, and None for silence. Return None to use `forgeries` instead.
-    """
-    return None
-
-
-def impersonations(
-    self: "Machine", round_: int, states: tuple[Any, ...], traitors: tuple[int, ...]
-) -> tuple[tuple[int, int, int, tuple[Any, ...]], ...]:
-    """The messages that traitors can send in a round while posing as loyal processes.
-
-    Returns:
-        One row per choice: (traitor, claimed sender, receiver, possible payloads). The payloads include None,
-        the honest option of sending nothing.
-    """
-    return ()
-
-
-def rejected_forgeries(
-    self: "Machine", process: int, payload: Any, receiver: int, traitors: tuple[int, ...]
-) -> tuple[tuple[str, Any, str], ...]:
-    """Forgeries of an honest payload (or of silence, None) that fail, such as altering a signed message.
-
-    Returns:
-        One row per attempt: (description, payload, why the receiver rejects it). Each counts as silence.
-    """
-    return ()
-
-
-def parts(self: "Machine", payload: Any) -> tuple[Any, ...]:
-    """The messages to send for a chosen payload, if a single choice can send several."""
-    return (payload,)
-
-
-def path(self: "Machine", payload: Any) -> tuple[int, ...]:
-    """The processes that relayed this value, in order; () if it is the sender's own."""
-    return ()
-
-
-def with_script(self: "Machine", lines: tuple[Any, ...]) -> "Machine":
-    """A copy of this machine whose traitors use the signature chains in these script lines."""
-    return self
-
-
-def script_error(self: "Machine", line: Any, states: tuple[Any, ...], traitors: tuple[int, ...]) -> str | None:
-    """Why the traitors cannot send a scripted message with what they know, or None if they can."""
-    return None
-
-
-def recode(self: "Machine", payload: Any) -> Any:
-    """The payload with ATTACK and RETREAT swapped, as read by a receiver that uses the opposite encoding."""
-    return payload
-
-
-def replayable_messages(self: "Machine", receiver: int, round_: int = 0) -> tuple[tuple[int, Any], ...]:
-    """The (sender, payload) pairs that this receiver got in this round of earlier runs; round 0 means any."""
-    return ()
-
-
-def courier(self: "Machine", message: Message) -> Any:
-    """A grouping key: messages with equal keys are delayed or captured together."""
-    return message.serial
-
-
-# The protocol interface: a loyal process is a pure function of its own state and events.
-
 Measure = Literal["lies", "captures", "letters", "crashes", "steps", "gold", "worlds", "mishaps", "none"]
 """The unit in which faults are counted. `letters` are messages that the network delays, rewrites or replays."""
 
@@ -404,51 +134,232 @@ class Machine(ABC):
         """How many of the deciding rounds, signatures or votes no fault can affect; None if unknown."""
         return None
 
-    # The optional methods, documented in `hooks`. Mixins would deepen every protocol's class hierarchy.
+    # Optional: asynchronous protocols that set timers.
 
-    needs_timer = needs_timer
-    timer_commands = timer_commands
-    timer_priority = timer_priority
+    def needs_timer(self, process: int, state: Any, key: Any) -> bool:
+        """Whether a running timer is still needed in this state. If not, it is cancelled."""
+        return True
 
-    timer_duration = timer_duration
-    is_request = is_request
-    request_refusal = request_refusal
-    current_leader = current_leader
-    without_limits = without_limits
+    def timer_commands(
+        self, process: int, state: Any, event: Event, running: Sequence[Any]
+    ) -> tuple[Command, ...]:
+        """The timers to cancel or restart after a step; by default, cancel those that are no longer needed.
 
-    forgeries = forgeries
-    injectable_messages = injectable_messages
-    byzantine_choices = byzantine_choices
-    impersonations = impersonations
-    rejected_forgeries = rejected_forgeries
-    parts = parts
-    path = path
-    with_script = with_script
-    script_error = script_error
-    recode = recode
-    replayable_messages = replayable_messages
-    courier = courier
+        `state` is the state after the step, and `running` has the keys of the process's timers. `step` may
+        return these commands too, but here they apply only from rules version 4, so the same `step` replays
+        older games.
+        """
+        return tuple(CancelTimer(key) for key in running if not self.needs_timer(process, state, key))
 
-    tolerated_traitors = tolerated_traitors
-    explaining_inboxes = explaining_inboxes
-    duty_is_certain = duty_is_certain
+    def timer_priority(self, key: Any) -> int:
+        """A fair scheduler fires timers with lower numbers first. Other schedulers may ignore this."""
+        return 0
 
-    facts = facts
-    ballots = ballots
-    reads = reads
-    is_present = is_present
-    secret = secret
-    message_text = message_text
-    message_texts = message_texts
-    message_effect = message_effect
-    seals = seals
-    titled = titled
-    number = number
-    numbers = numbers
-    round_name = round_name
-    round_subtitle = round_subtitle
-    timeout_text = timeout_text
-    decision_text = decision_text
+    # Optional: running an asynchronous protocol under a clock (`engine.model.cluster`).
+
+    def timer_duration(self, process: int, key: Any) -> tuple[int, int] | None:
+        """The shortest and longest duration of a timer, in milliseconds; None if only a poke can fire it.
+
+        A message takes 10 to 30 ms. By default, each step of `timer_priority` triples the duration.
+        """
+        least = 100 * 3 ** self.timer_priority(key)
+        return least, 2 * least
+
+    def is_request(self, key: Any) -> bool:
+        """Whether a timer stands for the next request of a client."""
+        return False
+
+    def request_refusal(self, process: int) -> str:
+        """Why a client's request is refused, when no process on this one's side has a timer for it."""
+        return f"Nobody that {self.names[process]} can reach takes a client request at the moment."
+
+    def current_leader(self, states: Mapping[int, Any]) -> int | None:
+        """The leader among these processes, if the protocol has one."""
+        return None
+
+    def without_limits(self) -> Machine:
+        """Lift the limits that only exist so that a run ends. `self` is a copy, which may be changed."""
+        return self
+
+    # Optional: what traitors and a faulty network can do. Most protocols need only `forgeries`.
+
+    def forgeries(self, process: int, payload: Payload, receiver: int) -> tuple[Any, ...]:
+        """The payloads that a traitor could send instead of `payload`; None means silence.
+
+        They include the honest payload, in a fixed order that does not reveal which one it is.
+        """
+        return (payload, None)
+
+    def injectable_messages(self, process: int) -> tuple[tuple[int, Any], ...]:
+        """Every (receiver, payload) that a traitor may send unprompted, each at most once (ASYNC)."""
+        return ()
+
+    def byzantine_choices(
+        self,
+        process: int,
+        round_: int,
+        states: tuple[Any, ...],
+        traitors: tuple[int, ...],
+        honest: tuple[tuple[int, Any], ...],
+    ) -> tuple[tuple[int, Any, tuple[Any, ...]], ...] | None:
+        """The choices of the traitor `process` in a round, if it can do more than replace honest messages.
+
+        Traitors share what they know, so this may read the `states` of all traitors, but no others. `honest`
+        has the (receiver, payload) pairs that a loyal process would send. `round_` is 0 in asynchronous runs.
+
+        Returns:
+            One row per choice: (receiver, honest payload or None, possible payloads). The possible payloads
+                include
+            the honest one, and None for silence. Return None to use `forgeries` instead.
+        """
+        return None
+
+    def impersonations(
+        self, round_: int, states: tuple[Any, ...], traitors: tuple[int, ...]
+    ) -> tuple[tuple[int, int, int, tuple[Any, ...]], ...]:
+        """The messages that traitors can send in a round while posing as loyal processes.
+
+        Returns:
+            One row per choice: (traitor, claimed sender, receiver, possible payloads). The payloads include
+                None,
+            the honest option of sending nothing.
+        """
+        return ()
+
+    def rejected_forgeries(
+        self, process: int, payload: Any, receiver: int, traitors: tuple[int, ...]
+    ) -> tuple[tuple[str, Any, str], ...]:
+        """Forgeries of an honest payload (or of silence, None) that fail, such as altering a signed message.
+
+        Returns:
+            One row per attempt: (description, payload, why the receiver rejects it). Each counts as silence.
+        """
+        return ()
+
+    def parts(self, payload: Any) -> tuple[Any, ...]:
+        """The messages to send for a chosen payload, if a single choice can send several."""
+        return (payload,)
+
+    def path(self, payload: Any) -> tuple[int, ...]:
+        """The processes that relayed this value, in order; () if it is the sender's own."""
+        return ()
+
+    def with_script(self, lines: tuple[Any, ...]) -> Machine:
+        """A copy of this machine whose traitors use the signature chains in these script lines."""
+        return self
+
+    def script_error(self, line: Any, states: tuple[Any, ...], traitors: tuple[int, ...]) -> str | None:
+        """Why the traitors cannot send a scripted message with what they know, or None if they can."""
+        return None
+
+    def recode(self, payload: Any) -> Any:
+        """The payload with ATTACK and RETREAT swapped, as a receiver with the opposite encoding reads it."""
+        return payload
+
+    def replayable_messages(self, receiver: int, round_: int = 0) -> tuple[tuple[int, Any], ...]:
+        """The (sender, payload) pairs that this receiver got in this round of earlier runs; 0 means any."""
+        return ()
+
+    def courier(self, message: Message) -> Any:
+        """A grouping key: messages with equal keys are delayed or captured together."""
+        return message.serial
+
+    # Optional: what the oracle knows about a protocol without a search.
+
+    def tolerated_traitors(self) -> int:
+        """The number of traitors that the protocol is set up for."""
+        return int(getattr(self, "depth", getattr(self, "faults", 0)))
+
+    def explaining_inboxes(
+        self, general: int, inboxes: Mapping[int, Sequence[Message]], traitors: Collection[int]
+    ) -> Machine:
+        """A machine in which these traitors can send a general what he received: round -> messages."""
+        return self
+
+    def duty_is_certain(self, general: int, traitors: Collection[int], rounds: int) -> bool:
+        """Whether a theorem gives a general one duty in all runs that look alike to him after these rounds.
+
+        The runs have these traitors, and no other faults.
+        """
+        return False
+
+    # Optional: describing a run to the player. No rule or saved game depends on them.
+
+    def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
+        """The state of a process as (name, value) pairs, such as ("ballot", "3").
+
+        All processes that have facts list the same names in the same order.
+        """
+        return ()
+
+    def ballots(self, process: int, state: Any) -> tuple[Ballot, ...]:
+        """The majority votes that a process would take now, the final vote first."""
+        return ()
+
+    def reads(self, process: int, state: Any) -> tuple[str, ...] | None:
+        """The titles of the messages that a process has read, in order; None if it is not a reader."""
+        return None
+
+    def is_present(self, process: int, round_: int) -> bool:
+        """Whether a process exists at this address. If not, messages to it are shown as lost."""
+        return True
+
+    def secret(self, key: Any) -> bool:
+        """Whether the answer to `Ask(key, ...)` is hidden from everyone but the asker until the run is over."""
+        return False
+
+    def message_text(self, payload: Any) -> str:
+        return self.words(payload)
+
+    def message_texts(self, payloads: Sequence[Any]) -> list[str]:
+        """The texts for a list of messages. They may omit what all the messages have in common."""
+        return [self.message_text(payload) for payload in payloads]
+
+    def message_effect(self, payload: Any) -> str:
+        """What a message requests or causes, to complete "This letter ..."; "" if its text is clear enough."""
+        return ""
+
+    def seals(self, payload: Any) -> tuple[int, ...]:
+        """The signers of a payload, in signing order."""
+        return ()
+
+    def titled(self) -> tuple[str, ...]:
+        """The default titles of the messages that a level may rename through `Machine.titles`."""
+        return ()
+
+    def number(self, payload: Any, serial: int) -> int:
+        """The number shown for a message: its position in the protocol's plan, or else its serial number.
+
+        Identical messages in a plan all get the number of the first.
+        """
+        return serial
+
+    def numbers(self, letters: Iterable[tuple[Any, int]]) -> tuple[int, ...]:
+        """Distinct numbers for several messages, each given as (payload, serial number)."""
+        found: list[int] = []
+        for payload, serial in letters:
+            candidate = self.number(payload, serial)
+            while candidate in found:
+                candidate += 1
+            found.append(candidate)
+        return tuple(sorted(found))
+
+    def round_name(self, round_: int) -> str:
+        return f"round {round_}"
+
+    def round_subtitle(self, round_: int) -> str:
+        """What happens in a round, in a word or two ("proposals", "the king speaks"), or ""."""
+        return ""
+
+    def timeout_text(self, process: int, key: Any) -> str:
+        """What a process does when this timer fires, such as "calls again"."""
+        return f"timer runs out: {key}" if str(key) else "timer runs out"
+
+    def decision_text(self, value: Any, plural: bool = False) -> str:
+        """A decision as a verb phrase: "attacks", "decides 3"."""
+        if value in ORDERS:
+            return str(value) if plural else f"{value}s"
+        return f"decide{'' if plural else 's'} {value}"
 
 
 def note_round(round_: int, rounds: int) -> str:
