@@ -10,7 +10,8 @@ import pytest
 from tests.released.record_keys import KEYS
 from tests.tui.app.screens.player import player
 from tests.tui.small_pack import PACK
-from tui.app.input.keymap import KeyBindings, Scope, scope_commands
+from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.keymap import Scope, scope_commands
 from tui.app.input.own_keys import on_screen, validate_bindings
 
 pytestmark = pytest.mark.slow

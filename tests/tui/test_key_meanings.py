@@ -10,7 +10,8 @@ from levels.format.campaign import shipped
 from levels.game import moves
 from levels.game.session import LevelSession
 from tests.levels.typed.ids import PAGES
-from tui.app.input.keymap import BY_ID, LETTERS, KeyBindings, scope_commands, shown
+from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.keymap import BY_ID, LETTERS, scope_commands, shown
 from tui.app.input.own_keys import validate_bindings
 from tui.app.screens.generals.keys.board_keys import REPLAY_COMMANDS
 from tui.app.screens.pages.dialogs import Victory

@@ -17,7 +17,7 @@ from tests.earlier_levels import earlier_level
 from tests.soak import soak
 from tests.sources import nodes_of
 from tests.tui.app.screens.player import Player
-from tui.app.input.keymap import KeyBindings
+from tui.app.input.key_bindings import KeyBindings
 from tui.app.main import StrategikonApp
 from tui.plain.console import Ended, without_pointing
 from tui.plain.game import PlainGame

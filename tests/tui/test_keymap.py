@@ -6,17 +6,8 @@ import pytest
 
 from levels.game.session import LevelSession
 from tests.tui.small_pack import PACK
-from tui.app.input.keymap import (
-    BY_ID,
-    COMMANDS,
-    LETTERS,
-    KeyBindings,
-    Scope,
-    bindings,
-    fit,
-    scope_commands,
-    shown,
-)
+from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.keymap import BY_ID, COMMANDS, LETTERS, Scope, bindings, fit, scope_commands, shown
 from tui.app.input.own_keys import validate_bindings
 from tui.view.board.key_action import KeyAction
 from tui.view.game_board import board_of

@@ -17,7 +17,8 @@ from textual.filter import LineFilter
 from textual.screen import Screen
 
 from tui.app.input.guard import AUTO_REPEAT, InputGuard
-from tui.app.input.keymap import BY_ID, KeyBindings, Scope, layout_hint, shown
+from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.keymap import BY_ID, Scope, layout_hint, shown
 from tui.app.input.own_keys import on_screen, validate_bindings
 from tui.app.look.repaint import Painted, Repaint
 from tui.app.look.spelling import AsciiFilter

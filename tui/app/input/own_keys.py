@@ -9,7 +9,8 @@ from typing import get_args
 from textual.keys import Keys, _character_to_key
 
 from levels.format.io.sanitize import clean
-from tui.app.input.keymap import BY_ID, KeyBindings, Scope, joined_later, scope_commands, shown
+from tui.app.input.key_bindings import KeyBindings, joined_later
+from tui.app.input.keymap import BY_ID, Scope, scope_commands, shown
 
 _NAMES = {key.value for key in Keys} | {f"f{number}" for number in range(1, 25)}
 _NAMES |= {_character_to_key(each) for each in "+-/<>@\\_"}  # These differ from their Unicode names.

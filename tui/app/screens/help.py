@@ -11,7 +11,8 @@ from textual.containers import VerticalScroll
 from textual.content import Content
 from textual.widgets import Static
 
-from tui.app.input.keymap import BY_ID, GROUPS, LETTERS, KeyBindings, Scope
+from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.keymap import BY_ID, GROUPS, LETTERS, Scope
 from tui.app.look.rich_text import keys_line, prose
 from tui.app.screens.window import Reading, titled_box
 from tui.view.board.key_action import KeyAction

@@ -12,7 +12,7 @@ from levels.format.tracks import extras
 from levels.game import opening
 from levels.store.progress import Progress
 from tests.tui.app.screens.player import player
-from tui.app.input.keymap import KeyBindings
+from tui.app.input.key_bindings import KeyBindings
 from tui.app.input.own_keys import validate_bindings
 from tui.app.screens.campaign.level_list import Road, foldable_ids
 from tui.capture.screenshots import MemoryHome

@@ -8,7 +8,7 @@ from levels.war_room.cluster import moment_of
 from levels.war_room.ready_made import situation
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.test_plain import typed
-from tui.app.input.keymap import KeyBindings
+from tui.app.input.key_bindings import KeyBindings
 from tui.view.cluster.board import BUTTONS
 
 pytestmark = pytest.mark.slow

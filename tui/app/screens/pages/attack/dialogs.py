@@ -18,7 +18,7 @@ from levels.format.page.page import Page
 from levels.typed.attack import words
 from levels.typed.attack.options import Form, Row
 from levels.typed.briefing import sections
-from tui.app.input.keymap import KeyBindings
+from tui.app.input.key_bindings import KeyBindings
 from tui.app.look.rich_text import keys_line
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.pages.dialogs import content_of, sections_text
