@@ -453,7 +453,7 @@ class NightTable(Table):
         None, description="Blocks that are the first to show only their headings when room is short."
     )
     hide: tuple[Label, ...] | None = Field(
-        None, description="Blocks that are left out, with the same exceptions."
+        None, description="Blocks that are left out, unless they are being edited or to blame."
     )
     shows_code: bool = Field(
         False, description="Whether the win also shows the player's open blocks beside their code."

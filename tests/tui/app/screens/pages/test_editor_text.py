@@ -150,7 +150,7 @@ async def test_keys_typed_during_a_search_reach_the_editor(tmp_path, file, monke
     async with player(tmp_path, start="treaty") as you:
         await you.strike("enter")
         you.app.post_message(events.Key("f2", None))
-        while not (you.says("Attacking") and you.screen.worker._job.announced):
+        while not (you.says("Attacking") and you.screen._worker._job.announced):
             await you.pilot.pause()
         await you.pilot.press("q", "enter")
         may_end.set()

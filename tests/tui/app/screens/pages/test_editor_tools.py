@@ -123,7 +123,7 @@ async def test_the_editors_tools_neither_stop_an_attack_nor_wait_for_it(tmp_path
     async with treaty(tmp_path) as you:
         editor = await with_text(you, STARTER)
         you.app.post_message(events.Key("f2", None))
-        while not (you.says("Attacking") and you.screen.worker._job.announced):
+        while not (you.says("Attacking") and you.screen._worker._job.announced):
             await you.pilot.pause()
         you.screen._check.start()
         await you.pilot.press("ctrl+l", "3", "enter")

@@ -85,7 +85,7 @@ async def test_the_last_run_and_the_cluster_open_during_an_attack_which_goes_on(
         answer(slow)
         try:
             await press("f2", "Attacking")
-            while not page.worker._job.announced:
+            while not page._worker._job.announced:
                 await you.pilot.pause()
             await press("f8", "Hint (3 more)")
             await press("escape", "Attacking")
