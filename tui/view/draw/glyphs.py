@@ -31,6 +31,7 @@ class Glyphs:
     bullet: str
     hollow: str
     square: str
+    square_open: str
     tent: str
     right: str
     left: str
@@ -58,6 +59,8 @@ class Glyphs:
     dash: str
     star: str
     star_open: str
+    open_quote: str
+    close_quote: str
     city_small: tuple[str, ...]
     city: tuple[str, ...]
     city_large: tuple[str, ...]
@@ -83,6 +86,7 @@ UNICODE: Final = Glyphs(
     bullet="●",
     hollow="○",
     square="■",
+    square_open="□",
     tent="▲",
     right="→",
     left="←",
@@ -110,6 +114,8 @@ UNICODE: Final = Glyphs(
     dash="–",
     star="◆",
     star_open="◇",
+    open_quote="“",
+    close_quote="”",
     city_small=(
         "▄ ▄ ▄ ▄",
         "███████",
@@ -144,6 +150,7 @@ ASCII: Final = Glyphs(
     bullet="*",
     hollow="o",
     square="#",
+    square_open="-",
     tent="^",
     right=">",
     left="<",
@@ -171,6 +178,8 @@ ASCII: Final = Glyphs(
     dash="-",
     star="*",
     star_open="-",
+    open_quote='"',
+    close_quote='"',
     city_small=(
         "M M M M",
         "#######",

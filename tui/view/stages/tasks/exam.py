@@ -11,14 +11,14 @@ from levels.key_text import KeyText
 from levels.phrases import upper
 from levels.stage.snapshot import Snapshot
 from levels.tasks.exam import Exam, ExamState
-from levels.tasks.exam_paper.question import Question, QuestionPart
+from levels.tasks.exam_paper.question import DataTable, Question, QuestionPart
 from tui.view.board.model import Board, Panel
 from tui.view.board.pixels import portrait
 from tui.view.board.scene import Scene, scene_of
 from tui.view.draw.body import Body, Prose, RenderContext, Row, drawn
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.glyphs import spell
-from tui.view.draw.grid import Grid
+from tui.view.draw.grid import Cell, Grid, GridRow
 from tui.view.draw.lines import Drawing, InkLine, Line, Place, fill, prose, restyle, stack
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels.assemble import assemble_board
@@ -59,6 +59,16 @@ def exhibit_body(exhibit: Any) -> Body:
 
 
 @exhibit_body.register
+def _table_body(table: DataTable) -> Body:
+    if not table.headings:
+        return Rows((), tuple(map(Row, table.rows)))
+    rows = (
+        GridRow(label, tuple(Cell(text, mark="self" if text == "·" else "") for text in cells))
+        for label, *cells in table.rows
+    )
+    return Grid(table.headings[0], table.headings[1:], tuple(rows))
+
+
 def _question_body(question: Question) -> Body:
     above = (Line(question.text), Line(""))
     shows = exhibit_body(question.exhibit)
