@@ -38,14 +38,14 @@ def play(
         limits: cancels a search and receives its progress. Its state limit is ignored, because a saved game
             must replay with the same result everywhere.
         answers: False skips work that is only for display, such as the text of a hint, which then
-            always counts as help.
+            always counts as help. `limits.stop` then cancels only a search, so a replay can use saved verdicts.
         known: for `Dispatch`, the result of the try, which is then not searched for.
 
     Raises:
         Refused: the move is not possible. The message is for the player.
         Stopped: `limits.stop` cancelled it.
     """
-    if limits.stopped:
+    if answers and limits.stopped:
         raise Stopped
     limits = limits.with_states()
     # A move that shares its kind with another, such as Goto, has conditions of its own.

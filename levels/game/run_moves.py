@@ -19,7 +19,6 @@ from levels.stage.preview import is_armed
 from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
 from levels.stage.task import KnownResult, Task
 from levels.stage.tree import Entry, Tree
-from levels.stage.turns import Stopped
 
 
 def require_move(position: Position, kind: MoveKind) -> None:
@@ -125,8 +124,6 @@ def judge_plan(position: Position, run: Run[Any], limits: SearchLimits, sent: bo
         return
     if judge := task.pending_judgement(run.now, position.drafts, sent):
         judge(limits)
-        if limits.stopped:
-            raise Stopped
 
 
 def dispatch(position: Position, limits: SearchLimits, known: KnownResult | None = None) -> Position:

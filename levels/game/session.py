@@ -75,10 +75,10 @@ class Session:
         self, record: Record, limits: SearchLimits = DEFAULT_LIMITS, known: KnownResult | None = None
     ) -> None:
         """Play a line of a transcript. See `play` for the other arguments."""
-        position = self.step.position
-        if move := recorded_move(in_current_wording(record, position), position.game.kinds):
-            self._require(move)
-            with self._lock:
+        with self._lock:
+            position = self.step.position
+            if move := recorded_move(in_current_wording(record, position), position.game.kinds):
+                self._require(move)
                 self.commit(play(position, move, limits, answers=False, known=known))
         self._show_cached()
 

@@ -303,6 +303,7 @@ class Task[C](Transitions[C]):
         """The slow computation that the next board needs, if any.
 
         `sent` says whether the drafts (index in the batch -> label) are about to be dispatched, or only shown.
+        The computation raises `Stopped` if it is cancelled.
         """
         return None
 

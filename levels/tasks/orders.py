@@ -277,7 +277,7 @@ class StandingOrders(Task[OrdersState]):
     ) -> PendingJudgement | None:
         """The search, which `play` runs first so that it can be cancelled. `advance` finds it in the cache."""
         is_run = sent and drafts.get(0, RUN) == RUN
-        return partial(self.verdicts, now.orders) if is_run and not now.known else None
+        return (lambda limits: self.verdicts.within(limits)(now.orders)) if is_run and not now.known else None
 
     def with_result(self, now: OrdersState, known: KnownResult) -> OrdersState:
         return replace(now, known=known.result) if known.subject == now.orders else now

@@ -44,7 +44,7 @@ from levels.stage.task import (
     Tier,
     move_hint,
 )
-from levels.stage.turns import Turns
+from levels.stage.turns import Turns, unless_stopped
 from levels.tasks.judges import Judge, Outcome, Setting, judge_class, judges
 
 MAX_SETTINGS: Final = 100_000
@@ -222,7 +222,7 @@ class Plan(Task[PlanState]):
         picks = self.picks_of(drafts, now)
         if not self.judge_.slow or picks in self._outcomes or not (sent or self.terms.live):
             return None
-        return lambda limits: self.outcome(picks, limits)
+        return lambda limits: unless_stopped(self.outcome(picks, limits), limits)
 
     def _evaluate(self, picks: tuple[int, ...], limits: SearchLimits) -> Outcome:
         setting = self.setting(picks)

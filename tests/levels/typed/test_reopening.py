@@ -6,6 +6,7 @@ import shutil
 import pytest
 
 from engine.judge import driver
+from engine.oracle.question import SearchLimits
 from levels.course.export import best_attempt
 from levels.game.best_scores import Best, best_scores
 from levels.game.moves import Dispatch, Write
@@ -53,9 +54,8 @@ def update(monkeypatch, searches):
 
 
 def test_a_won_page_and_its_scores_need_no_search(home, searches):
-    assert best_scores(LEVEL, home.plays(), home.verdicts) == Best(
-        {"letters": 2}, "proved", "proved for 2 inputs"
-    )
+    best = best_scores(LEVEL, home.plays(), home.verdicts, SearchLimits(stop=lambda: True))
+    assert best == Best({"letters": 2}, "proved", "proved for 2 inputs")
     game = open_session(LEVEL, home=home)
     assert (game.status, game.run.now.last.scores, searches) == ("won", {"letters": 2}, [])
 
