@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Final, Literal
 
-from engine.checker.search.verdicts import Verdict
 from engine.language.setup import HandlerId, Handlers
+from engine.oracle.question import SearchLimits
 from levels.cards.edits import Edit
 from levels.cards.explain.diagnosis import explain
 from levels.cards.verdicts import verdicts_of
@@ -45,11 +45,8 @@ class MissingLine:
         places = (f"after line {e.at}" if e.at == length else f"before line {e.at + 1}" for e in self.options)
         return Ballot(f"Where does “{self.night.text(first.line)}” go?", tuple(map(Option, places)))
 
-    def verdict(self, option: Edit) -> Verdict:
-        return verdicts_of(self.night)(option.applied_to(self.orders))
 
-
-def missing_line(night: Night, opening: Handlers) -> MissingLine | None:
+def missing_line(night: Night, opening: Handlers, limits: SearchLimits) -> MissingLine | None:
     """The question about one of tonight's new lines, or None if none of them has a decoy that fails.
 
     It prefers a question whose decoys are the author's wrong designs, since those are plausible mistakes.
@@ -65,7 +62,7 @@ def missing_line(night: Night, opening: Handlers) -> MissingLine | None:
         others.sort(
             key=lambda each: (each.applied_to(asked.orders) not in wrong, _distance(asked, each, opening))
         )
-        if decoys := _failing(asked, others[:_MAX_TRIED]):
+        if decoys := _failing(asked, others[:_MAX_TRIED], limits):
             options = sorted((answer, *decoys), key=lambda each: _position(asked, each))
             return MissingLine(night, asked.orders, asked.kind, tuple(options))
     return None
@@ -95,11 +92,11 @@ def _distance(asked: MissingLine, decoy: Edit, opening: Handlers) -> tuple[bool,
     )
 
 
-def _failing(asked: MissingLine, decoys: list[Edit]) -> list[Edit]:
+def _failing(asked: MissingLine, decoys: list[Edit], limits: SearchLimits) -> list[Edit]:
     """Decoys that the enemy refutes. Those that fail for different reasons come first."""
-    reasons, repeats = dict[str, Edit](), []
+    verdict, reasons, repeats = verdicts_of(asked.night).within(limits), dict[str, Edit](), []
     for decoy in decoys:
-        attack = asked.verdict(decoy).attack if len(reasons) < MAX_DECOYS else None
+        attack = verdict(decoy.applied_to(asked.orders)).attack if len(reasons) < MAX_DECOYS else None
         if attack and reasons.setdefault(explain(asked.night, attack).text, decoy) != decoy:
             repeats.append(decoy)
     return [*reasons.values(), *repeats][:MAX_DECOYS]

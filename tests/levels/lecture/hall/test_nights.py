@@ -7,9 +7,12 @@ from functools import cache
 import pytest
 
 from engine.language.setup import Handlers, Line
+from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain
+from levels.cards.verdicts import verdicts_of
 from levels.format.orders.stages import nights_of
 from levels.lecture.room.room import Room
+from levels.stage.turns import Stopped
 from tests.levels.cards.examples import supper
 from tests.levels.lecture.hall.test_evidence import drawn, words
 from tests.levels.lecture.hall.test_show import PACK, WITH_NIGHTS, shown
@@ -176,3 +179,9 @@ def test_a_level_whose_solution_fails_is_refused():
     level = supper('{ "host.timer" = ["call", "wait"] }', '{ "host.timer" = ["call"] }')
     with pytest.raises(NothingToVoteOn, match="the solution of night 1 is missing or wrong"):
         Show(level)
+
+
+def test_the_searches_that_open_a_presentation_can_be_cancelled():
+    verdicts_of.cache_clear()
+    with pytest.raises(Stopped):
+        Show(supper(), limits=SearchLimits(stop=lambda: True))

@@ -30,7 +30,7 @@ from tui.view.stages.tasks.orders import step_lines
 class NightPages:
     """Each night begins with the solution of the `last` one. Creating the pages runs searches."""
 
-    def __init__(self, night: Night, last: Night | None) -> None:
+    def __init__(self, night: Night, last: Night | None, limits: SearchLimits) -> None:
         inherited = last.solution if last else Handlers()
         self._night, self._opening = night, night.opening(inherited)
         lines = (line for block in night.headings for line in self._opening[block])
@@ -38,9 +38,11 @@ class NightPages:
             last is None or self._opening != inherited or any(last.text(e) != night.text(e) for e in lines)
         )
         self._repairs = not (night.attack_wins or night.impossible)
-        self.is_sound = verdicts_of(night)(night.solution).holds is (self._repairs or night.futile)
+        self.is_sound = verdicts_of(night).within(limits)(night.solution).holds is (
+            self._repairs or night.futile
+        )
         """Whether the author's orders hold, or fail if the night is about that."""
-        self._asked = missing_line(night, self._opening) if self.is_sound and self._repairs else None
+        self._asked = missing_line(night, self._opening, limits) if self.is_sound and self._repairs else None
         self.ballot = self._asked.ballot if self._asked else None
         self.lesson = night.lesson_for(night.solution)
         """The conditional lesson for the orders on the slides, if any."""

@@ -59,13 +59,14 @@ class Show(Presentation):
 
     Raises:
         NothingToVoteOn: the level has no votes.
+        Stopped: `limits` cancelled a search.
     """
 
-    def __init__(self, level: Level, kept: str = "") -> None:
+    def __init__(self, level: Level, kept: str = "", limits: SearchLimits = DEFAULT_LIMITS) -> None:
         super().__init__(level)
         self._cache = LevelCache(level, 0)
         self._results = [_StageResults() for _ in level.stages]
-        self._nights = dict(enumerate(self._night_pages()))
+        self._nights = dict(enumerate(self._night_pages(limits)))
         self._ballots = [None if level.exam else self._ballot(number) for number in self._stages]
         self._guesses: dict[str, Bet | Prediction] = {BET: level.bet} if level.bet else {}
         predictions = audience_predictions(level, has_ballot=any(self._ballots))
@@ -82,9 +83,9 @@ class Show(Presentation):
         self._restore(kept)
         self.refresh_pages()
 
-    def _night_pages(self) -> Iterator[NightPages]:
+    def _night_pages(self, limits: SearchLimits) -> Iterator[NightPages]:
         for last, night in zip((None, *nights_of(self.level)), nights_of(self.level), strict=False):
-            pages = NightPages(night, last)
+            pages = NightPages(night, last, limits)
             if not pages.is_sound:
                 raise NothingToVoteOn(
                     f"{self.level.title}: the solution of night {night.number} is missing or wrong. "
@@ -263,7 +264,7 @@ class Show(Presentation):
         self._resume(kept, ballots | {vote: self._guess(vote) for vote in self._guesses})
 
 
-def show_for(level: Level, home: Home) -> Presentation:
+def show_for(level: Level, home: Home, limits: SearchLimits = DEFAULT_LIMITS) -> Presentation:
     """Resume a level's presentation at the saved page. May raise `NothingToVoteOn`."""
     saved = str(home.settings.get(setting_name(level, home)) or "")
     if level.is_page:
@@ -272,7 +273,7 @@ def show_for(level: Level, home: Home) -> Presentation:
 
         if has_vote(level):
             return AttackShow(level, saved)
-    return Show(level, saved)
+    return Show(level, saved, limits)
 
 
 def save_show(show: Presentation, home: Home) -> None:
