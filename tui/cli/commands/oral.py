@@ -68,7 +68,7 @@ class _Saved:
 
 def _key(examined: Examined) -> str:
     id, (digest, night, orders) = examined
-    return ascii((id, digest, night, orders if isinstance(orders, str) else sorted(orders.bodies)))
+    return ascii((id, digest, night, orders if isinstance(orders, str) else json.dumps(sorted(orders.bodies))))
 
 
 def oral(
