@@ -5,7 +5,7 @@ To see which of them win a level: `python -m tests.tui.blind LEVEL...`.
 
 import asyncio
 import gc
-import sys
+from argparse import ArgumentParser
 from collections.abc import Iterator
 from itertools import cycle, islice
 from pathlib import Path
@@ -83,6 +83,8 @@ async def winners(id: str, folder: Path, players=None) -> list[str]:
 
 if __name__ == "__main__":
     gc.set_threshold(50_000)
-    for id in sys.argv[1:]:
+    parser = ArgumentParser(description="Say which blind players win each level.")
+    parser.add_argument("ids", metavar="ID", nargs="+")
+    for id in parser.parse_args().ids:
         with TemporaryDirectory() as folder, patch.object(Compositor, "render_update", return_value=None):
             print(id, asyncio.run(winners(id, Path(folder))) or "is never won", flush=True)
