@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -83,9 +84,10 @@ def test_a_copy_is_the_protocol_that_one_would_type_with_the_other_number():
 def attacked(name, text):
     """The confirmed failure that the attack on the sizes finds after a tested win, and the needed sizes."""
     weathers, orders = weathers_of(page_for(name), tidied(text))
-    with compiled_attacker(weathers[0][0], orders, lambda: False, lambda _: None) as attacker:
+    new_attacker = partial(compiled_attacker, handlers=orders, is_cancelled=lambda: False)
+    with new_attacker(weathers[0][0]) as attacker:
         attacker.steps = schedule.steps_of_a_tested_win(weathers, 1)
-        attack = SizeAttack(attacker, weathers[-1], orders, lambda: False)
+        attack = SizeAttack(attacker, weathers[-1], orders, new_attacker)
         found = attack.failure()
         return found and trace_of(attacker.shortened(found), orders), attack.needed
 

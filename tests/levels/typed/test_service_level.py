@@ -8,6 +8,7 @@ import pytest
 from engine.checker.search.costs import TIMEOUT_HOURS, scored_run, service_cost
 from engine.checker.world.transitions import World
 from levels.course.export import write_submission
+from levels.course.grading.matching.known_protocols import KnownProtocols
 from levels.course.homework import select_homework
 from levels.course.pack import open_pack
 from levels.format.campaign import shipped
@@ -205,6 +206,8 @@ def test_homework_is_marked_by_weather_with_one_search_for_each_student(monkeypa
     write_pack()
     # The campaign's tests check the level's own protocols, against the whole enemy.
     monkeypatch.setattr("levels.typed.certify.problems_of", lambda *_: ())
+    # Ada's win is the built-in solution, whose mark would be withheld.
+    monkeypatch.setattr(KnownProtocols, "pasted", lambda *_: "")
     Path("class.csv").write_text("id,name\nada,Ada\nbob,Bob\n")
     assert run(["pack", "week", "-o", "week.pack"]) == 0
     assert run(["assign", "week.pack", "--roster", "class.csv", "--key-file", "key", "-o", "out"]) == 0

@@ -127,7 +127,7 @@ def test_challenge_ticks_the_weathers_on_a_terminal_and_keeps_its_json_clean(cap
     def check(weathers, orders, limits, options, *rest, **named):
         efforts.append(options.effort)
         for number, result in ((0, "tested"), (1, "tested"), (0, "proved")):
-            options.on_result(number, result)
+            limits.on_result(number, result)
         return 3, Verdict(True, 0, results=("proved", "tested", "tested"))
 
     monkeypatch.setattr(rulings, "check", check)

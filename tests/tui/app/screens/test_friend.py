@@ -107,6 +107,7 @@ async def test_a_dare_is_offered_once_the_orders_have_failed(
 
 
 @pytest.mark.soak
+@pytest.mark.usefixtures("retired_levels_start")
 def test_a_dare_in_plain_mode(tmp_path: Path) -> None:
     told = typed(tmp_path, "paymaster", lines="run\ndare\nquit\n")
     assert "dare (a friend)" in " ".join(told.split())

@@ -60,7 +60,7 @@ async def test_the_fourth_general_is_argued_through_a_pipe_as_on_the_screen(tmp_
     async with player(tmp_path / "screen", start="the-fourth-general") as traitor:
         await win_stage(traitor)
         assert traitor.stars == 3
-    lines = "impossible\nyes\n" + typed_answers("the-fourth-general", 1)
+    lines = "1\nc\nc\nimpossible\nyes\n" + typed_answers("the-fourth-general", 1)
     out = typed(tmp_path / "pipe", "the-fourth-general", "--plain", lines=lines)
     assert out.count("\nstar: ") == 3
     assert moves(tmp_path / "pipe") == moves(tmp_path / "screen")

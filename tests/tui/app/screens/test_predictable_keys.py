@@ -26,7 +26,7 @@ async def test_enter_never_runs_on_into_the_next_exam_question(tmp_path):
         await answer(you)
         await you.press("enter*5")
         assert (len(you.session.answers), you.session.drafts) == (1, {})
-        assert "enter" not in you.footer
+        assert you.says("Choose an answer first")
         await answer(you)
         assert len(you.session.answers) == 2
 

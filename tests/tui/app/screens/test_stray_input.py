@@ -116,7 +116,7 @@ async def test_a_double_enter_places_no_bet(tmp_path: Path) -> None:
         assert isinstance(you.screen, PlayScreen)
 
 
-FIRST_WIN = "down down > 1 2 end 1 2 enter"
+FIRST_WIN = "down down > up 1 2 end 1 2 enter"
 """The keys that win the first stage of `post-office`."""
 
 
@@ -289,7 +289,7 @@ async def test_notice_lasts_until_the_next_non_modifier_key(tmp_path: Path) -> N
         await you.strike("j", "left_shift")
         assert you.sentence == "j does nothing here. To move with hjkl, turn it on in the settings (F4)."
         await you.press("down")
-        assert you.sentence == "There is nothing to select below."
+        assert you.sentence.startswith("Two armies besiege your city.")
 
 
 @pytest.mark.soak

@@ -33,9 +33,9 @@ async def press(you, key, until):
 
 def held_by(ends, answer):
     def search(limits, options):
-        if options.on_progress:
-            options.on_result(0, "proved")
-            options.on_progress(0.4)
+        if limits.on_simulated:
+            limits.on_result(0, "proved")
+            limits.on_simulated(0.4)
         while not (limits.stopped or ends.wait(0.01)):
             pass
         return answer

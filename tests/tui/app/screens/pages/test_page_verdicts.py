@@ -43,7 +43,7 @@ async def test_weathers_are_ticked_as_they_pass_and_escape_cancels(tmp_path, ans
     stopped = Event()
 
     def endless(limits, options):
-        options.on_result(0, "tested")
+        limits.on_result(0, "tested")
         while not limits.stopped:
             stopped.wait(0.01)
         stopped.set()

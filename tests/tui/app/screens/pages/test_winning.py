@@ -37,8 +37,8 @@ def long_attack(answer):  # noqa: F811
         ends, stopped, verdict = Event(), Event(), None
 
     def check(limits, options):
-        for number in range(len(treaty.PAGE.weathers)) if options.on_result else ():
-            options.on_result(number, "tested")
+        for number in range(len(treaty.PAGE.weathers)) if limits.on_result else ():
+            limits.on_result(number, "tested")
         while not LongAttack.ends.wait(0.01):
             if limits.stopped:
                 LongAttack.stopped.set()

@@ -274,10 +274,10 @@ async def test_property_status_is_shown_above_a_long_list(tmp_path: Path) -> Non
     async with player(tmp_path) as somebody:
         await to_the_desk(somebody, "pbft")
         await somebody.press("p enter")
-        assert "✓ agreement  ✓ validity  · answered  · termination" in somebody.shown().splitlines()[0]
+        assert "· agreement  · validity  · answered  · termination" in somebody.shown().splitlines()[0]
         assert somebody.sentence == "R0 may speak. Choose, then press enter."
         await somebody.press("down")
-        assert "R0 may speak: view 0:" in somebody.shown()
+        assert "› view 0: pre-prepare r1 as 1 to R1" in somebody.shown()
 
 
 def test_long_verdict_wraps_under_the_property_name() -> None:
@@ -299,17 +299,16 @@ async def test_war_room_help_omits_unavailable_commands(tmp_path: Path) -> None:
 
 
 @pytest.mark.soak
-async def test_footer_shows_what_enter_does_on_each_row(tmp_path: Path) -> None:
+async def test_enter_runs_whichever_event_is_selected(tmp_path: Path) -> None:
     async with player(tmp_path) as somebody:
         await to_the_desk(somebody, "heartbeats")
         await somebody.press("p")
         board = somebody.screen
         assert isinstance(board, PlayScreen)
-        said = []
-        for _ in range(3):
-            said.append(board.footer_keys()[0])
-            await somebody.press("down")
-        assert said == [("enter", "deliver"), ("enter", "timeout"), ("enter", "crash")]
+        await somebody.press("down down")
+        assert board.footer_keys()[0] == ("enter", "run")
+        await somebody.press("enter")
+        assert somebody.session.run.now.crashed == {0}
 
 
 ARMY = {"protocol": "signed-messages", "generals": 7, "depth": 3, "order": "attack", "traitors": [0, 1, 2]}
