@@ -13,8 +13,6 @@ from typing import Protocol
 
 from engine.checker.world.state import TAKES_MESSAGE, Envelope, Reaction, State
 from engine.checker.world.trace import Trace
-from engine.language.program import Program
-from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import START
 from engine.model.events import Send
 
@@ -48,23 +46,6 @@ def reactions_of(trace: Trace) -> tuple[Reaction | None, ...]:
     steps = zip(trace.states, trace.moves, strict=False)
     whole = ((trace.world.reaction(state, move), move) for state, move in steps)
     return tuple(each and each.until(move.crash) for each, move in whole)
-
-
-def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
-    """A distinct label for each statement of a typed protocol before which a step can crash."""
-    world, state, texts = trace.world, trace.states[step], program.text.split("\n")
-    machine, reaction = world.machine, world.reaction(state, trace.moves[step])
-    assert isinstance(machine, TypedMachine)
-    assert reaction is not None
-    process, event, envelope, _ = reaction
-    given = machine.fields_of(envelope.sender, envelope.payload) if envelope else {}
-    given["round"] = min(state.round, world.setup.rounds)
-    lines = [each.line for each in machine.effects(process, world.variables(state)[process], event, given)[1]]
-    return [
-        f"line {line}{f' (time {lines[: at + 1].count(line)})' if lines.count(line) > 1 else ''}, "
-        f"“{texts[line - 1].strip()}”"
-        for at, line in enumerate(lines)
-    ]
 
 
 def journeys_of(trace: Trace, reactions: Sequence[Reaction | None]) -> tuple[Journey, ...]:

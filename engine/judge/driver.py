@@ -23,10 +23,8 @@ from functools import partial
 
 from engine.checker.liveness.typed_runs import abridged, judged_from, with_fewest_clients
 from engine.checker.replay.counterexample import Counterexample, trace_of
+from engine.checker.search.edge_cases import EdgeSetup, edge_group, edge_setups
 from engine.checker.search.fault_models import (
-    EdgeSetup,
-    edge_group,
-    edge_setups,
     has_as_many_states,
     has_bounds,
     includes,

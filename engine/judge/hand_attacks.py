@@ -9,7 +9,7 @@ from engine.checker.by_hand.decisions import Decision
 from engine.checker.by_hand.lines import shortest_win
 from engine.checker.by_hand.position import Position
 from engine.checker.by_hand.rules import follow
-from engine.checker.replay.run import path_of_acts
+from engine.checker.replay.paths import path_of_acts
 from engine.checker.world.acts import Act
 from engine.checker.world.path import RunPath
 from engine.simulator.compiled import compiled_attacker

@@ -10,7 +10,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.checker.liveness.typed_runs import fault_free_run
 from engine.checker.replay.counterexample import Counterexample
-from engine.checker.search.fault_models import edge_group
+from engine.checker.search.edge_cases import edge_group
 from engine.checker.world.transitions import World
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let
 from engine.language.parse.syntax import MAX_NUMBER, Action, Code, CodeError, Invoke

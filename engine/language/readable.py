@@ -114,7 +114,7 @@ _MIN_PART: Final = 16
 """The fewest characters to which an item is cut. With less room, it is shown whole or not at all."""
 
 
-# The structure of a value as it is written: its brackets and its items. `abbreviations` cuts along it.
+# The structure of a value as it is written: its brackets and its items. Abbreviations cut along it.
 
 _QUOTED: Final = r"""(?<!\w)'(?:[^'\\]|\\.)*'(?!\w)|"(?:[^"\\]|\\.)*\""""
 _SEAL_START: Final = r"(?<!\w)<[A-Za-z][\w ,]*(?:: )?"

@@ -70,7 +70,7 @@ class HandlerId(NamedTuple):
 class Handlers:
     """A protocol: the lines of each handler that has any.
 
-    A machine of cards calls the `observer` with its setup and the arguments of each `run_block`.
+    A machine of cards calls the `observer` with its setup and the arguments of each `run_handler`.
     """
 
     bodies: frozenset[tuple[HandlerId, tuple[Line, ...]]] = frozenset()

@@ -34,7 +34,7 @@ NETWORK: Final = Owner("network")
 SCHEDULER: Final = Owner("scheduler")
 
 
-# An immutable, hashable snapshot of a whole run, and its pending choice.
+# The configuration.
 
 _CHOOSE_LABEL = Choose(None)
 

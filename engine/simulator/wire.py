@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from typing import Any, Final
 
+from engine.checker.replay.paths import allows_bursts
 from engine.checker.replay.playbook import parse_play
-from engine.checker.replay.run import allows_bursts
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Envelope
 from engine.language.run.counters import crash_limit, repeat_limit

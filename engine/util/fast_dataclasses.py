@@ -42,8 +42,7 @@ def fast_init[T](kind: type[T]) -> type[T]:
 # A faster `dataclasses.replace`. Searches copy configurations at every step, so its speed matters.
 #
 # Writing to a frozen class is slow, so a generated function fills a writable class with the same slots, and
-# then
-# changes the copy's class. Classes that cannot be copied this way are passed on to `dataclasses.replace`.
+# then changes the copy's class. Classes that cannot be copied this way are passed on to `dataclasses.replace`.
 
 __all__ = ["replace"]
 

@@ -16,8 +16,7 @@ from levels.format.orders.night import NEAR_MISS, STEP_ATTRIBUTES, Diagnosis, Ni
 # Finds names that do not exist: in quotes, after a dot, or in a night that has no value for them.
 #
 # A condition with a misspelt card is simply never true, and a missing variable reads as None. To find them,
-# this
-# works out what each expression stands for. A collection stands for the same as its items.
+# this works out what each expression stands for. A collection stands for the same as its items.
 
 CARD: Final = "card"
 EVENT: Final = "event or letter"

@@ -114,7 +114,7 @@ def _take_back(trace: Trace, at: int) -> Trick:
     return Trick(at, move)
 
 
-# Fills in a night's table from a run: the letters that each process got, and what it made of them.
+# The table.
 
 
 class Mark(NamedTuple):

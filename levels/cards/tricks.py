@@ -12,9 +12,11 @@ from engine.checker.world.state import TAKES_MESSAGE, Cut, Envelope, Move, State
 from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
+from engine.language.program import Program
+from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import FaultModel, HandlerId, Handlers
 from engine.util.grammar import join_names, upper
-from levels.fates import journeys_of, reactions_of, statements_of
+from levels.fates import journeys_of, reactions_of
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.format.orders.tables import Words
@@ -415,3 +417,20 @@ def order_to_reach(night: Night, attack: Trace, trace: Trace) -> str:
         if wanted in left:
             left.remove(wanted)
     return ""
+
+
+def statements_of(program: Program, trace: Trace, step: int) -> list[str]:
+    """A distinct label for each statement of a typed protocol before which a step can crash."""
+    world, state, texts = trace.world, trace.states[step], program.text.split("\n")
+    machine, reaction = world.machine, world.reaction(state, trace.moves[step])
+    assert isinstance(machine, TypedMachine)
+    assert reaction is not None
+    process, event, envelope, _ = reaction
+    given = machine.fields_of(envelope.sender, envelope.payload) if envelope else {}
+    given["round"] = min(state.round, world.setup.rounds)
+    lines = [each.line for each in machine.effects(process, world.variables(state)[process], event, given)[1]]
+    return [
+        f"line {line}{f' (time {lines[: at + 1].count(line)})' if lines.count(line) > 1 else ''}, "
+        f"“{texts[line - 1].strip()}”"
+        for at, line in enumerate(lines)
+    ]

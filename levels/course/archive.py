@@ -55,7 +55,7 @@ def _xor(content: bytes, key: bytes) -> bytes:
     return (int.from_bytes(content) ^ int.from_bytes(stream)).to_bytes(len(content))
 
 
-# Reads a pack's text files from a folder or zip file, with size limits, and writes them to a zip file.
+# Reading and writing.
 
 MAX_BYTES: Final = 8 * 2**20
 MAX_FILES: Final = 152

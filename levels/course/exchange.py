@@ -182,7 +182,7 @@ def _row(row: Any, seats: Seats) -> Any:
     return sorted(seats[seat] for seat in row)
 
 
-# Permutes interchangeable generals in a level, both in its tables and in its texts.
+# The permutation of a level.
 
 _STAGE_TEXTS: Final = (
     ("claim", "question"),

@@ -150,7 +150,7 @@ def holds_dates(rows: Sequence[Row], column: int) -> bool:
     return all(row[column] == "-" or re.search(r"\d{4}.*\d[:.]\d\d", row[column]) for row in rows)
 
 
-# The students of a class, read from the lecturer's own table or from a learning platform's export.
+# The roster.
 
 _ID_COLUMNS: Final[Mapping[Kind, Sequence[str]]] = {
     "table": ("id", "login", "number", "email", "sid", "name"),

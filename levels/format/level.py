@@ -38,7 +38,7 @@ class Repair(Table):
     )
 
 
-# The tables of a level file, and their JSON Schema for editors.
+# The level.
 
 
 def _normalized(option: str) -> str:

@@ -40,7 +40,7 @@ class LevelOracle:
         return self.solve(stage, position.beginning, limits)
 
     def last_chance(self, position: Position, limits: SearchLimits) -> Entry | None:
-        """See `losing_move.last_winnable`."""
+        """See `solver_cache.last_winnable`."""
         solve = partial(self.solve, position.stage, limits=limits)
         return last_winnable(position.tree, partial(is_answered, position.turns), solve)
 

@@ -109,7 +109,7 @@ def replay_steps(
     return tuple(found)
 
 
-# A saved game as a sequence of steps, including undone moves, hints and claims, with a verdict on each.
+# The recording.
 
 UNTOLD: Final = "Win this level to see the oracle's comments."
 

@@ -140,7 +140,7 @@ class Entry:
             entry = entry.parent
 
 
-# The undo history of a stage: an immutable tree that keeps all branches and shares its entries.
+# The tree.
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -193,7 +193,7 @@ def fault_of(step: Any) -> Fault:
     return Fault(step.before or 0, "crash", step.crash, step.deed or 0)
 
 
-# The task "day": inject delays, message losses and crashes into a run that is otherwise automatic.
+# The task.
 
 KINDS: Final[Mapping[Literal["delays", "captures", "crashes"], Kind]] = {
     "delays": "delay",

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from engine.checker.liveness.fault_free import EXTENSION, MAX_TIMEOUTS
 from engine.checker.liveness.recovery import MAX_WAITS, SERVICE_HURRY
-from engine.checker.replay.run import MAX_WAITING, allows_bursts
+from engine.checker.replay.paths import MAX_WAITING, allows_bursts
 from engine.checker.search.costs import TIMEOUT_HOURS
 from engine.checker.search.rounds.forgery import FORGERY_DETAILS
 from engine.language.setup import Service

@@ -5,7 +5,7 @@ A screen shows the fields of a `Form`, gets a `Setting` from it, and opens that 
 
 from engine.protocols import PROTOCOLS
 from levels.war_room.examples import Example, example
-from levels.war_room.form import Field, Form, fields, form, initial, with_value
+from levels.war_room.form import Field, Form, fields, initial, with_value
 from levels.war_room.opening import ID, Sandbox, open_war_room, replay_war_room, resume_war_room, title_of
 from levels.war_room.saving import NotALevel, Verb, goals, save_as_level
 from levels.war_room.setting import Controller, InvalidSetting, PartField, Setting, parts, setting_of_file
@@ -26,7 +26,6 @@ __all__ = [
     "Verb",
     "example",
     "fields",
-    "form",
     "format_value",
     "goals",
     "initial",

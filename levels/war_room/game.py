@@ -42,7 +42,7 @@ ASKED = "You have no goal here. These are the properties of the protocol"
 
 
 class WarRoomGame(Game):
-    """A setting of the war room. Raises `NotASetting` if it cannot be played."""
+    """A setting of the war room. Raises `InvalidSetting` if it cannot be played."""
 
     kinds: tuple[MoveKind, ...] = (
         "set",

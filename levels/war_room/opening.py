@@ -25,7 +25,7 @@ TITLE = "War room"
 
 
 class Sandbox(Session):
-    """A game in the war room. Raises `NotASetting` if the setting is invalid.
+    """A game in the war room. Raises `InvalidSetting` if the setting is invalid.
 
     See `Session` for `chapter` and `record`. `limits` limits slow agents.
     """
@@ -46,7 +46,7 @@ class Sandbox(Session):
         super().__init__(record=record, position=game.start(chapter))
 
 
-# Starts, resumes and replays war room games.
+# Opening a game.
 
 ID: Final = "war-room"
 """The level id in transcripts of the war room."""

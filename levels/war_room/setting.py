@@ -96,7 +96,7 @@ def parts(
     return tuple(found)
 
 
-# The settings of the war room: a scenario, and who plays each part.
+# The setting.
 
 Sees = Literal["everything", "own-view"]
 

@@ -6,7 +6,7 @@ import pytest
 
 from engine.checker.by_hand import naming, rules
 from engine.checker.liveness import fault_free, recovery
-from engine.checker.replay import run
+from engine.checker.replay import paths
 from engine.checker.replay import run as _run
 from engine.checker.search import prover, reliable_links, verdicts
 from engine.checker.search.asynchronous import exact_search
@@ -58,7 +58,7 @@ LIMITS = {
     "Steps of the first attack": schedule.GLANCE_STEPS + schedule.TEST_STEPS,
     "Steps of the longer attack": 2 * schedule.LONGER_STEPS,
     "Clients in a run of a service": len(service.TICKETS),
-    "Clients waiting at once": run.MAX_WAITING,
+    "Clients waiting at once": paths.MAX_WAITING,
     "Steps before a value may grow too large": _run.LONG_RUN,
     "Least share of the planned steps": _too_expensive.MIN_SHARE,
     "States for one verdict": MAX_STATES * verdicts.STATE_FACTOR,

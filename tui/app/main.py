@@ -26,7 +26,8 @@ from tui.app.stylesheets import STYLES
 from tui.platform import jobs_block_input, run_job, yield_to_ui
 from tui.view.pages.campaign.cards import card_of, chapter_name
 from tui.view.pages.campaign.navigation import retirement
-from tui.view.pages.campaign.tracks import begin, choose_track
+from tui.view.pages.campaign.new_levels import begin
+from tui.view.pages.campaign.tracks import choose_track
 
 if TYPE_CHECKING:
     from textual.command import Provider

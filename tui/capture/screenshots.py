@@ -42,7 +42,7 @@ from tui.app.screens.animator import TICK
 from tui.app.screens.generals.play import PlayScreen
 from tui.capture.film import animated_svg, animation_of, clean_svg
 from tui.view.pages.campaign.cards import cards, chapter_name, main_ids
-from tui.view.pages.campaign.tracks import SEEN_SETTING
+from tui.view.pages.campaign.new_levels import SEEN_SETTING
 from tui.view.pages.hall.show import Show
 
 SIZE = (120, 36)

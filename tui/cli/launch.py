@@ -378,7 +378,8 @@ def _play_plain(
     from levels.format import campaign as packs
     from levels.game import opening
     from levels.game.move_rules import Refused
-    from tui.plain import Ended, PlainGame, campaign, play_level
+    from tui.plain import Ended, PlainGame, play_level
+    from tui.plain.campaign import campaign
     from tui.plain.console import paged
 
     gc.enable()

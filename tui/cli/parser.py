@@ -47,7 +47,7 @@ class SectionedGroup(click.Group):
                     )
 
 
-# The `strategikon` subcommands and their options.
+# The subcommands.
 
 _plain = flag("--plain", help="Use line-by-line text mode, for pipes and screen readers.")
 _address = click.option("--address", metavar="HOST", help="The address that phones connect to. [detected]")

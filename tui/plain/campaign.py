@@ -36,17 +36,14 @@ from tui.plain.level_lists import (
 from tui.plain.present import pick_and_present
 from tui.view.pages.campaign import summaries
 from tui.view.pages.campaign.cards import (
-    MARKING,
     chapter_name,
     exam_card,
-    heading,
-    homework_of,
     main_path,
     next_level,
     numbered_cards,
-    score_summary,
     title_of,
 )
+from tui.view.pages.campaign.homework import MARKING, heading, homework_of, score_summary
 from tui.view.pages.campaign.navigation import next_in_track, retirement, switch_track
 from tui.view.pages.campaign.path_attack import is_path_attack, record_attack
 from tui.view.pages.campaign.summaries import (

@@ -71,7 +71,7 @@ def _rows(line: str, width: int) -> list[str]:
     return wrap_code(line, width, subsequent_indent=margin + 2 * _INDENT, break_on_hyphens=False)
 
 
-# The text shown as soon as a stage ends. Unlike the debrief, it never needs the oracle.
+# The ending.
 
 NOT_YET = "Not yet"
 """The label of a failed try that can be repeated."""

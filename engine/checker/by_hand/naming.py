@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.by_hand.position import Position
-from engine.checker.replay.run import new_request
+from engine.checker.replay.paths import new_request
 from engine.checker.world.acts import Act
 from engine.language.seals import MAX_SEALED, Seal
 from engine.language.setup import DONE, Payload

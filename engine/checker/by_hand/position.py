@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.replay.counterexample import Counterexample, simulated_world, trace_of
-from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, path_of_acts
+from engine.checker.replay.paths import path_of_acts
+from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun
 from engine.checker.world.acts import Act
 from engine.checker.world.state import State
 from engine.checker.world.trace import Trace

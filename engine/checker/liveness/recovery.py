@@ -123,8 +123,7 @@ def possible_deaths(world: World) -> Iterator[frozenset[int]]:
 #
 # From then on, messages arrive in order, and time passes only when the network is empty. The oldest timer then
 # runs out, unless every timer has been restarted since time last passed. A lie takes no time, and reaches all
-# who
-# can read it, as if it were gossiped. So a protocol need not pass on what it hears to keep its processes in
+# who can read it, as if it were gossiped. So a protocol need not pass on what it hears to keep its processes in
 # step.
 
 MAX_WAITS: Final = 50

@@ -10,7 +10,8 @@ from typing import NamedTuple
 from engine.checker.liveness.fault_free import EXTENSION, play
 from engine.checker.liveness.recovery import Recovery, fault_free_rest, harassed, possible_deaths
 from engine.checker.liveness.typed_runs import abridged
-from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd, follow
+from engine.checker.replay.paths import follow
+from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd
 from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Move

@@ -15,7 +15,8 @@ from engine.checker.replay.counterexample import (
     translated,
     with_deaths,
 )
-from engine.checker.replay.run import AbandonedRunError, path_of_acts
+from engine.checker.replay.paths import path_of_acts
+from engine.checker.replay.run import AbandonedRunError
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.asynchronous.exact_search import SMALL_SEARCH, WITHOUT_GRAPH, ExactSearch
 from engine.checker.search.asynchronous.steps import Steps

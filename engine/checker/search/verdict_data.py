@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any, Final, get_args
 
 from engine.checker.liveness.typed_runs import FewClients, with_clients
-from engine.checker.search.fault_models import EdgeSetup, edge_group
+from engine.checker.search.edge_cases import EdgeSetup, edge_group
 from engine.checker.search.verdicts import Reach, Verdict
 from engine.checker.world.state import Failure, Move
 from engine.checker.world.trace import IDLE, Ending, Trace

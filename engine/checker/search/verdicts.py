@@ -35,7 +35,7 @@ class Reach(NamedTuple):
         return Reach(*map(max, self, other, strict=False))
 
 
-# Decides whether a protocol of cards meets its goals in every run. Typed protocols share its `Verdict`.
+# The verdict.
 
 STATE_FACTOR: Final = 5
 """The factor on a limit in states, since the checker's states are smaller and quicker than the oracle's."""

@@ -301,8 +301,7 @@ class Goals(Reactions, Clients):
 #
 # The search for traitors explores each process alone, and combines them only after the last round (at dawn). So
 # each process logs the order of its outputs, in `OUTPUT_LOG`. Within a round the processes act at the same
-# time,
-# since no message arrives before the next. At the start and at dawn they take turns.
+# time, since no message arrives before the next. At the start and at dawn they take turns.
 
 MAX_MOMENTS: Final = 5_000
 """The most ways in which the outputs of one round can overlap. That is 7 outputs each for four processes."""

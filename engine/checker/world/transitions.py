@@ -233,7 +233,7 @@ class Moves(Reactions, Clients):
         return cause and self._react(*cause)
 
 
-# The transition relation of a protocol under a fault model. The player, the search and replay all use it.
+# The transition relation.
 
 
 def _without(items: tuple[int, ...], at: int) -> tuple[int, ...]:

@@ -1,7 +1,7 @@
 """Runs the handlers of a protocol that is made of cards, and evaluates its goals.
 
-`World` calls `run_block`, which has a result for each line, because a crash can follow any of them. `step` runs
-a whole handler, as in any other `Machine`.
+`World` calls `run_handler`, which has a result for each line, because a crash can follow any of them. `step`
+runs a whole handler, as in any other `Machine`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

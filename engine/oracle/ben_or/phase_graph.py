@@ -114,7 +114,7 @@ def subtract_counts(counts: Counts, vote: int) -> Counts:
     return attack - (vote == 0), retreat - (vote == 1), unsure - (vote == _UNSURE)
 
 
-# An exact abstraction of Ben-Or (crashes, n > 2f): a few hundred nodes give the reachable decisions.
+# The graph of phases.
 
 Valence = frozenset[Order]
 """The decisions that have been made or can still be made: none, one, or both."""

@@ -164,16 +164,13 @@ def depth_over_runs(model: Model, run: Run[Any], most: int = 64) -> int:
 #
 # If every message can be captured, there is a closed form. Say that a message sent at the start has depth 1, a
 # reply to it depth 2, and so on. General 1 doubts the order if and only if no message arrived. If general 0
-# holds
-# no message deeper than 1, then as far as it knows, none of its replies reached general 1. So general 0
-# considers
-# it possible that general 1 is in doubt, and so on. Level k holds if and only if the general who should know it
-# holds a message of depth k or more.
+# holds no message deeper than 1, then as far as it knows, none of its replies reached general 1. So general 0
+# considers it possible that general 1 is in doubt, and so on. Level k holds if and only if the general who
+# should know it holds a message of depth k or more.
 #
 # If captures are limited, what one general holds says more about the other. Then all pairs of counts that can
 # occur are enumerated. Doubt spreads over them: from pairs in which general 1 doubts to everything that general
-# 0
-# holds in these pairs, from there to what general 1 holds, and so on.
+# 0 holds in these pairs, from there to what general 1 holds, and so on.
 
 Counts = tuple[int, ...]
 

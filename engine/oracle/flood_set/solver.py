@@ -9,8 +9,8 @@ in these cases:
   receives it. That requires every process that holds it at the start of a round to crash in that round, and at
   least one new holder to crash in each later round. (A process that has decided early holds every order that
   any live process holds.) If that exceeds the crash budget or leaves fewer than two processes, all agree.
-- The property is validity, termination or promptness. Crashes cannot break these; `flood_set.explanations` says
-  why.
+- The property is validity, termination or promptness. Crashes cannot break these; the explanations below
+  say why.
 """
 
 from dataclasses import dataclass

@@ -1,6 +1,6 @@
 """The fewest lies that break oral messages from any position, on the explicit tree of paths.
 
-As in `count_before_start`, each node needs only the fewest lies for each pair of results at two watched
+As in `knapsack`, each node needs only the fewest lies for each pair of results at two watched
 lieutenants. But here every node has its own table, because the messages already sent break the symmetry.
 Counting is enough only in subtrees where nothing has been sent.
 

@@ -140,8 +140,7 @@ def _at_least(count: int, at_a: int, at_b: int, c00: int, c01: int, c10: int, c1
 # few numbers, the arguments of `costs`.
 #
 # Silence never helps a traitor. It costs one lie and is read as an order that the traitor could have sent at
-# the
-# same cost or less. So only two values need to be tried for each message.
+# the same cost or less. So only two values need to be tried for each message.
 
 Condition = Literal["agreement", "validity", "consistency"]
 

@@ -64,7 +64,7 @@ def prove(
     tie: Order | None = RETREAT,
     yours: bool = True,
 ) -> Proof:
-    """Try to prove OM(depth) correct. `generals`, `depth` and `traitors` are as in `count_before_start.Army`.
+    """Try to prove OM(depth) correct for `generals` generals, including the commander.
 
     Args:
         order: a loyal commander's order. It matters because a tie counts as one of the two orders.

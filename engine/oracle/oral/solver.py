@@ -1,6 +1,6 @@
 """The oral-messages solver: an attack with the fewest lies, or a proof that no attack exists.
 
-The lies are counted by `count_before_start` (from the parameters alone) and `count_by_path` (from any
+The lies are counted by `knapsack` (from the parameters alone) and `count_by_path` (from any
 position). This module validates the question, tries every available seating, and writes the explanation.
 """
 

@@ -43,7 +43,7 @@ class Adversary:
             reversed. With `drawn`: the probability that the traitors' seats allow an attack.
         success: the minimum acceptable probability that both generals attack.
         drawn: whether exactly `traitors` traitors are seated uniformly at random.
-        formula: the formula for the probability that a payment is lost (`double_spend_odds.FORMULAS`).
+        formula: the formula for the probability that a payment is lost (`longest_chain.FORMULAS`).
         orders: the possible inputs.
         conditions: the conditions that must hold; by default, all the protocol's invariants.
 

@@ -107,7 +107,7 @@ def goal_outcomes(
     return GoalOutcomes(marked, numbers & held if wanted else numbers - held)
 
 
-# The search's abstraction of an SM(m) position: the roles, and what each traitor knows.
+# The position.
 
 Signers = tuple[int, ...]
 OrderKnowledge = Signers | None

@@ -201,7 +201,7 @@ def _relayed_signers(one: OrderKnowledge, other: OrderKnowledge) -> OrderKnowled
     return max((seals for seals in (one, other) if seals), default=None)
 
 
-# The fewest lies that break SM(m), round by round, by A* search (Hart, Nilsson, Raphael 1968).
+# The search.
 
 
 @dataclass(frozen=True, slots=True)

@@ -33,8 +33,7 @@ from engine.util.grammar import quantity
 # - An extra message never stops a general from marching, and its arrival never prevents another message. So for
 #   both to march nothing is captured, and a general who has enough messages is not counted further.
 # - If a general is to march, either all messages of a bundle to that general are captured or none. Capturing
-# some
-#   of them would not prevent any reply. If nobody replies to the bundle, none are captured.
+#   some of them would not prevent any reply. If nobody replies to the bundle, none are captured.
 # - A pair of counts is dominated, and dropped, if another needs no more captures and has no fewer messages for
 #   the general who should march and no more for the one who should stay. Both pairs have the same futures.
 
@@ -205,7 +204,7 @@ class Tables:
         return kept
 
 
-# The two-generals solver: the fewest captures that make one general march alone (Gray 1978).
+# The solver.
 
 DISAGREEMENTS: Final[tuple[tuple[TargetDecisions, TargetDecisions], ...]] = (
     ("march", "stay"),

@@ -63,8 +63,7 @@ class LongestChain(Machine):
 
     The merchant delivers the goods when the payment has z confirmations. From then on, the attacker can publish
     the secret branch once it is longer than the public one. Everyone follows the longest chain, so the payment
-    is reversed. A tie is not enough, but the attacker starts with one block, as in both formulas of
-    `double_spend_odds`.
+    is reversed. A tie is not enough, but the attacker starts with one block, as in both `FORMULAS`.
 
     Raises:
         InvalidParameters: `blocks` is below `confirmations`.
@@ -250,14 +249,12 @@ LONGEST_CHAIN = Protocol(
 #
 # Each block is found by the attacker with probability q, and by the honest miners with probability p = 1-q. The
 # merchant delivers the goods once the honest miners have published z blocks. The attacker keeps mining,
-# possibly
-# forever, until the private branch is longer.
+# possibly forever, until the private branch is longer.
 #
 # Nakamoto (2008, section 11) approximates the number of the attacker's blocks until then by a Poisson
 # distribution. In fact it is negative binomial: Rosenfeld 2014, "Analysis of hashrate-based double spending",
 # section 4. Both formulas give the attacker a head start of one block. Always state which formula a number
-# comes
-# from.
+# comes from.
 #
 # In the functions, `share` is q, from 0 to 1, and `confirmations` is z.
 

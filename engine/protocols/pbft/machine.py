@@ -61,10 +61,8 @@ from engine.util.grammar import join_names
 #
 # The primary numbers a request at once. A backup relays it to all replicas, which stands for the broadcast of a
 # client that gets no reply. A backup's timer runs while it waits for a request. After asking for a view change,
-# a
-# replica starts the timer only once a quorum has asked too. The timeout doubles with each view change that
-# fails.
-# It never shrinks: a replica that went back to a short timeout would leave every view before the others.
+# a replica starts the timer only once a quorum has asked too. The timeout doubles with each view change that
+# fails. It never shrinks: a replica that went back to a short timeout would leave every view before the others.
 # Messages can be lost, so a replica that waits without that timer has another, which only repeats its requests
 # and its view change. Before rules version 5, the primary timed out like a backup, and the timeout never grew.
 
@@ -196,7 +194,7 @@ def _name_and_factor(key: Any) -> tuple[str, int]:
     return key if isinstance(key, tuple) else (key, 1)
 
 
-# PBFT: n = 3f + 1 replicas execute the same requests in the same order (Castro, Liskov 1999, section 4).
+# The machine.
 
 MUTANTS: Final = ("none", "small-quorum", "forget-prepared")
 

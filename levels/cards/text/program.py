@@ -86,7 +86,7 @@ def _span(nodes: Sequence[ast.stmt | ast.expr]) -> range:
     return range(nodes[0].lineno, (nodes[-1].end_lineno or nodes[-1].lineno) + 1)
 
 
-# Turns a player's file into orders that the enemy can search.
+# The program.
 
 MAX_STEPS: Final = 100
 MAX_VARIABLES: Final = 20

@@ -78,7 +78,7 @@ def one_line_shorter(night: Night, orders: Handlers) -> Iterator[Handlers]:
         yield from (orders | {block: lines[:at] + lines[at + 1 :]} for at in range(len(lines)))
 
 
-# Finds the winners of a night, and those among them that fall where its solution holds.
+# The audit.
 
 CANDIDATES: Final = 25_000
 STATES: Final = 1_000_000

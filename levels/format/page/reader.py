@@ -7,7 +7,7 @@ from typing import Any, Final, Literal, get_args
 
 from engine.checker.replay.playbook import parse_play
 from engine.checker.search.costs import SILENT_HOURS
-from engine.checker.search.fault_models import edge_setups
+from engine.checker.search.edge_cases import edge_setups
 from engine.checker.search.rounds.forgery import FORGERY_RULE
 from engine.checker.world.transitions import World
 from engine.language.parse.old_syntax import PageVocabulary

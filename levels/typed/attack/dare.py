@@ -8,7 +8,8 @@ from typing import Any, Final, NamedTuple
 from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
 from engine.checker.by_hand.lines import MAX_MOVES, win_like
 from engine.checker.by_hand.position import Position
-from engine.checker.search.fault_models import EdgeSetup, edge_setups, is_fault_free
+from engine.checker.search.edge_cases import EdgeSetup, edge_setups
+from engine.checker.search.fault_models import is_fault_free
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Setup
 from levels.cards.orders_code import OWN_LEVEL, is_built_in

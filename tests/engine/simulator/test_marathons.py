@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.checker.search.fault_models import edge_group
+from engine.checker.search.edge_cases import edge_group
 from engine.simulator import schedule
 from engine.simulator.compiled import compiled_attacker
 from levels.typed.rulings import rule, tidied

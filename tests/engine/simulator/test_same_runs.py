@@ -7,7 +7,8 @@ from random import Random
 import pytest
 
 from engine.checker.replay.counterexample import replayed, simulated_world
-from engine.checker.replay.run import FailingRunError, ReplayedRun, follow
+from engine.checker.replay.paths import follow
+from engine.checker.replay.run import FailingRunError, ReplayedRun
 from engine.checker.search.fault_models import is_fault_free
 from engine.checker.world.linearizability import Operation, is_linearizable
 from engine.language.run.typed_machine import TypedMachine

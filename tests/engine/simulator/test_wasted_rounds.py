@@ -5,7 +5,7 @@ import pytest
 from engine.checker.by_hand.decisions import parse_script
 from engine.checker.by_hand.rules import decide
 from engine.checker.replay.counterexample import Counterexample
-from engine.checker.replay.run import path_of_acts
+from engine.checker.replay.paths import path_of_acts
 from engine.simulator.compiled import compiled_attacker
 from levels.typed.rulings import read, tidied
 from tests.levels.typed.samples import page_for

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from engine.checker.search import graph
-from engine.checker.search.graph import clients, crashes_can_wait, twins
+from engine.checker.search.reductions import clients, crashes_can_wait, twins
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.transitions import World
 from engine.language.setup import HandlerId, Line

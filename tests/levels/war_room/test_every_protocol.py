@@ -12,7 +12,8 @@ from levels.game.game import REQUIRED
 from levels.game.move_rules import Refused
 from levels.stage.snapshot import NOTES, MoveKind
 from levels.store.transcript import move_error
-from levels.war_room import Controller, Sandbox, Setting, example, form, initial
+from levels.war_room import Controller, Sandbox, Setting, example, initial
+from levels.war_room.form import form
 from levels.war_room.setting import owners_of
 from tests.soak import soak
 from tests.tui.view.stages.panels.reading import ids, strings

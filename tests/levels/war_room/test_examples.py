@@ -9,8 +9,9 @@ from engine.oracle.ask import ask
 from engine.oracle.question import Question
 from engine.protocols import PROTOCOLS
 from levels.game.moves import AskVerdict
-from levels.war_room import Sandbox, example, form, open_war_room
+from levels.war_room import Sandbox, example, open_war_room
 from levels.war_room.examples import EXAMPLES_FOLDER
+from levels.war_room.form import form
 from tui.cli.commands.solve import solve_files
 from tui.view.game_board import board_of
 

@@ -15,13 +15,13 @@ from levels.war_room import (
     InvalidSetting,
     Setting,
     example,
-    form,
     initial,
     open_war_room,
     resume_war_room,
     setting_of_file,
     with_value,
 )
+from levels.war_room.form import form
 from tui.cli.commands.replay import replay_files
 from tui.cli.commands.simulate import simulate
 

@@ -6,7 +6,8 @@ from contextlib import suppress
 from levels.format.campaign import shipped
 from levels.game import opening
 from tui.capture.screenshots import MemoryHome
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 
 
 def played(*lines: str) -> str:

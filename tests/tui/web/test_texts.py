@@ -12,7 +12,7 @@ from tui.app.browser import _checked_name
 from tui.cli.common import CommandError
 from tui.platform import without_shell_commands
 from tui.view.ending import ending
-from tui.view.pages.campaign.cards import heading
+from tui.view.pages.campaign.homework import heading
 
 
 @pytest.mark.skipif(not hasattr(time, "tzset"), reason="the time zone cannot be changed here")

@@ -187,7 +187,7 @@ def _buttons(details: Details, process: int) -> Buttons:
 
 
 def _split_label(moment: Moment, process: int) -> str:
-    """What `cluster_moves.change_side` will do."""
+    """What `cluster.change_side` will do."""
     if moment.sides[process] < max(moment.sides):
         return "change side"
     if not any(moment.sides):

@@ -10,11 +10,8 @@ from engine.util.grammar import full_stop, join_names, quantity, upper
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.format.io.sanitize import clean
-from levels.format.level import Level
 from levels.format.page.page import Page, Weather
 from levels.game.position import Position
-from levels.store.home import Home
-from levels.store.progress import OwnMark
 from levels.tasks.page import PageState
 from levels.typed.briefing import Section, amount, bounds, zero_note
 from levels.typed.certify import level_mistake
@@ -287,24 +284,6 @@ def saved_texts(page: Page, position: Position, copies: Mapping[str, str] | None
     for name, text in (copies or {}).items():
         found.setdefault(text, f"The copy {clean(name)}")
     return found | {starter: "The starter"}
-
-
-# Finds the homework mark for a level in which the player first attacks a protocol, and then fixes it.
-
-FIX_ALONE: Final = "A fix alone earns no stars: they also need the attack by hand."
-
-
-def is_marked_by_part(level: Level) -> bool:
-    return bool(level.deal) and "attack" in level.data
-
-
-def attack_mark(level: Level, home: Home | None, limits: SearchLimits = DEFAULT_LIMITS) -> OwnMark | None:
-    """The homework's mark, which may draw on other attempts; None for other pages, or if nothing is saved."""
-    if home is None or not is_marked_by_part(level):
-        return None
-    from levels.course.export import own_mark
-
-    return own_mark(home, level.id, limits)
 
 
 # Describes how far an attack on a blank page has got.

@@ -46,7 +46,7 @@ class Road:
     lie: bool = False
 
 
-# The map: the city, the camps around it, and the messengers of this round.
+# The map.
 
 MAX_ROADS = 12
 """The maximum number of roads to draw. Beyond that, only the player's roads are shown."""

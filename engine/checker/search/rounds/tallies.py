@@ -13,7 +13,7 @@ from typing import Any, Final, NamedTuple
 from engine.checker.liveness.fault_free import fault_free_move, play
 from engine.checker.search.asynchronous.card_search import LimitError
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted
-from engine.checker.search.graph import take_turns
+from engine.checker.search.reductions import take_turns
 from engine.checker.world.state import Move, State
 from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World

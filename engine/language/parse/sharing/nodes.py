@@ -13,7 +13,7 @@ Operation = Literal[
     "new", "constant", "view", "open", "open_each", "pairs", "arguments", "freeze", "loop", "change",
     "set_item", "update", "bind", "restore", "sharing",
 ]  # fmt: skip
-"""The names of the operations on cells. Each is a function in `run/_cells.py`, which documents it."""
+"""The names of the operations on cells. Each is a function in `run/cells.py`, which documents it."""
 
 
 class CellCall(ast.expr):

@@ -45,7 +45,7 @@ class Execution:
         block: it and the executions beside it, in the `body` of its parent or of a call of a helper.
         entry: the index of its last entry among `TypedMachine.effects`; -1 if it has none.
         arguments: those of its command, once that has been given.
-        guard: `control.guards` saves its result here.
+        guard: `guards` saves its result here.
     """
 
     site: Site

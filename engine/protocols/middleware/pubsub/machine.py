@@ -186,7 +186,7 @@ def _unique(read: tuple[tuple[int, int], ...]) -> list[tuple[int, int]]:
     return list(dict.fromkeys(read))
 
 
-# Publish-subscribe: a broker forwards messages, decoupling publishers from subscribers.
+# The machine.
 
 BROKER: Final = 0
 PUBLISH: Final = "cry"

@@ -1,5 +1,5 @@
 /**
- * The lists, sets and dictionaries that code can share and change. `run/_cells.py` documents each operation.
+ * The lists, sets and dictionaries that code can share and change. `run/cells.py` documents each operation.
  * @module
  */
 

@@ -1,5 +1,5 @@
 /**
- * The methods of lists, sets and dictionaries, and changes to a place in a variable, as in `_place.py`.
+ * The methods of lists, sets and dictionaries, and changes to a place in a variable, as in `operations.py`.
  * @module
  */
 

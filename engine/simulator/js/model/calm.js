@@ -1,6 +1,6 @@
 /**
  * Follows a run once the faults have stopped, to see whether its work gets done and stays done, as in
- * `_calm.py`.
+ * `engine/checker/liveness/typed_runs.py`.
  * @module
  */
 

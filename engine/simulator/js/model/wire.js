@@ -56,7 +56,7 @@ import { compound, DICT, isValue, list, SET, TEXT, text } from "../language/valu
  */
 
 /**
- * The fault model, as in Python's `Enemy`.
+ * The fault model, as in Python's `FaultModel`.
  * @typedef {Record<"asynchronous" | "reliable" | "reorders" | "channels" | "clients" | "outlasts" | "twins",
  *   boolean> & Record<"crashes" | "partitions", number> & Record<"victims" | "traitors", number[]> &
  *   { deaths: [string, number][] }} Faults

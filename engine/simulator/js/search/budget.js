@@ -15,7 +15,7 @@ export class Budget {
   longestRun = Infinity;
   /** The limit on new strings. Making one counts as one operation, but takes as long as dozens of others. */
   maxStrings = Infinity;
-  /** The most that any one run has used, as in `_reach.py`. */
+  /** The most that any one run has used, as in Python's `Reach`. */
   reach = { steps: 0, clients: 0, crashes: 0, deaths: 0 };
 
   /**

@@ -250,7 +250,7 @@ def _extension(text: str, homework: Homework) -> timedelta:
         )
     if until.tzinfo and abs(until.year - due.year) < 2:
         until = until.astimezone(due.tzinfo)
-    # The difference on the clock, which `days_begun` expects.
+    # The difference on the clock, which `days_rounded_up` expects.
     extension = end_of_minute(until).replace(tzinfo=None) - due.replace(tzinfo=None)
     if not 0 <= extension.days < 365:
         raise ValueError(

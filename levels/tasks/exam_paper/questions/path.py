@@ -286,7 +286,7 @@ def army(draw: SeededRandom) -> Question:
     )
 
 
-# The questions of an exam on the main path: one for each topic, in the order of the levels.
+# The questions.
 
 GENERATORS: Final[Mapping[str, Callable[[SeededRandom], Question]]] = {
     "receipts": receipts,

@@ -1,4 +1,4 @@
-"""Asks `count_before_start.costs` about a whole army."""
+"""Asks `knapsack.costs` about a whole army."""
 
 from dataclasses import dataclass
 

@@ -20,7 +20,8 @@ from tests.tui.app.screens.test_main_path import go_on, level_of, win
 from tests.tui.readable.test_evidence import open_stage
 from tui.app.screens.campaign.after_win import PathEnd
 from tui.capture.screenshots import MemoryHome, studio
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 from tui.view.pages.campaign.cards import main_path
 from tui.view.pages.campaign.tracks import recommended
 

@@ -15,17 +15,14 @@ from tui.app.look.rich_text import prose
 from tui.app.screens.campaign.level_list import NUMERALS, stars
 from tui.platform import IN_BROWSER, SET_ID
 from tui.view.pages.campaign.cards import (
-    MARKING,
     exam_card,
-    homework_of,
     main_path,
-    mark_summary,
     next_level,
     optional_ids,
     optional_note,
-    score,
     title_of,
 )
+from tui.view.pages.campaign.homework import MARKING, homework_of, mark_summary, score
 from tui.view.pages.campaign.navigation import (
     INTRODUCTIONS,
     bug_label,

@@ -25,7 +25,8 @@ from tui.app.screens.campaign.page_list import PageList, SecondPath
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
-from tui.view.pages.campaign.cards import complete, heading, homework_of, main_ids, title_of
+from tui.view.pages.campaign.cards import complete, main_ids, title_of
+from tui.view.pages.campaign.homework import heading, homework_of
 from tui.view.pages.campaign.navigation import (
     counted_in,
     current_track,
@@ -34,7 +35,7 @@ from tui.view.pages.campaign.navigation import (
     switch_track,
     track_of,
 )
-from tui.view.pages.campaign.tracks import mark_seen, unseen
+from tui.view.pages.campaign.new_levels import mark_seen, unseen
 
 if TYPE_CHECKING:
     from textual.worker import Worker as Job
@@ -352,7 +353,9 @@ class CampaignScreen(GameScreen):
 
         # Finding the votes may need the oracle.
         wait, failed = Wait("", "input"), partial(self._failed, NothingToVoteOn)
-        Worker(self).start(lambda _: show_for(game.pack.level(id), game.home), game.present, wait, failed)
+        Worker(self).start(
+            lambda limits: show_for(game.pack.level(id), game.home, limits), game.present, wait, failed
+        )
 
     def do_free_play(self) -> None:
         self.game.show_free_play()

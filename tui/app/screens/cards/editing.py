@@ -74,7 +74,7 @@ class OrdersMode:
         self._screen.cursor_moved()
 
 
-# The keys with which you edit and run your standing orders.
+# The keys.
 
 EDITS: Final = {
     "add-line": "add",

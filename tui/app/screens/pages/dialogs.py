@@ -31,6 +31,7 @@ from tui.app.screens.window import Reading, titled_box
 from tui.app.screens.worker import BACKGROUND, Worker
 from tui.app.widgets.selectable import Drawn
 from tui.view.debugger.board.animation import win_film
+from tui.view.debugger.marks import FIX_ALONE, attack_mark, is_marked_by_part
 from tui.view.debugger.notes import (
     changes,
     detail_lines,
@@ -40,18 +41,10 @@ from tui.view.debugger.notes import (
     score_line,
     verdict_line,
 )
-from tui.view.debugger.results import (
-    FIX_ALONE,
-    attack_mark,
-    is_marked_by_part,
-    longer_offer,
-    mark,
-    section_lines,
-    victory,
-)
+from tui.view.debugger.results import longer_offer, mark, section_lines, victory
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import InkLine
-from tui.view.pages.campaign.cards import MARKING
+from tui.view.pages.campaign.homework import MARKING
 
 _WIDTH: Final = 74
 _NOTICE_WIDTH: Final = 68

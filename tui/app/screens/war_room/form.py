@@ -13,6 +13,7 @@ from engine.util.grammar import upper
 from levels import war_room
 from levels.phrases import format_sentence
 from levels.war_room import Controller, Field, Form, PartField, Setting
+from levels.war_room.form import form as war_room_form
 from tui.platform import IN_BROWSER
 
 Kind = Literal["heading", "field", "part", "begin", "clock"]
@@ -114,7 +115,7 @@ class FormState:
         new_traitors: Controller | None = None,
     ) -> FormState:
         """A form with these values. `new_traitors` controls any traitor that the setting does not list."""
-        form = war_room.form(protocol, values, setting, new_traitors)
+        form = war_room_form(protocol, values, setting, new_traitors)
         # List every current traitor in the setting, so that new ones can be recognised later.
         traitors = {str(part.owner): part.who for part in form.parts if part.owner.role == "traitor"}
         setting = replace(setting, plays={**setting.plays, **traitors})

@@ -89,7 +89,7 @@ class WarRoomBase(GameScreen):
         self.game.resume_setting(self._unfinished[0], failed)
 
 
-# The war room's first screen: a list of ready-made situations, and the way to the full form.
+# The screen.
 
 _OWN = "own"
 """The id of the last entry, which opens the form."""

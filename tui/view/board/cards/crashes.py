@@ -12,8 +12,7 @@ from engine.language.setup import DAWN, RESTART, START, TIMER
 from engine.model.events import Send
 from engine.util.grammar import join_names, upper
 from levels.cards.attack_edits import with_lie_replaced, with_tricks
-from levels.cards.tricks import Trick
-from levels.fates import statements_of
+from levels.cards.tricks import Trick, statements_of
 from levels.key_text import KeyText
 from levels.phrases import number_word
 from tui.view.board.cards.entries import is_ignored, spies_in, tricks_in
@@ -63,7 +62,7 @@ def side_effect(run: NightRun, after: Trace, changed: int | None) -> str:
     return ""
 
 
-# The options under a process that the attacking player can crash: on which occasion, and how far it gets.
+# The options.
 
 
 class Crash(NamedTuple):

@@ -124,7 +124,7 @@ class Queue:
         return "held " if is_flying and now.is_held(item.at) else ("cut " if is_cut else ""), "lie"
 
 
-# The board during an attack by hand: the processes, a queue of messages, the code, and a tray of moves.
+# The board.
 
 _TALL: Final = 28
 _GUTTER: Final = 4

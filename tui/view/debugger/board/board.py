@@ -109,7 +109,7 @@ def _titled(rule: str, boxes: Sequence[Box], lefts: list[int], glyphs: Glyphs) -
     return *line, (rule[x:], "line")
 
 
-# Lays out the panels of the board for any size: Map, State and Votes, then Messages and Code, then Outcome.
+# The layout.
 
 WIDE: Final = 96
 """From this width on, the Map is beside State."""

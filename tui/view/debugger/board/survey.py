@@ -168,7 +168,7 @@ def word_in(value: Any, names: Collection[str]) -> str | None:
     return value if isinstance(value, str) and value and value not in names else None
 
 
-# Looks at a whole run, so that each variable keeps its shape, colours and place from frame to frame.
+# The survey.
 
 MAX_FRAMES: Final = 120
 """About how many frames a survey samples from a long run."""

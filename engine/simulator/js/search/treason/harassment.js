@@ -3,7 +3,7 @@
  *
  * Messages now arrive in order, and each lie reaches everybody. Time passes only when no message is in flight,
  * and then the oldest timer runs out, unless every timer has been restarted since time last passed.
- * `_harassment.py` checks that. The traitor lies only where it must, and first tries whatever has worked
+ * `liveness/recovery.py` checks that. The traitor lies only where it must, and first tries whatever has worked
  * before. If nothing does, it backtracks to lie sooner.
  * @module
  */

@@ -15,7 +15,8 @@ from tests.tui.app.screens.player import player
 from tui.app.screens.campaign.after_win import ChapterEnd
 from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome, studio
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 from tui.view.pages.campaign.cards import numbered_cards
 from tui.view.pages.campaign.summaries import summary_rows
 

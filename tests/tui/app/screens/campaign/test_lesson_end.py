@@ -12,7 +12,8 @@ from tests.soak import soak
 from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
 from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome, studio
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 from tui.view.game_board import board_of
 from tui.view.pages.campaign.cards import numbered_cards
 

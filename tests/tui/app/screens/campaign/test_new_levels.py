@@ -12,8 +12,8 @@ from tests.soak import soak
 from tests.tui.app.screens.player import CampaignScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tui.view.pages.campaign.cards import main_path
+from tui.view.pages.campaign.new_levels import SEEN_SETTING
 from tui.view.pages.campaign.summaries import mark_shown
-from tui.view.pages.campaign.tracks import SEEN_SETTING
 
 
 @pytest.mark.soak

@@ -16,7 +16,8 @@ from tui.app.input.key_bindings import KeyBindings
 from tui.app.input.own_keys import validate_bindings
 from tui.app.screens.campaign.level_list import Road, foldable_ids
 from tui.capture.screenshots import MemoryHome
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 from tui.view.pages.campaign.cards import complete, main_ids, main_path
 from tui.view.pages.campaign.search import find_levels
 from tui.web.page.buttons import buttons_of

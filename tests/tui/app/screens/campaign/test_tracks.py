@@ -20,7 +20,8 @@ from tests.tui.app.screens.pages.test_blank_page import run
 from tests.tui.app.screens.player import player
 from tests.tui.keyboard_input import Typed
 from tui.capture.screenshots import MemoryHome
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 from tui.view.pages.campaign.cards import card_of, main_path
 from tui.view.pages.campaign.navigation import switch_track, track_ids
 from tui.view.pages.campaign.search import find_levels

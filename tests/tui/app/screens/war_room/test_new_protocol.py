@@ -10,7 +10,8 @@ import pytest
 
 import engine.protocols
 from levels.game.moves import AskVerdict
-from levels.war_room import Sandbox, Setting, form, initial
+from levels.war_room import Sandbox, Setting, initial
+from levels.war_room.form import form
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.war_room.test_war_room import sandbox, to_the_desk
 from tui.cli.commands.simulate import simulate

@@ -21,7 +21,8 @@ from tui.app.screens.war_room.screen import WarRoomScreen
 from tui.app.screens.war_room.situations import SituationsScreen
 from tui.cli.common import CommandError
 from tui.cli.launch import open_game
-from tui.plain import Ended, PlainGame, campaign
+from tui.plain import Ended, PlainGame
+from tui.plain.campaign import campaign
 
 RAFT = ready_made.situation("raft-cluster").setting
 

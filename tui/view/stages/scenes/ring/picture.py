@@ -185,7 +185,7 @@ class Hand(Exhibit):
         return Drawing(lines + all_prose(notes, room.width, room.glyphs), spots)
 
 
-# Draws the tents around the city, or in columns if they do not fit.
+# The picture.
 
 MAX_IN_RING = 10
 MAX_AT_TENT = 2
