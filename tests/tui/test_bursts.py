@@ -77,8 +77,8 @@ async def test_a_key_pressed_while_the_next_stage_opens_acts_there(
         await burst(road, "enter")
         await win_stage(road)
         assert road.session.status == "between"
-        await burst(road, "enter i enter")
-        assert (road.session.stage, road.session.tables.task.kind) == (2, "cases")
+        await burst(road, "enter enter")
+        assert (road.session.stage, road.session.status) == (2, "lost")
 
 
 def below(kind: type) -> Iterator[type]:
@@ -109,6 +109,15 @@ async def test_dismissing_a_dialog_twice_closes_it_once(tmp_path: Path) -> None:
         await somebody.settled()
         assert isinstance(somebody.screen, PlayScreen)
         assert somebody.panel.search == "one"
+
+
+@pytest.mark.soak
+async def test_a_click_that_hits_nothing_leaves_the_palette_open(tmp_path: Path) -> None:
+    async with player(tmp_path) as somebody:
+        await burst(somebody, "f5")
+        somebody.screen.post_message(events.Click(None, 200, 10, 0, 0, 1, False, False, False, 200, 10))
+        await somebody.settled()
+        assert isinstance(somebody.screen, Palette)
 
 
 # Terminals that are too small.

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final, cast
 
 from textual import events
 from textual.command import CommandList, CommandPalette, DiscoveryHit, Hit, Hits, Provider
+from textual.errors import NoWidget
 from textual.types import IgnoreReturnCallbackType
 
 from engine.util.grammar import upper
@@ -134,6 +135,13 @@ class Palette(CommandPalette, ClosesOnce[None]):
 
     def on_worker_state_changed(self) -> None:
         cast("GameApp", self.app).resume_input()
+
+    def on_click(self, event: events.Click) -> None:
+        # Textual raises NoWidget for a click before the palette is drawn, or just after the terminal shrinks.
+        try:
+            self.get_widget_at(event.screen_x, event.screen_y)
+        except NoWidget:
+            event.prevent_default()
 
     def _action_command_list(self, action: str) -> None:
         # Textual raises KeyError if it looks up the cursor's line before the list is drawn.
