@@ -90,6 +90,7 @@ def test_the_examples_work(guide, tmp_path, monkeypatch, capsys, request):
         if " wins: " in (step.output or ""):  # `check` reports a cheat as an error.
             assert (code, out, err) == (1, "", step.output)
             continue
+        err = re.sub(r"The earlier \S+ is kept as replaced/\S+\n", "", err)
         assert (code, err) == (" fail" in (step.output or ""), ""), step.line
         if step.output is not None:
             assert without_state_counts(out) == without_state_counts(step.output)

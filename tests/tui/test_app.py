@@ -416,7 +416,8 @@ async def test_every_bundled_theme_is_registered(small_app: Make, theme: str) ->
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("ring")
-async def test_footer_shows_only_dialog_keys_while_a_dialog_is_open(small_app: Make) -> None:
+async def test_footer_shows_only_dialog_keys_while_a_dialog_is_open(small_app: Make, monkeypatch) -> None:
+    monkeypatch.setattr(PlayScreen, "_has_failed", True)
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
         await pilot.press("enter")

@@ -84,7 +84,9 @@ def test_every_challenge_plays_round_by_round(name):
     assert [bool(scene.headline) for scene in scenes] == [False] * challenge.rounds + [True]
     assert scenes[0].content != scenes[1].content
     film = Animation(*scenes[-2:])
-    assert len({str(film.at(tick).draw(RenderContext(80, 22)).lines) for tick in range(film.ticks)}) > 2
+    frames = {str(film.at(tick).draw(RenderContext(80, 22)).lines) for tick in range(film.ticks)}
+    # That starter fails without a crash, and the board folds the letters of such rounds.
+    assert len(frames) > 2 or name == "two-crashes"
     assert ("No program can pass" in text_of(slides[-1])) == bool(challenge.impossible)
 
 
@@ -106,11 +108,11 @@ async def test_from_a_mistake_through_a_failing_run_to_a_win(app):
         save(FORGETFUL, app.poll)
         assert "G0 is a traitor." in finished(app)
         screen.animator.manual = True
-        await pilot.press("enter")
+        await pilot.press("enter", "right")
         assert screen.animator.running
         await pilot.press("enter")
-        assert (screen.index, screen.animator.running) == (1, False)
-        await pilot.press("right", "space", "tab", "9", "tab", "tab")
+        assert (screen.index, screen.animator.running) == (2, False)
+        await pilot.press("space", "tab", "9", "tab", "tab")
         app.poll()
         assert "(a lie)" in text_of(screen.slides[1])
         assert screen.query_one(StatusLine).text == "G3 attacks, G1 retreats."

@@ -124,14 +124,14 @@ def test_plain_works_without_a_command_but_not_before_one(tmp_path: Path) -> Non
 @pytest.mark.soak
 def test_plain_mode_is_automatic_without_a_terminal(tmp_path: Path) -> None:
     check = "assert not {'textual'} & set(sys.modules)"
-    done = strategikon("play", "last-word", home=tmp_path, stdin="")
+    done = strategikon("play", "one-last-letter", home=tmp_path, stdin="")
     assert done.returncode == 0, done.stderr
     assert "Game saved." not in done.stdout, "nothing was begun"
     assert done.stderr == ""
-    done = in_new_process("play", "last-word", home=tmp_path, stdin="x\n2\n", check=check)
+    done = in_new_process("play", "one-last-letter", home=tmp_path, stdin="x\nc\n", check=check)
     assert (done.returncode, done.stderr) == (0, "")
     assert "Game saved." in done.stdout
-    done = strategikon("play", "last-word", home=tmp_path, stdin="1\n")
+    done = strategikon("play", "one-last-letter", home=tmp_path, stdin="1\n")
     assert "You left " in done.stdout
     assert done.returncode == 0
 

@@ -26,7 +26,7 @@ def test_plain_mode_has_line_editing_and_history(tmp_path):
 @pytest.mark.soak
 def test_plain_mode_wraps_at_columns_and_uses_ascii_in_the_c_locale(tmp_path):
     with PseudoTerminal(
-        tmp_path, "play", "last-word", "--plain", COLUMNS="40", TERM="dumb", LANG="C"
+        tmp_path, "play", "one-last-letter", "--plain", COLUMNS="40", TERM="dumb", LANG="C"
     ) as terminal:
         terminal.shows("> ")
         assert 30 < max(map(len, terminal.written.decode().splitlines())) <= 40

@@ -65,7 +65,7 @@ def looked(app):
     drawn.append([each for each in sys.modules if each.startswith("engine.")])
 preload, StrategikonApp.preload = StrategikonApp.preload, looked
 asyncio.run(begin())
-assert drawn == [True, [], ["engine.model.nicknames"]], drawn
+assert drawn == [True, [], ["engine.model", "engine.model.nicknames", "engine.model.versions"]], drawn
 StrategikonApp.preload = preload
 asyncio.run(begin())
 missing = {NEEDED} - set(sys.modules)

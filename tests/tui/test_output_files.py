@@ -7,6 +7,7 @@ import pytest
 
 from levels.format import campaign
 from levels.game.session import LevelSession
+from levels.store.outputs import Outputs
 from tests.tui.test_recording import lost
 from tui.capture.screenshots import draw_play
 from tui.cli.entry import run
@@ -16,9 +17,10 @@ from tui.cli.entry import run
 @pytest.mark.usefixtures("unpainted")
 def test_frames_of_a_longer_replay_are_removed(tmp_path):
     session = LevelSession(campaign.shipped().level("the-order"))
+    outputs = Outputs(print)
     (tmp_path / "logo.svg").write_bytes(b"<svg/>")
-    assert draw_play(iter([session, session]), tmp_path) == 2
-    assert draw_play(iter([session]), tmp_path) == 1
+    assert draw_play(iter([session, session]), tmp_path, outputs) == 2
+    assert draw_play(iter([session]), tmp_path, outputs) == 1
     assert sorted(file.name for file in tmp_path.glob("*.svg")) == ["001.svg", "logo.svg"]
 
 

@@ -17,6 +17,7 @@ from tui.app.main import StrategikonApp
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.dialogs import Argue
 from tui.app.screens.generals.briefing import BriefingScreen
+from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome
 
 Make = Callable[..., StrategikonApp]
@@ -46,6 +47,7 @@ async def test_claim_accepts_only_digits_and_asks_again_if_rejected(
         return play(session.step.position, move, limits)
 
     monkeypatch.setattr("levels.game.session.Session.compute_step", refuse)
+    monkeypatch.setattr(PlayScreen, "_has_failed", True)
     app = small_app(start="lies")
     async with app.run_test(size=SMALL) as pilot:
         await pilot.press("enter", "i")

@@ -60,10 +60,12 @@ async def test_the_fourth_general_is_argued_through_a_pipe_as_on_the_screen(tmp_
     async with player(tmp_path / "screen", start="the-fourth-general") as traitor:
         await win_stage(traitor)
         assert traitor.stars == 3
-    lines = "1\nc\nc\nimpossible\nyes\n" + typed_answers("the-fourth-general", 1)
+    lines = "impossible\nyes\n" + typed_answers("the-fourth-general", 1)
     out = typed(tmp_path / "pipe", "the-fourth-general", "--plain", lines=lines)
     assert out.count("\nstar: ") == 3
-    assert moves(tmp_path / "pipe") == moves(tmp_path / "screen")
+    # Only the screen asks for a failed run before the claim.
+    on_screen = moves(tmp_path / "screen")
+    assert moves(tmp_path / "pipe") == on_screen[on_screen.index({"move": "claim"}) :]
 
 
 def test_eof_saves_the_game_and_the_next_start_offers_it(tmp_path: Path) -> None:

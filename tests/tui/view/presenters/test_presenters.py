@@ -50,7 +50,7 @@ def test_a_protocol_without_a_module_gets_the_presenter_of_its_base_class():
 @pytest.mark.soak
 def test_a_presenter_is_imported_on_first_use():
     code = (
-        "import sys, tui.app.screens.generals.play; print(*(m for m in sys.modules if 'view.protocols.' in m))"
+        "import sys, tui.app.screens.generals.play; print(*(m for m in sys.modules if 'view.presenters.' in m))"
     )
     done = subprocess.run(
         [sys.executable, "-c", code], cwd=Path(__file__).parents[4], capture_output=True, text=True, check=True

@@ -308,7 +308,7 @@ async def test_enter_runs_whichever_event_is_selected(tmp_path: Path) -> None:
         await somebody.press("down down")
         assert board.footer_keys()[0] == ("enter", "run")
         await somebody.press("enter")
-        assert somebody.session.run.now.crashed == {0}
+        assert set(board.session.run.now.crashed) == {0}
 
 
 ARMY = {"protocol": "signed-messages", "generals": 7, "depth": 3, "order": "attack", "traitors": [0, 1, 2]}
