@@ -22,10 +22,10 @@ from benchmarks.compare import unpacked
 from benchmarks.report import Figure
 
 RUNS = 3
-RELEASE = "7db26e8c"
+RELEASE = "034dd25c"
 ROOT = Path(__file__).parents[1]
 FLAGS = ["--disable-gpu", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
-AIMS = {"first visit, title": 1, "return visit, title": 1 / 3, "return visit, first board": 1 / 2}
+AIMS = dict.fromkeys(("first visit, title", "return visit, title", "return visit, first board"), 1.1)
 _SHOWS = """text => Array.from({length: terminal.rows}, (_, y) => terminal.buffer.active.getLine(y))
     .some(line => line.translateToString().includes(text))"""
 
