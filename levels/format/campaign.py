@@ -198,6 +198,10 @@ class Pack:
     def has(self, id: str) -> bool:
         return id in self.ids or id in self.successors
 
+    def has_exactly(self, level: "Level") -> bool:
+        """Whether this is one of the pack's levels, unchanged."""
+        return self.has(level.id) and self.level(level.id).digest == level.digest
+
     def chapter_of(self, id: str) -> Chapter:
         """The chapter that contains a level. Raises `KeyError` if there is none."""
         for chapter in self.chapters:

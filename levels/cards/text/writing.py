@@ -31,8 +31,7 @@ def heading(night: Night, block: HandlerId) -> str:
 
 def command_for(level: Level, file: str) -> str:
     """The command that checks a file."""
-    built_in = shipped().has(level.id) and shipped().level(level.id).digest == level.digest
-    names = (level.id if built_in else level.file, file)
+    names = (level.id if shipped().has_exactly(level) else level.file, file)
     return clean(" ".join(["strategikon challenge", *(f'"{each}"' if " " in each else each for each in names)]))
 
 

@@ -214,7 +214,7 @@ def audience_predictions(level: Level, *, has_ballot: bool) -> tuple[Prediction,
     They interrupt a player, but many levels have no other vote. Each is asked in the stage that has the
     scenario it was written for. If that scenario is gone, it is kept only as the level's sole vote.
     """
-    if not shipped().has(level.id) or shipped().level(level.id).digest != level.digest:
+    if not shipped().has_exactly(level):
         return level.predictions
     latest = {
         each.after: (each, version) for version in released_versions(level) for each in version.predictions

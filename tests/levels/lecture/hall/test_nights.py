@@ -10,6 +10,8 @@ from engine.language.setup import Handlers, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain
 from levels.cards.verdicts import verdicts_of
+from levels.format.campaign import shipped
+from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
 from levels.lecture.room.room import Room
 from levels.stage.turns import Stopped
@@ -185,3 +187,17 @@ def test_the_searches_that_open_a_presentation_can_be_cancelled():
     verdicts_of.cache_clear()
     with pytest.raises(Stopped):
         Show(supper(), limits=SearchLimits(stop=lambda: True))
+
+
+def test_a_built_in_level_opens_before_its_solutions_are_searched(monkeypatch):
+    level, searched, verdict = shipped().level("payday"), [], Night.verdict
+    verdicts_of.cache_clear()
+    monkeypatch.setattr(
+        Night,
+        "verdict",
+        lambda night, *rest: searched.append(rest[0] == night.solution) or verdict(night, *rest),
+    )
+    show = Show(level)
+    assert not any(searched)
+    show.compute_pages()
+    assert any(searched)

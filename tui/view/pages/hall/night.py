@@ -27,8 +27,17 @@ from tui.view.stages.scenes.orders.run import NightRun
 from tui.view.stages.tasks.orders import step_lines
 
 
+def is_sound(night: Night, limits: SearchLimits) -> bool:
+    """Whether the author's orders hold, or fail if the night is about that."""
+    should_hold = night.futile or not (night.attack_wins or night.impossible)
+    return verdicts_of(night).within(limits)(night.solution).holds is should_hold
+
+
 class NightPages:
-    """Each night begins with the solution of the `last` one. Creating the pages runs searches."""
+    """The pages of a night that `is_sound`. It begins with the solution of the `last` night.
+
+    Creating the pages runs short searches, and `compute` the long ones.
+    """
 
     def __init__(self, night: Night, last: Night | None, limits: SearchLimits) -> None:
         inherited = last.solution if last else Handlers()
@@ -38,11 +47,7 @@ class NightPages:
             last is None or self._opening != inherited or any(last.text(e) != night.text(e) for e in lines)
         )
         self._repairs = not (night.attack_wins or night.impossible)
-        self.is_sound = verdicts_of(night).within(limits)(night.solution).holds is (
-            self._repairs or night.futile
-        )
-        """Whether the author's orders hold, or fail if the night is about that."""
-        self._asked = missing_line(night, self._opening, limits) if self.is_sound and self._repairs else None
+        self._asked = missing_line(night, self._opening, limits) if self._repairs else None
         self.ballot = self._asked.ballot if self._asked else None
         self.lesson = night.lesson_for(night.solution)
         """The conditional lesson for the orders on the slides, if any."""
@@ -56,6 +61,8 @@ class NightPages:
 
     def compute(self, limits: SearchLimits = DEFAULT_LIMITS) -> None:
         """Raises `Stopped` if `limits` cancel it."""
+        if not is_sound(self._night, limits):
+            raise AssertionError(f"the solution of night {self._night.number} is wrong")
         self._verdict = verdicts_of(self._night).within(limits)
         asked, attacks = self._asked, f"{upper(self._night.words.enemy)} attacks"
         pages = [*self._fixed_world(), *self._failure(self._opening, attacks)]

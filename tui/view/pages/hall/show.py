@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.format.campaign import shipped
 from levels.format.level import Bet, Level, Prediction
 from levels.format.orders.stages import nights_of
 from levels.format.placeholders import fill_outcome
@@ -29,7 +30,7 @@ from tui.view.pages.hall.evidence import (
     stage_evidence,
     with_evidence,
 )
-from tui.view.pages.hall.night import NightPages
+from tui.view.pages.hall.night import NightPages, is_sound
 from tui.view.pages.hall.pages import HallSlide, answers, paragraphs, tally
 from tui.view.pages.hall.presentation import MAX_COUNT as MAX_COUNT
 from tui.view.pages.hall.presentation import Presentation
@@ -84,14 +85,15 @@ class Show(Presentation):
         self.refresh_pages()
 
     def _night_pages(self, limits: SearchLimits) -> Iterator[NightPages]:
+        # The campaign's solutions are certified, so their long searches can wait until their pages are due.
+        is_certified = self.level.id in shipped().ids and shipped().has_exactly(self.level)
         for last, night in zip((None, *nights_of(self.level)), nights_of(self.level), strict=False):
-            pages = NightPages(night, last, limits)
-            if not pages.is_sound:
+            if not (is_certified or is_sound(night, limits)):
                 raise NothingToVoteOn(
                     f"{self.level.title}: the solution of night {night.number} is missing or wrong. "
                     "Run `strategikon check` on the original file."
                 )
-            yield pages
+            yield NightPages(night, last, limits)
 
     def _ballot(self, stage: int) -> Ballot | None:
         if stage in self._nights:
