@@ -1,13 +1,17 @@
 """What screens know of their app: the state that they share, and the screens that they can ask for."""
 
 from abc import abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from textual.app import App
 from textual.geometry import Size
 
-from tui.app.input.order import OrderedInput
-from tui.app.preferences import Preferences
+from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.order import Blocker
+from tui.app.notices import Notices
+from tui.app.preferences import Keyboard
+from tui.view.draw.glyphs import Glyphs
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
@@ -15,6 +19,7 @@ if TYPE_CHECKING:
     from levels.game.session import Session
     from levels.store.home import Home
     from levels.store.progress import Unfinished
+    from levels.store.records import Setting as Value
     from levels.war_room import Setting
     from levels.war_room.free_play import Dials
     from tui.app.screens.war_room.form import FormState
@@ -29,38 +34,66 @@ MIN_WIDTH, MIN_HEIGHT = 60, 20
 """The smallest terminal that fits a board."""
 
 
-class GameApp(Preferences, OrderedInput):
-    """`StrategikonApp` explains the arguments and implements the abstract methods, since it imports screens."""
+class GameApp(App[None]):
+    """The interface of `StrategikonApp`, which imports the screens and explains these members."""
 
-    def __init__(
-        self,
-        home: "Home",
-        pack: "Pack",
-        lesson: tuple[str, ...],
-        student: str,
-        seed: int,
-        theme: str | None,
-        ascii: bool | None,
-        keys: Mapping[str, str] | None,
-    ) -> None:
-        super().__init__(home, theme, ascii, keys)
-        self.pack, self.lesson = pack, lesson
-        self.student, self.seed = student, seed
-        if student:
-            home.student = student
-        self.finished: set[str] = set()
-        """The levels that were won or lost since the game started."""
-        self.desk: FormState | None = None
-        """The most recent war room setup."""
-        self.free_play: Dials | None = None
-        """The dials of the game on the board, if it is free play."""
-        self.situation = ""
-        """The entry of the war room's list that the current game was started from; "" for the form."""
+    home: "Home"
+    pack: "Pack"
+    lesson: tuple[str, ...]
+    student: str
+    seed: int
+    finished: set[str]
+    """The levels that were won or lost since the game started."""
+    desk: "FormState | None" = None
+    """The most recent war room setup."""
+    free_play: "Dials | None" = None
+    """The dials of the game on the board, if it is free play."""
+    situation = ""
+    """The entry of the war room's list that the current game was started from; "" for the form."""
+
+    # From `Preferences`.
+
+    ascii: bool
+    cursor_visible: bool
+    keyboard: Keyboard
+    notices: Notices
 
     @property
-    def warnings(self) -> list[str]:
-        """The current warnings about the data folder and invalid key bindings."""
-        return [*self.home.warnings, *filter(None, [self._refused_keys])]
+    @abstractmethod
+    def keyring(self) -> KeyBindings: ...
+
+    @property
+    @abstractmethod
+    def glyphs(self) -> Glyphs: ...
+
+    @property
+    @abstractmethod
+    def motion(self) -> bool: ...
+
+    @property
+    @abstractmethod
+    def warnings(self) -> list[str]: ...
+
+    @abstractmethod
+    def save(self, **changed: "Value") -> None: ...
+
+    @abstractmethod
+    def draw_in_ascii(self, ascii: bool) -> None: ...
+
+    @abstractmethod
+    def use_hjkl(self, hjkl: bool) -> None: ...
+
+    @abstractmethod
+    def show_cursor(self, visible: bool) -> None: ...
+
+    # From `OrderedInput`.
+
+    blocker: Blocker | None
+
+    @abstractmethod
+    def resume_input(self) -> None: ...
+
+    # Its own.
 
     @property
     def warning(self) -> str:

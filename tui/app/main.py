@@ -20,6 +20,8 @@ from levels.format.nicknames import with_nicknames
 from tui.app.game_app import ErrorCallback, GameApp
 from tui.app.input.guard import InputGuard
 from tui.app.input.keymap import BY_ID
+from tui.app.input.order import OrderedInput
+from tui.app.preferences import Preferences
 from tui.app.screens import too_small
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.stylesheets import STYLES
@@ -50,7 +52,7 @@ def _palette() -> "type[Provider]":
     return Commands
 
 
-class StrategikonApp(GameApp):
+class StrategikonApp(Preferences, OrderedInput, GameApp):
     """The full-screen game.
 
     Args:
@@ -95,7 +97,11 @@ class StrategikonApp(GameApp):
         student: str = "",
         seed: int = 0,
     ) -> None:
-        super().__init__(home, pack, lesson, student, seed, theme, ascii, keys)
+        super().__init__(home, theme, ascii, keys)
+        self.pack, self.lesson, self.finished = pack, lesson, set()
+        self.student, self.seed = student, seed
+        if student:
+            home.student = student
         self._shown_warnings: list[str] = []
         self._matches = matches
         self._start, self._level, self.first_setting = start, level, setting

@@ -1,4 +1,4 @@
-"""Applies and saves the player's settings: theme, symbols, keys, motion and cursor."""
+"""Applies and saves the player's settings (theme, symbols, keys, motion and cursor), and filters keys."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -104,6 +104,11 @@ class Preferences(App[None]):
     @property
     def glyphs(self) -> Glyphs:
         return _glyphs_for(self.ascii, self.keyring)
+
+    @property
+    def warnings(self) -> list[str]:
+        """The current warnings about the data folder and invalid key bindings."""
+        return [*self.home.warnings, *filter(None, [self._refused_keys])]
 
     @property
     def motion(self) -> bool:

@@ -229,6 +229,9 @@ class GameScreen(Screen[None]):
             text.scroll_relative(y=max(1, text.size.height - 1), animate=False)
 
     def do_leave(self) -> None:
+        self.leave_game()
+
+    def leave_game(self) -> None:
         """Return to the war room or the campaign, whichever this game came from."""
         if self.session is None:
             self.game.show_campaign()

@@ -122,7 +122,8 @@ class Worker:
     @property
     def _input(self) -> OrderedInput | None:
         """The queue of keys. A plain Textual app has none, and `run_command` queues its commands."""
-        return self._game if isinstance(self._screen.app, OrderedInput) else None
+        app = self._screen.app
+        return app if isinstance(app, OrderedInput) else None
 
     @cached_property
     def _notices(self) -> Notices:

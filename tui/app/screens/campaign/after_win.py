@@ -1,6 +1,6 @@
 """Leads from a won level to the next, and offers a summary at the end of a lesson, a chapter or the path."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from textual import events
@@ -11,8 +11,8 @@ from textual.geometry import Offset, Region
 from textual.widgets import Static
 
 from levels.format.tracks import Track
+from tui.app.game_app import GameApp
 from tui.app.look.rich_text import keys_line, prose
-from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.banner import coloured, landscape
 from tui.app.screens.campaign.level_list import stars
 from tui.app.screens.dialogs import Notice
@@ -41,59 +41,50 @@ if TYPE_CHECKING:
     from levels.store.progress import Progress
 
 
-def ends_path(screen: GameScreen, won: str) -> bool:
+def ends_path(game: GameApp, won: str) -> bool:
     """Whether the ending is due. A player who only writes protocols has not followed the main path."""
-    pack, home = screen.game.pack, screen.game.home
+    pack, home = game.pack, game.home
     if is_on_page_track(pack, home) and unwon(pack, home.progress()):
         return False
     return is_ending_due(pack, home, won)
 
 
-def go_on(screen: GameScreen, won: str) -> None:
-    game = screen.game
-    if ends_path(screen, won):
-        game.push_screen(PathEnd(), lambda _: GameScreen.do_leave(screen))
+def go_on(game: GameApp, won: str, leave: Callable[[], None]) -> None:
+    if ends_path(game, won):
+        game.push_screen(PathEnd(), lambda _: leave())
         return
     following = level_after_win(game.pack, game.home, game.lesson, won)
     switch_track(game.pack, game.home, track_of(game.pack, game.home, won))
-    leave_won(screen, won, following)
-
-
-def leave_won(screen: GameScreen, won: str, to_level: str = "") -> None:
-    """Open a level, or go back. `won` is unused."""
-    if to_level:
-        screen.game.select_level(to_level)
+    if following:
+        game.select_level(following)
     else:
-        GameScreen.do_leave(screen)
+        leave()
 
 
-def has_summary(screen: GameScreen, won: str) -> bool:
-    return _ends_chapter(screen, won) or _ends_lesson(screen, won)
+def has_summary(game: GameApp, won: str) -> bool:
+    return _ends_chapter(game, won) or _ends_lesson(game, won)
 
 
-def _ends_lesson(screen: GameScreen, won: str) -> bool:
-    game = screen.game
+def _ends_lesson(game: GameApp, won: str) -> bool:
     return game.lesson[-1:] == (won,) and lesson_won(game.lesson, game.home, won)
 
 
-def _ends_chapter(screen: GameScreen, won: str) -> bool:
+def _ends_chapter(game: GameApp, won: str) -> bool:
     """Whether a level is on the main path, and completes a chapter that has a summary."""
-    game = screen.game
     chapter = next((each for each in game.pack.chapters if won in main_ids(each) and each.summary), None)
     return chapter is not None and complete(chapter, game.home.progress(), won)
 
 
-def show_summary(screen: GameScreen, won: str) -> None:
+def show_summary(game: GameApp, won: str) -> None:
     """The summary of the chapter or of the first lesson, or of both in that order if this level ends both."""
-    game = screen.game
 
     def close(chosen: str | None) -> None:
         if chosen:
             game.select_level(chosen)
-        elif _ends_lesson(screen, won):
+        elif _ends_lesson(game, won):
             game.push_screen(LessonEnd(game.pack, game.lesson))
 
-    if _ends_chapter(screen, won):
+    if _ends_chapter(game, won):
         game.push_screen(ChapterEnd(game.pack.chapter_of(won), game.home.progress(), won, game.ascii), close)
     else:
         close(None)

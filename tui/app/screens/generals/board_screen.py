@@ -16,6 +16,8 @@ from levels.game.session import Session
 from levels.key_text import template
 from levels.stage.snapshot import MoveKind
 from tui.app.input.keymap import BY_ID, Scope, bindings
+from tui.app.screens.animator import Animator
+from tui.app.screens.base import GameScreen
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.generals.display.story_line import MoveAnimations, StoryLine, SymbolHints, symbols_on
 from tui.app.screens.generals.host import BoardHost
@@ -25,10 +27,12 @@ from tui.app.screens.generals.moves.history import History, MoveSender
 from tui.app.screens.generals.moves.oracle_queries import OracleQueries
 from tui.app.screens.worker import Finder, Worker
 from tui.app.stylesheets import STYLES
+from tui.app.widgets.board import BoardView
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.footer import ANY_KEY
 from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView
+from tui.view.board.key_action import KeyAction
 from tui.view.board.model import Panel, with_dots
 from tui.view.board_queries import step_from, story_text
 from tui.view.draw.body import Prose
@@ -41,7 +45,7 @@ from tui.view.pages.campaign.codex_entry import entry_named
 REPLAYS = board_keys.REPLAY_COMMANDS
 
 
-class BoardScreen(BoardHost):
+class BoardScreen(GameScreen, BoardHost):
     """The base class of the play, watch and replay screens."""
 
     SCOPE: Scope = "play"
@@ -51,7 +55,10 @@ class BoardScreen(BoardHost):
     HORIZONTAL_BREAKPOINTS = VERTICAL_BREAKPOINTS = []
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, Worker(self, lambda: self._oracle.resume(), self._replaces_job))
+        super().__init__()
+        self.session: Session = session
+        self.view, self.animator = BoardView(), Animator(self)
+        self.worker = Worker(self, lambda: self._oracle.resume(), self._replaces_job)
         self.story_line = StoryLine(self)
         self.films = MoveAnimations(self, self.story_line)
         self.history = History(self, self.story_line, self.films)
@@ -148,6 +155,9 @@ class BoardScreen(BoardHost):
         self.story_line.note_cursor()
         self.game.notices.show(self, text, tone, timed=tone in ("gold", "muted"))
 
+    def set_status(self, text: str, tone: Tone = "plain") -> None:
+        super().say(text, tone)
+
     @property
     def notice_state(self) -> object:
         position = self.session.step.position
@@ -197,6 +207,9 @@ class BoardScreen(BoardHost):
         self._explain_once_drawn()
 
     # Available commands.
+
+    def letters(self) -> tuple[KeyAction, ...]:
+        return self.board.letters if "set" in self.board.moves and not self.covered else ()
 
     def unsupported_commands(self) -> set[str]:
         return board_keys.unsupported_commands(self)

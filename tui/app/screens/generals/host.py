@@ -4,31 +4,34 @@ from abc import abstractmethod
 from collections.abc import Callable
 from typing import Any
 
+from textual.screen import Screen
+
 from levels.game import moves
 from levels.game.session import Session
 from levels.stage.snapshot import MoveKind
+from tui.app.game_app import GameApp
 from tui.app.screens.animator import Animator
-from tui.app.screens.base import GameScreen
 from tui.app.screens.worker import QUICK, Finder, Wait, Worker
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.panel import PanelView
 from tui.view.board.key_action import KeyAction
 from tui.view.board.model import Board
 from tui.view.board_queries import batch_of
+from tui.view.draw.lines import Tone
 from tui.view.game_board import board_of
 
 
-class BoardHost(GameScreen):
+class BoardHost(Screen[None]):
     """A game, its board, and the worker that makes its moves. `BoardScreen` explains the abstract methods."""
 
     END = "This is as far as you have played."
     READ_ONLY = False
     """Whether the player can only step through the game."""
 
-    def __init__(self, session: Session, worker: Worker) -> None:
-        super().__init__()
-        self.session: Session = session
-        self.view, self.animator, self.worker = BoardView(), Animator(self), worker
+    session: Session
+    view: BoardView
+    animator: Animator
+    worker: Worker
 
     @property
     def board(self) -> Board:
@@ -46,9 +49,6 @@ class BoardHost(GameScreen):
     def cursor_key(self) -> tuple[str, object]:
         panel = self.panel
         return (panel.panel.id, panel.cursor) if panel is not None and panel.panel is not None else ("", None)
-
-    def letters(self) -> tuple[KeyAction, ...]:
-        return self.board.letters if "set" in self.board.moves and not self.covered else ()
 
     @property
     def covered(self) -> bool:
@@ -97,6 +97,40 @@ class BoardHost(GameScreen):
     def takes_edits(self) -> bool:
         """Like `takes_moves`, but also true beside the result of a run that can be changed where it is."""
         return True
+
+    @property
+    @abstractmethod
+    def game(self) -> GameApp: ...
+
+    @abstractmethod
+    def letters(self) -> tuple[KeyAction, ...]: ...
+
+    @abstractmethod
+    def say(self, text: str, tone: Tone = "plain") -> None: ...
+
+    @abstractmethod
+    def set_status(self, text: str, tone: Tone = "plain") -> None: ...
+
+    @abstractmethod
+    def show_keys(self) -> None: ...
+
+    @abstractmethod
+    def action_command(self, id: str) -> None: ...
+
+    @abstractmethod
+    def inactive_commands(self) -> set[str]: ...
+
+    @abstractmethod
+    def unsupported_commands(self) -> set[str]: ...
+
+    @abstractmethod
+    def unoffered_commands(self) -> set[str]: ...
+
+    @abstractmethod
+    def do_leave(self) -> None: ...
+
+    @abstractmethod
+    def leave_game(self) -> None: ...
 
     @abstractmethod
     def redraw(self, pointing: bool = False, quiet: bool = False) -> None: ...

@@ -288,7 +288,12 @@ class PageScreen(GameScreen):
         else:
             self.game.finished.add(self._level.id)
             victory = Victory(
-                self.session, last, self._is_finale_due, ends_path(self, self._level.id), self._has_next, edit
+                self.session,
+                last,
+                self._is_finale_due,
+                ends_path(self.game, self._level.id),
+                self._has_next,
+                edit,
             )
             if not self._search.running and self._proof.start(last):
                 victory.show_proof(last, PROVING, "network")
@@ -328,7 +333,7 @@ class PageScreen(GameScreen):
             self._is_finale_due = False
             self._previews.open_finale(ruling, lambda run: self._show_run(run, self.do_show_result))
         elif wanted == "onward":
-            go_on(self, self._level.id)
+            go_on(self.game, self._level.id, self.leave_game)
 
     def do_run_live(self) -> None:
         self._previews.open_cluster(None)

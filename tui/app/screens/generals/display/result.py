@@ -14,7 +14,6 @@ from levels.game.fooled import FriendMessage, friend_message, friend_message_kin
 from levels.game.position import Step
 from levels.game.undo import start_of_action, with_drafts
 from tui.app.input.keymap import LETTERS, scope_commands
-from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign.after_win import ends_path, go_on, has_summary, show_summary
 from tui.app.screens.friend import ToFriend
 from tui.app.screens.generals.display.story_line import StoryLine
@@ -63,8 +62,8 @@ class Result:
         self._sends = friend_message_kind(self._session) if self._session.over else None
         self._once = level is not None and level.once and not level.exam
         self._twin = self._next = ""
-        self._ends_path = level is not None and self._status == "won" and ends_path(screen, level.id)
-        self._has_summary = level is not None and self._status == "won" and has_summary(screen, level.id)
+        self._ends_path = level is not None and self._status == "won" and ends_path(screen.game, level.id)
+        self._has_summary = level is not None and self._status == "won" and has_summary(screen.game, level.id)
         self._encore = encore_nights(game.pack, level) if level and self._status == "won" else 0
         if screen.is_challenge:
             from tui.app.screens.war_room.free_play import record_streak
@@ -254,7 +253,7 @@ class Result:
                 if id not in ("up", "down") or not view.stage.scroll_lines(-1 if id == "up" else 1):
                     self.try_again()
             case "summary" if self._has_summary and self._session.level:
-                show_summary(self._screen, self._session.level.id)
+                show_summary(self._game, self._session.level.id)
             case "describe" if self._in_story or (self._status == "won" and not self.page):
                 self._when_complete(lambda: self.turn_page(1) if self._more else self._screen.do_describe())
             case "read-on" | "cycle":
@@ -288,7 +287,7 @@ class Result:
             case "leave" if self._in_details and not view.opened:
                 self.turn_page(-self.page)
             case "leave" if not view.opened and not self._screen.worker.wait.text:
-                GameScreen.do_leave(self._screen)
+                self._screen.leave_game()
             case _:
                 return False
         return True
@@ -321,13 +320,13 @@ class Result:
         elif self._status == "lost" and not self._once:
             self.try_again()
         elif level and self.ending.won:
-            go_on(self._screen, level.id)
+            go_on(self._game, level.id, self._screen.leave_game)
         elif self._screen.is_challenge:
             from tui.app.screens.war_room.free_play import open_next_challenge
 
             open_next_challenge(self._game, self._session.step.position)
         else:
-            GameScreen.do_leave(self._screen)
+            self._screen.leave_game()
 
     def try_again(self, then: Callable[[], None] = lambda: None) -> None:
         """Go back to the losing move, and call `then`.

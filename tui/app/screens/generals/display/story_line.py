@@ -6,7 +6,6 @@ from levels.game.position import Step
 from levels.stage.snapshot import MoveKind
 from levels.stage.task import Rejection
 from levels.store.records import KnownSymbols
-from tui.app.screens.base import GameScreen
 from tui.app.screens.generals.host import BoardHost
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.header import HeaderLine
@@ -63,7 +62,7 @@ class StoryLine:
         """Show a text until the next move or cursor movement."""
         self.note_cursor()
         self._text = text
-        GameScreen.say(self._screen, text, tone)
+        self._screen.set_status(text, tone)
 
     def shows(self, story: str) -> bool:
         """False once another text has taken the story's place."""

@@ -243,7 +243,12 @@ class AttackPlay:
         if self.is_on_path:
             screen.game.finished.add(level.id)
             screen.app.push_screen(
-                PathWin(level.title, level.text.won, partial(go_on, screen, level.id), self._fix)
+                PathWin(
+                    level.title,
+                    level.text.won,
+                    partial(go_on, screen.game, level.id, screen.leave_game),
+                    self._fix,
+                )
             )
             return
         if self.table.fix:
@@ -265,7 +270,7 @@ class AttackPlay:
         if self.table.fix and self.progress.best and not self.is_on_path:
             self._screen.dismiss(None)
         else:
-            GameScreen.do_leave(self._screen)
+            self._screen.leave_game()
 
 
 # The dialog after the attack of a page on the main path.
