@@ -157,9 +157,9 @@ class BoardPicture(Picture):
         return self.board or live_board(self.details.model)
 
     def paint(self, sketch: Sketch) -> None:
-        paste(sketch, self._drawing(replace(sketch.room, height=sketch.height)), 0, 0)
+        paste(sketch, self.whole_drawing(replace(sketch.room, height=sketch.height)), 0, 0)
 
-    def _drawing(self, room: RenderContext) -> Drawing:
+    def whole_drawing(self, room: RenderContext) -> Drawing:
         details, is_tall = self.details, room.height >= _TALL
         frame = frame_of(details.model, details.moment, room.cursor[0] if room.cursor else None)
         parts = live_parts(details, self._board(), frame, outcome_of(details), 1 + is_tall, room.glyphs)
