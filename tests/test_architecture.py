@@ -123,7 +123,7 @@ READS_OUTSIDE_TEXT = (
     "levels/typed/unsupported.py",
     "levels/typed/cheats.py",
     "levels/typed/rulings.py",
-    "levels/game/best_scores.py",
+    "levels/game/earlier_orders.py",
     "levels/tasks/cluster.py",
     "tui/plain/attack.py",
     "tui/plain/level_lists.py",

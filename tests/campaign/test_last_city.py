@@ -52,7 +52,18 @@ def test_the_checker_and_plain_counting_agree_that_only_two_votes_work(setting, 
 
 def test_the_last_stage_has_the_enemy_and_goals_of_the_siege():
     assert (EXAM.faults, EXAM.goal, EXAM.rule) == (SIEGE.faults, SIEGE.goal, SIEGE.rule)
-    same = ("cast", "letters", "enemy", "targets", "road", "prompt", "sealed", "loopback", "whole", "bounds")
+    same = (
+        "cast",
+        "messages",
+        "faults",
+        "targets",
+        "capacity",
+        "prompt",
+        "sealed",
+        "loopback",
+        "whole",
+        "bounds",
+    )
     for new, old in zip(EXAM.setups, SIEGE.setups, strict=True):
         assert [getattr(new, each) for each in same] == [getattr(old, each) for each in same]
         assert new.searched.faults == old.searched.faults

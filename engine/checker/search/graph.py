@@ -12,9 +12,9 @@ from operator import or_
 from typing import Final
 
 from engine.checker.search.reductions import (
-    _crashes_leave_no_trace,
     clients,
     crashes_can_wait,
+    crashes_leave_no_trace,
     take_turns,
     twins,
 )
@@ -74,7 +74,7 @@ class Graph:
         """Whether most crashes wait until all messages in flight are for one process."""
         self.takes_turns = take_turns(world)
         """Whether only the receiver of the oldest message may act."""
-        self._forgets_crashes = _crashes_leave_no_trace(world)
+        self._forgets_crashes = crashes_leave_no_trace(world)
         self.runs_out_of_lies = False
         """Whether a step has used the last of `ANY` lies. A further one might have broken a goal."""
         # A step can add `capacity + 1` copies of a message to a full network.

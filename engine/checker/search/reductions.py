@@ -58,7 +58,7 @@ def crashes_can_wait(world: World) -> bool:
     return final and _any_order_ends(world) and not goals_read(world, faults.victims, "crashes")
 
 
-def _crashes_leave_no_trace(world: World) -> bool:
+def crashes_leave_no_trace(world: World) -> bool:
     """Whether a crash only changes its victim's variables and timer, so that no goal can tell it happened."""
     is_plain = world.setup.whole and not (world.setup.typed or _is_timed(world))
     return is_plain and world.faults.restarts and not goals_read(world, (), "crashes")

@@ -29,10 +29,12 @@ FEVER = f'[[weather]]\ntitle = "Fever"\n{STORM}\ncrashes = 1\nvictims = ["Bruno"
 PAGE = doorbell(never="Bruno.close", rest=FEVER)
 
 
-def checked(text, page=PAGE, stop=None, **options):
+def checked(text, page=PAGE, stop=None, on_simulated=None, **options):
     """The verdict, and each result as it was reported."""
     reported = []
-    limits = SearchLimits(states=1_000, stop=stop, on_result=lambda *each: reported.append(each))
+    limits = SearchLimits(
+        states=1_000, stop=stop, on_simulated=on_simulated, on_result=lambda *each: reported.append(each)
+    )
     return check(*weathers_of(page, text), limits, Options(**options))[1], reported
 
 
@@ -78,7 +80,7 @@ def test_a_proof_does_not_carry_over_to_a_weather_with_wider_bounds():
 @pytest.mark.usefixtures("short_attacks")
 def test_a_cancelled_check_has_no_verdict_and_makes_no_more_progress():
     done = []
-    verdict, _ = checked(COUNTS_RINGS, stop=lambda: len(done) == 3, on_progress=done.append)
+    verdict, _ = checked(COUNTS_RINGS, stop=lambda: len(done) == 3, on_simulated=done.append)
     assert (verdict.holds, verdict.results, len(done)) == (None, (), 3)
     assert 0 < done[0] < done[1] < done[2] < 1
 

@@ -8,9 +8,8 @@ from tui.app.input.keymap import BY_ID, bindings
 from tui.app.screens.animator import Animator
 from tui.app.screens.base import GameScreen
 from tui.app.screens.dialogs import Notice
-from tui.app.screens.generals.keys.board_keys import tab_labels
 from tui.app.stylesheets import STYLES
-from tui.app.widgets.board import BoardView
+from tui.app.widgets.board import BoardView, tab_labels
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.footer import ANY_KEY
 from tui.app.widgets.header import HeaderLine

@@ -17,6 +17,7 @@ from tui.app.widgets.regions import (
     FRAME_X,
     FRAME_Y,
     NARROW,
+    PINNED,
     PLAYING,
     Arrangement,
     Drawer,
@@ -24,6 +25,7 @@ from tui.app.widgets.regions import (
     arrange,
     drawer_width,
     is_large,
+    name_of,
     parts_of,
     rules_of,
     text_height,
@@ -567,3 +569,18 @@ class BoardSpace:
         # A long message first uses the lines that the hand leaves empty.
         story = max(story, message)
         return story, max(total - story, 0 if view._text else selection)
+
+
+def tab_labels(view: BoardView) -> tuple[str, str]:
+    """The long and short footer labels for the tab key."""
+    stop, pages = view.next_stop, view.drawer.pages
+    if stop not in pages:
+        name = "details" if stop == "#hand" else "back" if pages else ""
+        return (f"{name}, {name_of(next(iter(pages.values())))}" if stop == "#hand" and pages else name), name
+    name = name_of(pages[stop])
+    brief = name if len(name) <= 10 else "more"
+    if stop == view.drawer.unread:
+        return f"{name} (new)", brief
+    if stop in PINNED and not view.drawer.page:
+        return "/".join(name_of(pages[id]) for id in pages if id in PINNED), name
+    return name, brief

@@ -26,10 +26,9 @@ from tui.app.input.keymap import BY_ID, bindings
 from tui.app.screens.base import GameScreen
 from tui.app.screens.cluster.find_bug import FindBug
 from tui.app.screens.dialogs import Notice
-from tui.app.screens.generals.keys.board_keys import tab_labels
 from tui.app.screens.worker import BACKGROUND, Worker
 from tui.app.stylesheets import STYLES
-from tui.app.widgets.board import BoardView
+from tui.app.widgets.board import BoardView, tab_labels
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView

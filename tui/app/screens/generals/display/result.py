@@ -18,10 +18,11 @@ from tui.app.screens.campaign.after_win import ends_path, go_on, has_summary, sh
 from tui.app.screens.friend import ToFriend
 from tui.app.screens.generals.display.story_line import StoryLine
 from tui.app.screens.generals.host import BoardHost
-from tui.app.screens.generals.keys.board_keys import fitting_keys, tab_label, tab_labels
+from tui.app.screens.generals.keys.board_keys import fitting_keys, tab_label
 from tui.app.screens.generals.keys.handler import AnswerEditor
 from tui.app.screens.generals.moves.history import History
 from tui.app.screens.worker import Wait
+from tui.app.widgets.board import tab_labels
 from tui.view.draw.body import Prose
 from tui.view.draw.lines import Tone
 from tui.view.ending import ending

@@ -10,8 +10,8 @@ from tui.app.screens.generals.display.story_line import StoryLine
 from tui.app.screens.generals.host import BoardHost
 from tui.app.screens.generals.keys.handler import KeyHandler
 from tui.app.screens.generals.moves.history import History
-from tui.app.widgets.board import BoardView
-from tui.app.widgets.regions import PINNED, name_of
+from tui.app.widgets.board import tab_labels
+from tui.app.widgets.regions import name_of
 from tui.view.board.description import ALL_ORDERS, NEXT_PAGE
 from tui.view.board.layout import has_spare_room
 from tui.view.board.scene import footer_for
@@ -81,21 +81,6 @@ def fitting_keys(screen: BoardHost, words: Mapping[str, str], long_tab: str = ""
             if fit(keys, width) == keys:
                 return keys
     return keys
-
-
-def tab_labels(view: BoardView) -> tuple[str, str]:
-    """The long and short footer labels for the tab key."""
-    stop, pages = view.next_stop, view.drawer.pages
-    if stop not in pages:
-        name = "details" if stop == "#hand" else "back" if pages else ""
-        return (f"{name}, {name_of(next(iter(pages.values())))}" if stop == "#hand" and pages else name), name
-    name = name_of(pages[stop])
-    brief = name if len(name) <= 10 else "more"
-    if stop == view.drawer.unread:
-        return f"{name} (new)", brief
-    if stop in PINNED and not view.drawer.page:
-        return "/".join(name_of(pages[id]) for id in pages if id in PINNED), name
-    return name, brief
 
 
 # The footer of the play screen.
