@@ -5,6 +5,7 @@ import zipfile
 
 import pytest
 
+from engine.model.machine import LEVEL_RULES
 from levels.cards.edits import edit_towards, edits
 from levels.certification.reference_play import _stage
 from levels.course.assignment import assignment_of
@@ -162,7 +163,7 @@ def test_a_pack_counts_lines_only_in_format_3(tmp_path, capsys, format, stars):
         as_release_1912e0c9_saved_it(saved(home))
         assert mark(capsys, folder, saved(home))[1] == "other-level"
     else:
-        assert read_transcript(saved(home)).header.rules == 2
+        assert read_transcript(saved(home)).header.rules == LEVEL_RULES
         assert b"best_lines" not in zipfile.ZipFile(file).read("urn.toml")
 
 
