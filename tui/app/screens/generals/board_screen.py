@@ -315,6 +315,13 @@ class BoardScreen(GameScreen, BoardHost):
     def _digit(self, digit: int) -> None:
         self._navigation.jump(digit)
 
+    def do_panel(self, number: int) -> None:
+        """Open a panel by its position in `Board.panels`."""
+        if self.view.focus_panel(number):
+            self.cursor_moved()
+        else:
+            self.say(f"There are {len(self.board.panels)} panels.", "gold")
+
     def do_next_panel(self) -> None:
         self.view.next_panel(1)
         self.cursor_moved()

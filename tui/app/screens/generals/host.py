@@ -71,13 +71,6 @@ class BoardHost(Screen[None]):
         """A key that identifies the pending choices, for detecting a new round."""
         return self.board.turn if self.board.scene else (self.session.stage, batch_of(self.board))
 
-    def do_panel(self, number: int) -> None:
-        """Open a panel by its position in `Board.panels`."""
-        if self.view.focus_panel(number):
-            self.cursor_moved()
-        else:
-            self.say(f"There are {len(self.board.panels)} panels.", "gold")
-
     @property
     def is_on_scene(self) -> bool:
         """Whether the keys go to a scene, and not to a panel."""
@@ -157,6 +150,9 @@ class BoardHost(Screen[None]):
 
     @abstractmethod
     def travel(self, move: moves.Move, kind: MoveKind) -> None: ...
+
+    @abstractmethod
+    def do_panel(self, number: int) -> None: ...
 
     @abstractmethod
     def do_undo(self) -> None: ...
