@@ -86,7 +86,7 @@ def test_every_challenge_plays_round_by_round(name):
     film = Animation(*scenes[-2:])
     frames = {str(film.at(tick).draw(RenderContext(80, 22)).lines) for tick in range(film.ticks)}
     # That starter fails without a crash, and the board folds the letters of such rounds.
-    assert len(frames) > 2 or name == "two-crashes"
+    assert not frames if name == "two-crashes" else len(frames) > 2
     assert ("No program can pass" in text_of(slides[-1])) == bool(challenge.impossible)
 
 
