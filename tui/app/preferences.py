@@ -54,7 +54,8 @@ class Preferences(App[None]):
         self.ascii = bool(settings.get("ascii", False)) if ascii is None else ascii
         changed = {name[4:]: str(value) for name, value in settings.items() if name.startswith("key.")}
         self._own_keys, self._refused_keys = validate_bindings({**changed, **(keys or {})})
-        self.keyboard, self.notices = Keyboard(self), Notices(self)
+        self.notices = Notices(self)
+        self.keyboard = Keyboard(self, self.notices, lambda: self.keyring)
         self.keyring = self._bind_keys(hjkl=settings.get("hjkl") is True)
         self.cursor_visible = settings.get("cursor") is True
         if settings.get("motion") is False:
@@ -197,8 +198,8 @@ class Keyboard:
     timestamps events. `hjkl` makes those letters act as arrow keys.
     """
 
-    def __init__(self, app: "Preferences") -> None:
-        self._game = app
+    def __init__(self, app: App[Any], notices: Notices, keyring: Callable[[], KeyBindings]) -> None:
+        self._game, self._notices, self._keyring = app, notices, keyring
         self.guard: InputGuard | None = None
         self.clock: Callable[[], float] = get_time
         self.hjkl = False
@@ -291,7 +292,7 @@ class Keyboard:
 
     def explain_if_unused(self, event: events.Key) -> None:
         """Report that a key does nothing, unless the screen has handled it or has a binding for it."""
-        screen, key = self._game.screen, self._game.keyring.key
+        screen, key = self._game.screen, self._keyring().key
         # Textual binds tab on every screen, but there is never a second field to go to.
         bound = {
             name for name, each in screen.active_bindings.items() if "app.focus_" not in each.binding.action
@@ -313,15 +314,12 @@ class Keyboard:
 
     @property
     def _help_key(self) -> str:
-        keyring = self._game.keyring
+        keyring = self._keyring()
         return keyring.key_while_typing("help") if self._typing else keyring.key("help")
 
     def explain(self, text: str) -> None:
         """Show a notice on the current screen. "" removes it."""
-        self._game.notices.show(self._game.screen, text)
-
-
-# Finds the key scopes that are in effect.
+        self._notices.show(self._game.screen, text)
 
 
 def active_scopes(stack: Sequence[Any]) -> tuple[Scope, ...]:
