@@ -24,7 +24,8 @@ from levels.game.session import LevelSession, Session
 from levels.game.stars import Score
 from levels.stage.turns import Stopped
 from levels.store.home import Home
-from levels.store.transcript import Busy, Header, Recorder, Transcript, TranscriptError
+from levels.store.recorder import Busy, Recorder
+from levels.store.transcript import Header, Transcript, TranscriptError
 
 if TYPE_CHECKING:
     from levels.format.verdict_store import VerdictStore
@@ -123,7 +124,7 @@ def resume(
     Raises:
         levels.stage.turns.Stopped: `limits.stop` cancelled an agent's move or a search.
         Refused: the game does not match the level or the rules, or a recorded move cannot be made.
-        levels.store.transcript.Busy: the game is open in another window.
+        levels.store.recorder.Busy: the game is open in another window.
         levels.store.transcript.TranscriptError: the transcript cannot be read.
     """
     if limits.stopped:

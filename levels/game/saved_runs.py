@@ -9,7 +9,8 @@ from levels.game.moves import Write
 from levels.game.position import Position
 from levels.game.session import Session
 from levels.stage.task import KnownResult
-from levels.store.transcript import Recorder, move_error
+from levels.store.recorder import Recorder
+from levels.store.transcript import move_error
 
 if TYPE_CHECKING:
     from levels.typed.rulings import Ruling

@@ -19,6 +19,7 @@ from levels.format.io.files import reason, try_lock
 from levels.format.io.sanitize import clean
 from levels.store.drafts import DRAFTS, Draft
 from levels.store.progress import ATTACKS, GameSummary, Progress, attack_stars, progress_of
+from levels.store.recorder import Recorder
 from levels.store.records import (
     KnownSymbols,
     Records,
@@ -32,14 +33,7 @@ from levels.store.records import (
     same_student,
 )
 from levels.store.saved_games import SavedGames
-from levels.store.transcript import (
-    SANDBOX,
-    Header,
-    Recorder,
-    Transcript,
-    read_transcript,
-    time_text,
-)
+from levels.store.transcript import SANDBOX, Header, Transcript, read_transcript, time_text
 from levels.store.verdict_cache import VerdictCache
 
 _STUDENTS_BYTES: Final = 64 * 2**10

@@ -74,7 +74,7 @@ def resume_war_room(path: str | os.PathLike[str], home: Home, limits: SearchLimi
     Raises:
         levels.stage.turns.Stopped: `limits.stop` cancelled an agent's move.
         Refused: the rules have changed since, or a recorded move cannot be made.
-        levels.store.transcript.Busy: the game is open in another window.
+        levels.store.recorder.Busy: the game is open in another window.
         levels.store.transcript.TranscriptError: the transcript cannot be read.
     """
     if limits.stopped:

@@ -85,7 +85,7 @@ HELPER = """\
 import json, os, resource, signal, sys, traceback
 from levels.game.opening import open_session, resume
 from levels.store.home import Home
-from levels.store.transcript import Busy
+from levels.store.recorder import Busy
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
 

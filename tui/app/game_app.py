@@ -8,9 +8,9 @@ from textual.app import App
 from textual.geometry import Size
 
 from tui.app.input.key_bindings import KeyBindings
+from tui.app.input.keyboard import Keyboard
 from tui.app.input.order import Blocker
 from tui.app.notices import Notices
-from tui.app.preferences import Keyboard
 from tui.view.draw.glyphs import Glyphs
 
 if TYPE_CHECKING:

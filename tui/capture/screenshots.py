@@ -30,8 +30,9 @@ from levels.store.drafts import Draft
 from levels.store.home import Home
 from levels.store.outputs import Outputs
 from levels.store.progress import Progress
+from levels.store.recorder import Recorder
 from levels.store.records import KnownSymbols, SentLetters, Setting, Students, Truth
-from levels.store.transcript import Header, Recorder
+from levels.store.transcript import Header
 from levels.typed.live import attack_film
 from levels.typed.rulings import rule, tidied
 from levels.war_room import Sandbox, example, open_war_room, ready_made

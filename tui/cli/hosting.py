@@ -13,7 +13,7 @@ from tui.plain.console import Console, Ended
 from tui.view.pages.hall.presentation import Presentation
 from tui.web.phones import demo
 from tui.web.phones.address import DEFAULT_PORT, LOOPBACK, Address, AddressError, check_host, local_addresses
-from tui.web.phones.server import Polling
+from tui.web.phones.polling import Polling
 
 
 def host(address: str | None, port: int | None, new: bool) -> int:

@@ -22,7 +22,8 @@ from levels.game.today import new_exam, result_of, today
 from levels.phrases import format_sentence
 from levels.store.home import Home
 from levels.store.progress import SELECTED, Progress, Unfinished, marks_of, on_path
-from levels.store.transcript import Busy, TranscriptError
+from levels.store.recorder import Busy
+from levels.store.transcript import TranscriptError
 from levels.war_room import open_war_room, ready_made
 from tui.matches import Matches
 from tui.plain.game import PlainGame

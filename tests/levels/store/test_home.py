@@ -10,7 +10,8 @@ import pytest
 
 import levels.format.io.files
 from levels.store.home import Home
-from levels.store.transcript import Busy, Header, Recorder, TranscriptError
+from levels.store.recorder import Busy, Recorder
+from levels.store.transcript import Header, TranscriptError
 
 DIGEST = "0" * 64
 GO = {"move": "dispatch"}
@@ -204,7 +205,7 @@ def refuse(code: int) -> Any:
 def test_a_read_only_folder(home: Home, monkeypatch: pytest.MonkeyPatch) -> None:
     play(home, "last-word", GO).close()
     later = again(home)
-    monkeypatch.setattr("levels.store.transcript.os.open", refuse(errno.EROFS))
+    monkeypatch.setattr("levels.store.recorder.os.open", refuse(errno.EROFS))
     transcript, recorder = later.resume(home.transcripts / "last-word-0001.jsonl")
     assert len(transcript.moves) == 1
     recorder.write(WON)

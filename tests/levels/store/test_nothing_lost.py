@@ -16,7 +16,7 @@ from levels.course.homework import select_homework
 from levels.course.pack import open_pack
 from levels.format.io.text_encoding import decode
 from levels.game.opening import open_session
-from levels.store import transcript
+from levels.store import recorder
 from levels.store.home import Home
 from levels.store.transcript import Header, read_transcript
 from tests.levels.course.grading.plays import play, shipped, win
@@ -43,7 +43,7 @@ def test_what_could_not_be_saved_is_saved_on_leaving(tmp_path, monkeypatch):
 
 
 def test_a_game_stops_being_saved_before_its_file_is_too_large_to_read(tmp_path, monkeypatch):
-    monkeypatch.setattr(transcript, "MAX_BYTES", 1000)
+    monkeypatch.setattr(recorder, "MAX_BYTES", 1000)
     home = Home(tmp_path)
     game = home.begin(Header("treaty", "0" * 64))
     for text in ("short", "long" * 300, "short"):

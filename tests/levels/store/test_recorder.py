@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from levels.store.transcript import Busy, Header, Recorder, read_transcript
+from levels.store.recorder import Busy, Recorder
+from levels.store.transcript import Header, read_transcript
 
 HEADER = Header("last-word", "0" * 64)
 SET = {"move": "set", "place": 1, "label": "attack"}
@@ -62,7 +63,7 @@ def test_resuming_keeps_a_line_without_a_final_newline(tmp_path: Path) -> None:
 CHILD = """\
 import sys
 from pathlib import Path
-from levels.store.transcript import Recorder
+from levels.store.recorder import Recorder
 from levels.store.transcript import Header
 
 def create():
@@ -155,7 +156,7 @@ LIMITED = """\
 import resource, sys
 from pathlib import Path
 resource.setrlimit(resource.RLIMIT_FSIZE, (300, 300))
-from levels.store.transcript import Recorder
+from levels.store.recorder import Recorder
 from levels.store.transcript import Header
 
 def create():

@@ -9,8 +9,9 @@ from typing import Any
 import pytest
 
 from levels.store.home import Home
+from levels.store.recorder import Recorder
 from levels.store.records import Students
-from levels.store.transcript import Header, Recorder, read_transcript, transcript_of
+from levels.store.transcript import Header, read_transcript, transcript_of
 from tests.released.data import DATA
 
 DIGEST = "0" * 64

@@ -44,14 +44,14 @@ from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
 from tui.app.screens.cluster.screen import ClusterScreen
 from tui.app.screens.generals.briefing import BriefingScreen
 from tui.app.screens.hall.host import HostScreen
-from tui.app.screens.hall.present import PhonePresentScreen
+from tui.app.screens.hall.phone_present import PhonePresentScreen
 from tui.app.screens.pages.run import FailureScreen
 from tui.app.screens.playback import PlaybackScreen
 from tui.capture.screenshots import MemoryHome, Studio, split_brain
 from tui.view.game_board import board_of
 from tui.view.pages.campaign.cards import chapter_name
 from tui.view.pages.hall.show import Show
-from tui.web.phones.server import Polling
+from tui.web.phones.polling import Polling
 
 HOMEWORK = """\
 format = 1

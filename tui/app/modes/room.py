@@ -8,10 +8,11 @@ from levels.lecture.room.lecture import Lecture, SaveError, save
 from levels.lecture.room.room import Room
 from tui.app.main import StrategikonApp
 from tui.app.screens.hall.host import ArmyReplay, HostScreen
-from tui.app.screens.hall.present import PhonePresentScreen
+from tui.app.screens.hall.phone_present import PhonePresentScreen
 from tui.web.phones.address import Address, AddressError
 from tui.web.phones.demo import scripted_class
-from tui.web.phones.server import Polling, Server
+from tui.web.phones.polling import Polling
+from tui.web.phones.server import Server
 
 TICK_SECONDS = 0.2
 

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
+from levels.course.columns import PARTICIPANT
 from levels.course.grading.platforms.downloads import DownloadName, parse_path, path_parts
 from levels.course.identity import (
     GROUP_WORDS,
@@ -15,7 +16,7 @@ from levels.course.identity import (
     plain_words,
     values,
 )
-from levels.course.roster import PARTICIPANT, Roster, Student
+from levels.course.roster import Roster, Student
 from levels.phrases import join_names
 
 Source = Literal["file name", "hand-in", "assignment", ""]

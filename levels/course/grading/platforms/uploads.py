@@ -4,9 +4,10 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Final, Protocol
 
+from levels.course.columns import PARENTHESIZED, holds_dates
 from levels.course.grading.reports.cells import Cell, table
 from levels.course.identity import plain_words, same_id
-from levels.course.roster import PARENTHESIZED, Roster, Student, holds_dates
+from levels.course.roster import Roster, Student
 from levels.course.sheet import MAX_BYTES, Row
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.sanitize import clean

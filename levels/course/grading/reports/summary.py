@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from levels.course.columns import PARTICIPANT
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.lateness import CLOCK, FLAG, NO_SUBMISSION, UNKNOWN
@@ -15,7 +16,7 @@ from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.platforms.uploads import EmailUpload, WorksheetUpload
 from levels.course.identity import values
 from levels.course.numbers import points_text
-from levels.course.roster import PARTICIPANT, Roster
+from levels.course.roster import Roster
 from levels.format.io.sanitize import clean
 from levels.phrases import count, join_names
 

@@ -14,7 +14,8 @@ from levels.format.exam_file import EXAM, today_id
 from levels.format.io.errors import LevelErrors
 from levels.format.tracks import Track
 from levels.store.progress import on_path
-from levels.store.transcript import Busy, TranscriptError
+from levels.store.recorder import Busy
+from levels.store.transcript import TranscriptError
 from tui.app.input.keymap import bindings
 from tui.app.screens.base import GameScreen
 from tui.app.screens.campaign import banner as campaign_banner

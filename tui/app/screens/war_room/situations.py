@@ -13,7 +13,8 @@ from textual.widgets import Static
 from levels import war_room
 from levels.game.move_rules import Refused
 from levels.store.progress import Unfinished
-from levels.store.transcript import Busy, TranscriptError
+from levels.store.recorder import Busy
+from levels.store.transcript import TranscriptError
 from levels.war_room import ready_made
 from tui.app.input.keymap import bindings
 from tui.app.look.rich_text import prose
