@@ -128,6 +128,9 @@ def _import_lazily() -> None:
         return all((each or "").partition(".")[0] in _LAYERS for each in (importer, imported))
 
     if sys.version_info >= (3, 15):  # The browser has 3.14.
+        # The filter also overrides the standard library's own lazy imports, and those of `inspect` are slow.
+        import inspect  # noqa: F401
+
         sys.set_lazy_imports_filter(is_ours)
         sys.set_lazy_imports("all")
 
