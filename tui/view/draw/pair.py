@@ -35,14 +35,14 @@ class Pair(Body):
         """Mark equal lines with `=`, highlight the first difference, and dim what the viewer cannot see."""
         width, glyphs = room.width, room.glyphs
         viewer = spell(self.viewer, glyphs)
-        middle = max(5, cell_len(viewer) + 3)
+        middle = max(5, cell_len(viewer) + 4)
         middle = min(middle, max(3, width // 4))
         natural = max((cell_len(text) for seen in self.lines for text in (seen.left, seen.right)), default=0)
         natural = max(natural, cell_len(self.left), cell_len(self.right))
         half = max(4, min(natural, (width - middle) // 2))
         viewer = fit(viewer, middle - 2, glyphs)
         head = _line(ComparisonLine(self.left, self.right, same=False), half, middle, viewer, "gold", glyphs)
-        rule: InkLine = ((glyphs.rule * half + " " * middle + glyphs.rule * half, "line"),)
+        rule: InkLine = ((" ".join(glyphs.rule * each for each in (half, middle - 2, half)), "line"),)
         table = [*head, rule]
         found = False
         for seen in self.lines:

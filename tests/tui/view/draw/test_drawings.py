@@ -196,12 +196,12 @@ def test_ladder_omits_unreached_rungs():
 
 def test_worlds_mark_what_the_viewer_cannot_tell_apart():
     assert text(body("three-tents", "worlds"), 60, 9)[:6] == [
-        "C is the traitor            L1  another world",
-        "───────────────────────────     ───────────────────────────",
-        "C tells L1 ATTACK            =  C tells L1 ATTACK",
-        "C tells L2 RETREAT (a lie)   ·  not seen yet",
-        "L1 tells L2: C said ATTACK   =  L1 tells L2: C said ATTACK",
-        "L2 tells L1: C said RETREAT  =  L2 tells L1: C said RETREAT",
+        "C is the traitor             L1  another world",
+        "─────────────────────────── ──── ───────────────────────────",
+        "C tells L1 ATTACK            =   C tells L1 ATTACK",
+        "C tells L2 RETREAT (a lie)   ·   not seen yet",
+        "L1 tells L2: C said ATTACK   =   L1 tells L2: C said ATTACK",
+        "L2 tells L1: C said RETREAT  =   L2 tells L1: C said RETREAT",
     ]
 
 
