@@ -355,7 +355,7 @@ def test_a_day_that_does_not_fit_still_shows_its_refusals_and_results(level):
         text = picture(scene, 80, 16)
         if "folded" in text:
             decisive = {each for each in texts(scene) if re.search("refused|chosen|no: |cannot|commits", each)}
-            # A long text wraps after its first words.
-            assert all(" ".join(each.split()[:3]) in text for each in decisive), text
+            unwrapped = re.sub(r"\n[ │]+", " ", text)
+            assert all(each in text or each in unwrapped for each in decisive), text
             seen |= decisive
     assert any(re.search("refused|commits", each) for each in seen)
