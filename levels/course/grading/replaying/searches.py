@@ -8,6 +8,7 @@ mark as it is, so it depends neither on the options of `grade` nor on whether th
 """
 
 import hashlib
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
@@ -100,7 +101,7 @@ class Needs:
     scores: bool = False
 
 
-class Searches:
+class Searches(ABC):
     """The searches of one attempt.
 
     Attributes:
@@ -114,13 +115,13 @@ class Searches:
         self.pending, self.incomplete = "", False
         self.skipped: set[Handlers | str] = set()
 
+    @abstractmethod
     def result(self, at: int, position: Position) -> KnownResult | None:
         """See `levels.game.saved_runs.Results`."""
-        raise NotImplementedError
 
+    @abstractmethod
     def last_try(self) -> LastTry | None:
         """After the replay: why the last try failed; None if it did not."""
-        raise NotImplementedError
 
     def _guarded[T](self, subject: object, search: Callable[[], T], account: str = "") -> T:
         name = hashlib.sha256(ascii((self._level.digest, subject)).encode()).hexdigest()
