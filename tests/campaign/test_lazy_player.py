@@ -17,6 +17,7 @@ SMALL_STEPS = {
     "chat-by-post": {2, 8},
     "north-or-south": {2},
     "law-books": {2},
+    "count-the-seals": {5},
 }
 """The nights that teach one card or one change, so the right edit wins them. Each has a tempting wrong one."""
 
