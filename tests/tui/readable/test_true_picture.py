@@ -230,6 +230,8 @@ def test_the_runs_of_every_other_level(id):
         return
     for run, scene in runs_in_bands(id):
         read = (e for e in run.journal if e.kind == "delivered" and e.process != e.peer)
+        if run.model.machine.id == "signed-messages" and len(run.now.traitors) > 1:
+            read = (e for e in read if e.peer not in run.now.traitors)  # The traitors share what they get.
         happened, drawn = Counter((e.process, e.peer) for e in read), Counter(arrows_in(scene))
         is_summed_up = any("←" in row.kind or row.kind == "reports" for row in scene.content.worlds[0].messages)
         assert drawn, picture(scene, 200, 60)

@@ -92,7 +92,8 @@ async def choose(player: Player, place: int, label: str) -> None:
         return
     scene, model = player.board.stage.scene, session.run.model
     is_task = isinstance(model, Task) and not model.takes_turns
-    if scene and (isinstance(scene.exhibit, QuestionExhibit) or (is_task and not scene.exhibit)):
+    is_answer = is_task or session.step.position.part.role == "general"
+    if scene and (isinstance(scene.exhibit, QuestionExhibit) or (is_answer and not scene.exhibit)):
         await _choose_by_hand(player, place, session.batch[place].option(label).label)
         return
     turn, choice = board_of(session).turn, session.batch[place]

@@ -293,7 +293,7 @@ async def test_notice_lasts_until_the_next_non_modifier_key(tmp_path: Path) -> N
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("key", ["j", "down"])
+@pytest.mark.parametrize("key", ["j", "u"])
 async def test_a_notice_gives_way_to_the_story(tmp_path: Path, key: str) -> None:
     async with player(tmp_path, start="last-word") as you:
         you.app.notices._shown[you.screen].timer._callback()  # It has said that it is retired.
