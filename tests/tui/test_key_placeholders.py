@@ -14,7 +14,6 @@ from levels.game import opening
 from levels.key_text import DEFAULT_KEYS, KeyText, fill_keys, template, without_keys
 from levels.store.home import Home
 from tests.earlier_levels import earlier_level
-from tests.soak import soak
 from tests.sources import nodes_of
 from tests.tui.app.screens.player import Player
 from tui.app.input.key_bindings import KeyBindings
@@ -101,7 +100,8 @@ def test_no_first_board_loses_or_leaks_a_placeholder():
     ("level", "screens"),
     [
         ("one-bad-day", ("F9 lets them strike", "F9 ", "Backspace changes the one")),
-        soak("columns-of-truth", ("", "z rewrite row", "press F9 to check them")),
+        ("columns-of-truth", ("", "backspace change", "press F9 to check them")),
+        ("columns-of-truth", ("", "F9 run", "z Changes what the traitor's row says")),
     ],
 )
 @pytest.mark.usefixtures("unpainted")
