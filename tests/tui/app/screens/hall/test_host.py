@@ -260,7 +260,7 @@ async def test_the_lecturer_leads_a_phone_through_a_game(tmp_path, unpainted):
             with pytest.MonkeyPatch.context() as patch:
                 patch.setattr("tui.app.input.guard.REACTION_SECONDS", 600)
                 patch.setattr("tui.app.input.guard.AUTO_REPEAT", 0)
-                patch.setattr("tui.app.preferences.AUTO_REPEAT", 0)
+                patch.setattr("tui.app.input.keyboard.AUTO_REPEAT", 0)
                 await lecturer.strike("pagedown", "pagedown")
             assert lecturer.sentence.endswith("a second pagedown. Press it again to confirm.")
             app.keyboard.guard = None
