@@ -57,7 +57,7 @@ def _seal(signer: str, value: Any) -> Seal:
     seal = Seal(signer, value)
     if seal.size > MAX_SEALED:
         raise Misuse(f"one seal can cover {MAX_SEALED - 1} items: seal a smaller value")
-    if not seal._fits(PROTOCOL_LIMITS.size, PROTOCOL_LIMITS.nesting):
+    if not seal.fits(PROTOCOL_LIMITS.size, PROTOCOL_LIMITS.nesting):
         raise Misuse("with the seals inside it, this is too large or too deeply nested: seal a smaller value")
     return seal
 
@@ -193,7 +193,7 @@ def call_method(owner: Any, name: str, arguments: list[Any]) -> tuple[Any, Any]:
         arguments = list(map(_pairs, arguments))
     if name == "setdefault" and len(arguments) == 2:
         key, default = arguments
-        return (owner, owner[key]) if key in owner else (owner._with_item(key, default), default)
+        return (owner, owner[key]) if key in owner else (owner.with_item(key, default), default)
     copy = _MUTABLE[type(owner)](owner)
     result = getattr(copy, name)(*(map(items_of, arguments) if name in ("extend", "update") else arguments))
     return frozen(copy) if name in CHANGES else owner, frozen(result)
@@ -204,7 +204,7 @@ def with_item(owner: Any, key: Any, item: Any) -> Any:
     if type(key) is slice and type(owner) is not tuple:
         raise Misuse("only a list can have a slice replaced: check what the variable holds")
     if type(owner) is FrozenDict:
-        return owner._with_item(key, item)
+        return owner.with_item(key, item)
     copy = _MUTABLE.get(type(owner), lambda same: same)(owner)
     copy[key] = items_of(item) if type(key) is slice else item
     return frozen(copy)

@@ -22,7 +22,7 @@ class Seal(Opaque):
         self.size: int = 1 + sum(each.size if isinstance(each, Seal) else 1 for each in parts_of(value))
         self._measure = _measure(self.value)
 
-    def _fits(self, size: int, nesting: int) -> bool:
+    def fits(self, size: int, nesting: int) -> bool:
         """Whether this signature is within the size and nesting limits, if signatures count like lists."""
         own_size, own_nesting, sets = self._measure
         return own_size <= size and own_nesting <= nesting and sets <= MAX_SET_DEPTH

@@ -46,18 +46,18 @@ class FrozenDict(dict[Any, Any]):
 
     def __hash__(self) -> int:  # type: ignore[override]  # `dict` declares itself unhashable.
         if self._hash is None:
-            self._hash = sum(map(hash, self.items()))  # A sum, so that `_with_item` can update it.
+            self._hash = sum(map(hash, self.items()))  # A sum, so that `with_item` can update it.
         return self._hash
 
     @staticmethod
-    def _of_sorted(pairs: Iterable[tuple[Any, Any]] | Mapping[Any, Any]) -> FrozenDict:
+    def of_sorted(pairs: Iterable[tuple[Any, Any]] | Mapping[Any, Any]) -> FrozenDict:
         """Builds a dictionary from pairs that are already sorted by key."""
         made = dict.__new__(FrozenDict)
         made.update(pairs)
         made._hash = made._measures = None
         return made
 
-    def _with_item(self, key: Any, item: Any) -> FrozenDict:
+    def with_item(self, key: Any, item: Any) -> FrozenDict:
         """A copy with one item set. The others are not sorted again, and rarely measured or hashed again."""
         is_new, old = key not in self, self.get(key)
         if old is item and not is_new:
@@ -65,9 +65,9 @@ class FrozenDict(dict[Any, Any]):
         if is_new and self and _sort_key(key) < _sort_key(next(reversed(self))):
             pairs = list(self.items())
             pairs.insert(bisect(list(self), _sort_key(key), key=_sort_key), (key, item))
-            copy = self._of_sorted(pairs)
+            copy = self.of_sorted(pairs)
         else:
-            copy = self._of_sorted(self)
+            copy = self.of_sorted(self)
             copy[key] = item
         if len(self) > _FEW_ITEMS:
             if self._hash is not None:

@@ -46,23 +46,23 @@ class ClientView:
     """
 
     def __init__(self, story: Story) -> None:
-        self._story, self._history = story, story.trace.world.history(story.trace.states[-1])
+        self._story, self.history = story, story.trace.world.history(story.trace.states[-1])
         self._service = story.trace.world.service
-        self._steps = list[StoryStep]()  # The step of each entry of the history.
+        self.steps = list[StoryStep]()  # The step of each entry of the history.
         for step in story.steps:
             entries = story.trace.world.history(story.trace.states[step.at + 1]).entries
-            self._steps += [step] * (len(entries) - len(self._steps))
+            self.steps += [step] * (len(entries) - len(self.steps))
         failure = story.trace.failure if story.is_violation else None
         goal = next(
             (each for each in story.trace.world.setup.goals if failure and each.id == failure.goal), None
         )
-        self._is_about_order = bool(goal and "linearizable" in goal.fails.reads)
-        self._operations = self._history.conflict() if self._is_about_order else []
-        self._conflict = sorted(each.answered or 0 for each in self._operations)
-        if goal and not self._operations:
-            self._conflict = self._needed_outputs(goal.id)
-        self.culprits = list(dict.fromkeys(self._steps[at] for at in self._conflict))
-        self.rows = [self._client(each) for each in self._history.requests.values()]
+        self.is_about_order = bool(goal and "linearizable" in goal.fails.reads)
+        self.operations = self.history.conflict() if self.is_about_order else []
+        self.conflict = sorted(each.answered or 0 for each in self.operations)
+        if goal and not self.operations:
+            self.conflict = self._needed_outputs(goal.id)
+        self.culprits = list(dict.fromkeys(self.steps[at] for at in self.conflict))
+        self.rows = [self._client(each) for each in self.history.requests.values()]
 
     def _needed_outputs(self, goal: str) -> list[int]:
         """The indices in the history of the outputs that are needed to break a goal.
@@ -71,13 +71,13 @@ class ClientView:
         One may be needed only until a later one is gone, so there are two passes. In a long run, they are
         first erased in batches, which is quicker.
         """
-        entries, last = self._history.entries, self._story.steps[-1]
+        entries, last = self.history.entries, self._story.steps[-1]
         outputs = [at for at, each in enumerate(entries) if each.payload.kind not in CLIENT_EVENTS]
         kept, item = list(range(len(entries))), self._broken_for(goal, list(entries))
         batches = [outputs[at : at + _BATCH] for at in range(0, len(outputs) - _BATCH, _BATCH)]
         for erased in (each for each in batches + [[at] for at in outputs] * 2 if each[0] in kept):
             fewer = [at for at in kept if at not in erased]
-            earlier = [entries[at] for at in fewer if self._steps[at] is not last]
+            earlier = [entries[at] for at in fewer if self.steps[at] is not last]
             is_same = item is not None and self._broken_for(goal, [entries[at] for at in fewer]) == item
             if is_same and self._broken_for(goal, earlier) is None:
                 kept = fewer
@@ -97,8 +97,8 @@ class ClientView:
         names, ticket = self._story.names, request.values[0]
         asked = [(each.number, names[each.process]) for each in self._story.steps if each.call == request]
         replies = [
-            Reply(self._steps[at].number, names[process], _value(letter.values[1:]), at in self._conflict)
-            for at, (process, letter) in enumerate(self._history.entries)
+            Reply(self.steps[at].number, names[process], _value(letter.values[1:]), at in self.conflict)
+            for at, (process, letter) in enumerate(self.history.entries)
             if letter.kind == REPLY and letter.values[0] == ticket
         ]
         return Client(ticket, self._words(request), asked, replies)
@@ -129,17 +129,17 @@ class ClientView:
             elif at and client.asked[0][0] > before.step:
                 who += " asks after that, and"
             yield f"{who} gets {texts[at]} from {reply.server} in step {reply.step}."
-        if self._operations and self._service.model:
+        if self.operations and self._service.model:
             yield self._on_one_machine(self._service.model)
         elif self._service.model and is_twice:
             yield "On one machine, a ticket takes effect once, and so has one reply."
 
     def _on_one_machine(self, model: Model) -> str:
-        count, last = len(self._operations), max(self._operations, key=lambda each: each.answered or 0)
+        count, last = len(self.operations), max(self.operations, key=lambda each: each.answered or 0)
         what = {1: "that reply", 2: "both replies"}.get(count, f"all {count} replies")
         start = f"One machine cannot give {what}"
         try:
-            found, is_complete = _possible_replies(self._history.operations, last, model)
+            found, is_complete = _possible_replies(self.history.operations, last, model)
         except CodeError:  # The model fails in an order that the goal has not tried.
             return f"{start}."
         if not found:

@@ -94,7 +94,7 @@ def _wrong_replies(story: Story, role: str) -> Iterator[str]:
         yield f"{upper(with_article(role))} replies without an entry that was there at an earlier reply"
     if any(map(story.is_retry, story.steps)):
         yield "A client asks again, and a wrong reply follows"
-    if clients._is_about_order and (servers := {reply.server for each in marked for reply in each}):
+    if clients.is_about_order and (servers := {reply.server for each in marked for reply in each}):
         who = f"Different {role}s give replies" if len(servers) > 1 else f"One {role} gives a reply"
         yield f"{who} that no order of the requests can explain"
 

@@ -40,7 +40,7 @@ class Servers:
         requests = world.history(story.trace.states[-1]).requests
         # A small number in a request cannot be told from a counter.
         words = (each for request in requests.values() for each in _atoms(request.values) if type(each) is str)
-        self._data = {*requests, *words}
+        self.data = {*requests, *words}
         self._taken: dict[str, dict[tuple[int, Any], None]] = {}  # Variable -> its new (process, value) pairs.
         for step in (each for each in story.steps if each.process in self.processes):
             for name, (_, new) in story.changes(step).items():
@@ -60,7 +60,7 @@ class Servers:
         if any(isinstance(each, dict | frozenset) or len(readable(each)) > _MAX_SHORT for each in values):
             return False
         tuples = [each for each in values if isinstance(each, tuple)]
-        return len(set(map(len, tuples))) <= 1 and self._data.isdisjoint(_atoms(tuple(tuples)))
+        return len(set(map(len, tuples))) <= 1 and self.data.isdisjoint(_atoms(tuple(tuples)))
 
     def _is_word(self, name: str) -> bool:
         return all(type(each) is str and each not in self._story.names for _, each in self._taken[name])
@@ -72,7 +72,7 @@ class Servers:
 
     def _log_rank(self, name: str) -> tuple[int, ...]:
         taken = self._taken[name]
-        holders = {p for p in self.processes if any(e == p and self._data & _atoms(each) for e, each in taken)}
+        holders = {p for p in self.processes if any(e == p and self.data & _atoms(each) for e, each in taken)}
         is_list = all(isinstance(each, tuple) for _, each in taken)
         return bool(holders), name in self._disk, len(holders), is_list, len(taken)
 

@@ -150,9 +150,9 @@ class Story:
         """The values of a scene's letter, by the names that its handler gives them."""
         letter = scene.letter.envelope.payload if scene.letter else scene.call
         values = letter.values if letter else ()
-        return dict(zip(self._field_names(scene.process, scene.event), values, strict=False))
+        return dict(zip(self.field_names(scene.process, scene.event), values, strict=False))
 
-    def _field_names(self, process: int, event: str) -> tuple[str, ...]:
+    def field_names(self, process: int, event: str) -> tuple[str, ...]:
         code = self.program.cards.get(str(HandlerId(self.machine.role_ids[process], event)))
         return tuple(map(str, code[0].origin[2:])) if code else ()
 
@@ -161,7 +161,7 @@ class Story:
 
         If the receiver has no handler for it, the names come from the protocol's first handler for it.
         """
-        names = self._field_names(receiver, letter.kind) or self.program.messages[letter.kind]
+        names = self.field_names(receiver, letter.kind) or self.program.messages[letter.kind]
         fields = (f"{name}={text}" for name, text in zip(names, field_texts(*letter), strict=True))
         return f"{letter.kind}({', '.join(fields)})" if names else letter.kind
 

@@ -123,7 +123,7 @@ class FreePlayGame(WarRoomGame):
         return replace(super().snapshot(position, common), sentence=goal, promises=())
 
     def verdict_lines(self, position: Position, verdict: Advice) -> tuple[str, ...]:
-        found = (each for each in verdict._findings if each.about == "consistency")
+        found = (each for each in verdict.findings if each.about == "consistency")
         return tuple(f"the army {e.words}" if e.is_decided else e.words for e in found) or verdict.lines
 
     def debrief(self, position: Position, limits: SearchLimits) -> Debrief:

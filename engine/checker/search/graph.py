@@ -54,7 +54,7 @@ class Step:
         change: what it adds to the node.
         silences: whether a process stops reading, so that messages may leave the network.
         notable: whether it changes anything that a goal can see.
-        _restarts: whether it includes the next move too, in which the victim of its crash restarts.
+        restarts: whether it includes the next move too, in which the victim of its crash restarts.
     """
 
     fault_count: int
@@ -64,7 +64,7 @@ class Step:
     move: Move
     served: Served
     sent: InFlight
-    _restarts: bool = False
+    restarts: bool = False
 
 
 class Graph:
@@ -90,7 +90,7 @@ class Graph:
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
         self._clients, self._twins = clients(world), twins(world)
-        self._nodes_are_keys = self._reorders and not (self._twins or world.setup.rounds or world.setup.clock)
+        self.nodes_are_keys = self._reorders and not (self._twins or world.setup.rounds or world.setup.clock)
         """Whether `key` returns its node, so that a search can save the call."""
         self._fields = Numbering[tuple[Envelope, Hashable]]()
         """Numbers the network's fields. Equal messages from different twins share one."""

@@ -80,7 +80,7 @@ class SimplestSearch:
         graph, (rank, node, in_flight, _, _, _) = self._graph, route
         for refund in graph.refunds(node):
             richer = node + refund
-            known = self._routes.get(richer if graph._nodes_are_keys else graph.key(richer, in_flight))
+            known = self._routes.get(richer if graph.nodes_are_keys else graph.key(richer, in_flight))
             if known and known[0] <= rank:
                 return True
         return False
@@ -108,8 +108,8 @@ class SimplestSearch:
             for step in steps:
                 after = graph.silenced(node + step.change) if step.silences else node + step.change
                 later = () if reorders else graph.in_flight_after(in_flight, at, step, after)
-                there = after if graph._nodes_are_keys else graph.key(after, later)
-                cost = rank + _STEP * (2 if step._restarts else 1) + (at > 0)
+                there = after if graph.nodes_are_keys else graph.key(after, later)
+                cost = rank + _STEP * (2 if step.restarts else 1) + (at > 0)
                 if step.fault_count:
                     cost += step.fault_count * _FAULT
                 elif (
@@ -132,7 +132,7 @@ class SimplestSearch:
         *_, before, step, at = self._routes[key]
         moves = []
         while step:
-            if step._restarts:
+            if step.restarts:
                 moves.append(Move("event"))
             moves.append(step.move._replace(subject=step.move.subject + at))
             *_, before, step, at = self._routes[before]

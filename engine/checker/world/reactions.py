@@ -216,7 +216,7 @@ class Timeline:
         timers = tuple(self._messages.values[each][0].sender for each in due)
         return state._replace(round=now, timers=timers, later=tuple(e for e in state.later if e not in due))
 
-    def _timeless(self, state: State) -> State:
+    def timeless(self, state: State) -> State:
         """A state shifted to time 0, if no code reads the time. A run with heartbeats then repeats itself."""
         if self._reads_time:
             return state

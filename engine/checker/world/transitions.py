@@ -408,7 +408,7 @@ class World(Moves, Goals, Transitions[State]):
 
     def timeless(self, state: State) -> State:
         """The same for all states that differ only in a time that no code reads."""
-        return self._timeline._timeless(state) if self._timeline else state
+        return self._timeline.timeless(state) if self._timeline else state
 
     def readable(self, state: State, messages: tuple[int, ...]) -> tuple[int, ...]:
         """The messages whose receivers are alive, do not ignore them, and are not beyond a partition."""

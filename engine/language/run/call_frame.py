@@ -94,7 +94,7 @@ class Frame:
     """
 
     __slots__ = (
-        "_allowed", "_changes", "_in_cells", "_meter", "assigned", "bound", "code", "left", "line", "log",
+        "_allowed", "_meter", "assigned", "bound", "changes", "code", "in_cells", "left", "line", "log",
         "logs_all", "names", "result",
     )  # fmt: skip
 
@@ -115,8 +115,8 @@ class Frame:
         self.log: list[Statement] = []
         self.result: Any = None
         """The value of the last `return`."""
-        self._changes = 0
-        self._in_cells: tuple[str, ...] = ()
+        self.changes = 0
+        self.in_cells: tuple[str, ...] = ()
         """How often a cell has been changed, and the process's variables that are in cells."""
 
     def __enter__(self) -> Frame:
@@ -190,13 +190,13 @@ class Frame:
         else:
             size = size_of(value)
             if size > MAX_SET_DEPTH:  # A smaller value cannot exceed any limit.
-                self._check_limits(value, size)
+                self.check_limits(value, size)
         self.left -= size
         if self.left < 0:
             raise self._out_of_work()
         return value
 
-    def _check_limits(self, value: Any, size: int) -> None:
+    def check_limits(self, value: Any, size: int) -> None:
         limits = self.code.limits
         if (len(value) if type(value) is str else size) > limits.size:
             raise self.error(_VALUE_TOO_LARGE.format(limits.size))

@@ -52,7 +52,7 @@ class Cell:
         constant: the name of the constant that it belongs to, if any.
         version: rises whenever it is filled.
         view: what it is a view of, until it is changed itself.
-        frozen: the value without cells, as of the frame's `_changes` number `frozen_at`.
+        frozen: the value without cells, as of the frame's `changes` number `frozen_at`.
         table: takes the place of `content`, until something needs all of that.
     """
 
@@ -92,7 +92,7 @@ def _parts(content: Any) -> Any:
 
 def _with_parts(content: Any, parts: Sequence[Any]) -> Any:
     if type(content) is FrozenDict:
-        return FrozenDict._of_sorted(zip(content, parts, strict=True))
+        return FrozenDict.of_sorted(zip(content, parts, strict=True))
     return tuple(parts)
 
 
@@ -238,7 +238,7 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
     content = _content(frame, value)
     if value.levels == 1 or not _parts(content):
         return content
-    if value.frozen_at != frame._changes:
+    if value.frozen_at != frame.changes:
         if depth > (limit := frame.code.limits.nesting):  # A list can also be put inside itself.
             raise frame.error(LISTS_TOO_DEEP.format(limit))
         parts = [
@@ -250,22 +250,22 @@ def _frozen(frame: Frame, value: Any, depth: int) -> Any:
         frame.charge(len(parts))
         if value.frozen_parts is None or not _are_same(parts, value.frozen_parts):
             whole = _refrozen(value, parts)
-            frame._check_limits(whole, size_of(whole))
+            frame.check_limits(whole, size_of(whole))
             value.frozen, value.frozen_parts = whole, parts
-        value.frozen_at = frame._changes
+        value.frozen_at = frame.changes
     return value.frozen
 
 
 def _frozen_table(frame: Frame, cell: Cell, table: Table, depth: int) -> FrozenDict:
-    if cell.frozen_at != frame._changes:
+    if cell.frozen_at != frame.changes:
         if depth > (limit := frame.code.limits.nesting):
             raise frame.error(LISTS_TOO_DEEP.format(limit))
         whole = table.frozen
         for key, item in table.opened.items():
-            whole = whole._with_item(key, _frozen(frame, item, depth + 1))
+            whole = whole.with_item(key, _frozen(frame, item, depth + 1))
         frame.charge(len(whole))
-        frame._check_limits(whole, size_of(whole))
-        table.frozen, cell.frozen_at = whole, frame._changes
+        frame.check_limits(whole, size_of(whole))
+        table.frozen, cell.frozen_at = whole, frame.changes
     return table.frozen
 
 
@@ -276,7 +276,7 @@ def _refrozen(cell: Cell, parts: list[Any]) -> Any:
             compress(zip(cell.frozen, parts, strict=True), map(is_not, parts, cell.frozen_parts, strict=False))
         )
         if len(changed) == 1:
-            return cell.frozen._with_item(*changed[0])
+            return cell.frozen.with_item(*changed[0])
     return _with_parts(cell.content, parts)
 
 
@@ -313,7 +313,7 @@ def _put(frame: Frame, cell: Cell, content: Any) -> None:
         raise Misuse(f"this would change “{cell.constant}”, which is a constant: work on a .copy() of it")
     cell.view = None
     _fill(frame, cell, frame.made(content))
-    frame._changes += 1
+    frame.changes += 1
     _save(frame)
 
 
@@ -322,7 +322,7 @@ def _put_in_table(frame: Frame, cell: Cell, table: Table, key: Any, item: Any) -
     table[key] = item
     frame.charge(len(table))
     cell.version, cell.frozen_at = cell.version + 1, -1
-    frame._changes += 1
+    frame.changes += 1
     _save(frame)
 
 
@@ -388,7 +388,7 @@ def load(frame: Frame, names: Sequence[str], levels: Sequence[int], shared: Shar
         value: Any = frame.names.get(name)
         is_table = count == 2 and not frame.logs_all and not shared and can_be_table(value)
         frame.names[name] = _table(frame, value) if is_table else new(frame, count, value)
-    frame._in_cells = tuple(name for name in names if "." not in name)
+    frame.in_cells = tuple(name for name in names if "." not in name)
     for (variable, *keys), source in shared or ():
         if isinstance(source, str):
             old = _at(frame, (variable, *keys))
@@ -417,7 +417,7 @@ def bind(frame: Frame, levels: int, name: str, value: Any) -> None:
 
 
 def _save(frame: Frame) -> None:
-    if names := frame._in_cells:
+    if names := frame.in_cells:
         cells = [frame.names[name] for name in names]
         values = [_frozen(frame, each, 0) for each in cells]
         frame.assigned.update(zip(names, values, strict=True))

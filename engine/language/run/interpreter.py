@@ -56,7 +56,7 @@ def logged(code: Code, names: dict[str, Any], meter: Meter | None) -> tuple[list
     except CodeError as error:
         return frame.log, error
     finally:
-        if frame._in_cells or frame._changes:
+        if frame.in_cells or frame.changes:
             names.update(without_cells(frame))
     return frame.log, None
 

@@ -41,7 +41,7 @@ class Table:
     def __setitem__(self, key: Any, item: Any) -> None:
         if key not in self.frozen:
             self._size_of_keys += size_of(key)
-            self.frozen = self.frozen._with_item(key, ())
+            self.frozen = self.frozen.with_item(key, ())
         self.opened[key] = self._in_cell(item)
 
     def size_with(self, key: Any, item: Any) -> int:

@@ -74,7 +74,7 @@ class Attempt:
         beaten_by: if it is "pending", what another attempt needs to make it irrelevant; "" if none can.
         last_try: why its last try failed, if requested. Only a file's last attempt at a level has one.
         tested: whether a protocol that won is tested, not proved.
-        _has_tested_winner: the same, even if the level is not solved because its attack is missing.
+        has_tested_winner: the same, even if the level is not solved because its attack is missing.
         claim: what its file records, if that is more than the judge gives.
         winners: its winning protocols, for the oral check.
     """
@@ -109,7 +109,7 @@ class Attempt:
     beaten_by: Literal["", "a win", "full marks"] = ""
     last_try: LastTry | None = None
     tested: bool = False
-    _has_tested_winner: bool = field(default=False, compare=False, repr=False)
+    has_tested_winner: bool = field(default=False, compare=False, repr=False)
     suspicion: Suspicion | None = None
     claim: Claim | None = None
     winners: tuple[Winner, ...] = field(default=(), compare=False, repr=False)
@@ -144,7 +144,7 @@ class Graded:
         unknown_player: an ID in its attempts that is not in the roster.
         other_pack: the pack its attempts are from, if that is not the one being graded.
         pending: whether the `problem` is only that the time limit was reached.
-        _enemy_error: why the enemy was unavailable for one of its searches; "" if it never was.
+        enemy_error: why the enemy was unavailable for one of its searches; "" if it never was.
     """
 
     file: str
@@ -163,4 +163,4 @@ class Graded:
     other_pack: str = ""
     submitted: str = ""
     pending: bool = False
-    _enemy_error: str = field(default="", repr=False)
+    enemy_error: str = field(default="", repr=False)

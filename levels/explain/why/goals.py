@@ -34,9 +34,9 @@ def breaking_outputs(record: Record, clients: ClientView | None) -> list[Executi
     """The outputs that break the goal together. Each is erased in turn, to see if the goal still fails."""
     story = record.story
     if clients:
-        entries = [(clients._steps[at], clients._history.entries[at].payload) for at in clients._conflict]
+        entries = [(clients.steps[at], clients.history.entries[at].payload) for at in clients.conflict]
         cited = [_giving(record, step, letter) for step, letter in entries]
-        if clients._operations or not story.is_violation:
+        if clients.operations or not story.is_violation:
             return cited
         # The goal does not need a deed that repeats an earlier one, but the last step's may be the wrong one.
         deeds = (each for each in record.outputs(story.steps[-1]) if each.site.command != REPLY)

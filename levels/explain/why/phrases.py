@@ -218,7 +218,7 @@ class Phrases:
 
     def letter(self, letter: Sent) -> str:
         _, receiver, (kind, values) = letter.envelope
-        names = self.story._field_names(receiver, kind) or self.story.program.messages[kind]
+        names = self.story.field_names(receiver, kind) or self.story.program.messages[kind]
         return message_text(kind, names, values, 2 * MAX_VALUE)
 
     def event(self, step: StoryStep) -> Phrase:

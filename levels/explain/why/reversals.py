@@ -58,7 +58,7 @@ def lost_entry(say: Phrases, steps: Sequence[StoryStep]) -> Loss | None:
     if not (has_log and (servers.log in read or story.service.model)):
         return None
     *earlier, last = (Value(each.process, servers.log, each.number, END - 1) for each in steps)
-    missing = servers._data - set(words_in(record.read(last)))
+    missing = servers.data - set(words_in(record.read(last)))
     for log in earlier:
         held = record.read(log)
         for key, entry in zip(keys_of(held), entries_of(held), strict=True):

@@ -195,8 +195,8 @@ class _RecordingFrame(Frame):
 
         Raises `Stop` once the log has more entries than were asked for.
         """
-        if self._changes != self._seen_changes:
-            self._seen_changes = self._changes
+        if self.changes != self._seen_changes:
+            self._seen_changes = self.changes
             for name, held in self.names.items():
                 if type(held) is Cell and name in self._values and self._plain(held) != self._values[name]:
                     self._write(name, held, is_in_place=True)

@@ -119,13 +119,13 @@ class Marks:
     """
 
     def __init__(self, homework: Homework, roster: Roster | None = None, last: bool = False) -> None:
-        self.homework, self.roster, self._last = homework, roster, last
-        self._combines = True
-        self._people: dict[str, Person] = {}
+        self.homework, self.roster, self.last = homework, roster, last
+        self.combines = True
+        self.people: dict[str, Person] = {}
         for student in roster.students if roster is not None else ():
-            self._people[same_id(student.id)] = Person(student.id)
+            self.people[same_id(student.id)] = Person(student.id)
         if homework.student:
-            self._people.setdefault(same_id(homework.student), Person(homework.student))
+            self.people.setdefault(same_id(homework.student), Person(homework.student))
         self._unowned: list[tuple[int, Mark]] = []
         self._players: dict[str, set[str]] = {}
 
@@ -138,7 +138,7 @@ class Marks:
         team = (graded.student, *graded.teammates)
         for id in team:
             # Without a roster, files that name nobody are kept apart.
-            person = self._people.setdefault(same_id(id) or f"\n{number}", Person(id))
+            person = self.people.setdefault(same_id(id) or f"\n{number}", Person(id))
             person.teammates.update(team)
             if graded.account is not None and graded.attempts:
                 person.accounts.add(graded.account)
@@ -168,7 +168,7 @@ class Marks:
         elif not graded.problem:
             yield row("other-level", "it has only games from the war room")
 
-    def _choose(self, entries: Iterable[MarkEntry]) -> dict[str, MarkEntry]:
+    def choose(self, entries: Iterable[MarkEntry]) -> dict[str, MarkEntry]:
         """The attempt that counts at each level. Ties go to the first."""
         levels: dict[str, list[MarkEntry]] = {}
         for each in entries:
@@ -177,9 +177,9 @@ class Marks:
 
     def _counted(self, entries: Sequence[MarkEntry]) -> MarkEntry:
         latest = max(each.when for each in entries)
-        pool = [each for each in entries if not self._last or each.when == latest]
+        pool = [each for each in entries if not self.last or each.when == latest]
         attempts = [each.attempt for each in pool]
-        mark = level_mark(self.homework, attempts, lambda at: self._is_suspect(pool[at]), self._combines)
+        mark = level_mark(self.homework, attempts, lambda at: self._is_suspect(pool[at]), self.combines)
         main, *others = (pool[at] for at in mark.sources)
         return main._replace(attempt=mark.attempt, partner=others[0] if others else None)
 
@@ -193,11 +193,11 @@ class Marks:
     def _sharers(self, attempt: Attempt) -> set[str]:
         return set[str]().union(*(self._players.get(trait, ()) for trait in attempt.traits))
 
-    def _copy_evidence(self, attempt: Attempt) -> list[str]:
+    def copy_evidence(self, attempt: Attempt) -> list[str]:
         """The students who have submitted an attempt, and the fingerprints of all that exactly they share."""
         students = self._sharers(attempt)
         entries = (
-            (each for id in students for each in self._people[same_id(id)].entries) if all(students) else ()
+            (each for id in students for each in self.people[same_id(id)].entries) if all(students) else ()
         )
         shared = {each.attempt.fingerprint for each in entries if self._sharers(each.attempt) == students}
         return [*sorted(students), *sorted({attempt.fingerprint, *shared})]
@@ -214,7 +214,7 @@ class Marks:
     def _is_beaten(self, pending: MarkEntry, chosen: MarkEntry) -> bool:
         """Whether an attempt that is not graded yet cannot change the mark, whatever its result."""
         best, beaten_by = chosen.attempt, pending.attempt.beaten_by
-        if beaten_by and self._last and pending.when < chosen.when:
+        if beaten_by and self.last and pending.when < chosen.when:
             return True
         if not (beaten_by and best.counts and best.solved):
             return False
@@ -224,18 +224,18 @@ class Marks:
 
     def rows(self) -> Iterator[Mark]:
         """All rows: by student in the order of the roster, and by level in the order of the homework."""
-        for person in self._people.values():
-            yield from (row for row, _ in self._rows_of(person, person.oldest_first()))
-        for rows in self._unowned_rows():
+        for person in self.people.values():
+            yield from (row for row, _ in self.rows_of(person, person.oldest_first()))
+        for rows in self.unowned_rows():
             yield from rows
 
-    def _unowned_rows(self) -> Iterator[list[Mark]]:
+    def unowned_rows(self) -> Iterator[list[Mark]]:
         for _, rows in groupby(sorted(self._unowned, key=itemgetter(0)), itemgetter(0)):
             yield [row for _, row in rows]
 
-    def _rows_of(self, person: Person, entries: Sequence[MarkEntry]) -> Iterator[tuple[Mark, Attempt | None]]:
+    def rows_of(self, person: Person, entries: Sequence[MarkEntry]) -> Iterator[tuple[Mark, Attempt | None]]:
         """A student's rows if only these entries count, with the attempt that each is about."""
-        name, levels = self._name(person.id), self._choose(entries)
+        name, levels = self._name(person.id), self.choose(entries)
         plays = Counter(each.attempt.level for each in person.entries)
         files = person.files if levels else [*person.files, *person.foreign]
         for _, mark in sorted(files, key=itemgetter(0)):
@@ -259,7 +259,7 @@ class Marks:
             yield Mark(person.id, name, "", "missing", "nothing was submitted"), None
         for id in (*self.homework.expected, *sorted(others)):
             if id in levels:
-                yield self._row(person, name, levels[id], plays[id]), levels[id].attempt
+                yield self.row(person, name, levels[id], plays[id]), levels[id].attempt
             else:
                 yield _missing_row(person, name, id, files), None
 
@@ -269,7 +269,7 @@ class Marks:
         """A row for each level at which the files record more points than the judge gives."""
         claims = {each.attempt.level: each.attempt.claim for each in entries if each.attempt.claim}
         claimed = [each._replace(attempt=each.attempt.as_claimed()) for each in entries] if claims else []
-        for id, chosen in self._choose(claimed).items():
+        for id, chosen in self.choose(claimed).items():
             attempt, judged = chosen.attempt, levels[id].attempt
             if id in claims and self._points(attempt) > self._points(judged):
                 is_bound = (attempt.claim or claims[id]).is_bound
@@ -283,25 +283,25 @@ class Marks:
         """The points of each student who has submitted an attempt, by ID."""
         return {
             person.id: round_points(
-                sum(self._points(chosen.attempt) for chosen in self._choose(person.entries).values())
+                sum(self._points(chosen.attempt) for chosen in self.choose(person.entries).values())
             )
-            for person in self._people.values()
+            for person in self.people.values()
             if person.entries
         }
 
     def accounts(self) -> dict[str, set[Identifier]]:
         """The Canvas or Moodle accounts that each student's work came from, by ID."""
-        return {person.id: person.accounts for person in self._people.values()}
+        return {person.id: person.accounts for person in self.people.values()}
 
     def fingerprints(self) -> dict[str, frozenset[str]]:
         """The fingerprints of each student's attempts, by ID."""
-        return {person.id: fingerprints(person.entries) for person in self._people.values()}
+        return {person.id: fingerprints(person.entries) for person in self.people.values()}
 
     def _name(self, id: str) -> str:
         student = None if self.roster is None else self.roster.find(id)
         return "" if student is None or student.name == id else student.name
 
-    def _row(self, person: Person, name: str, chosen: MarkEntry, plays: int) -> Mark:
+    def row(self, person: Person, name: str, chosen: MarkEntry, plays: int) -> Mark:
         attempt, graded = chosen.attempt, chosen.graded
         same = sorted(self._sharers(attempt) - {person.id} - person.teammates)
         nights = self.homework.nights_of(attempt)
@@ -454,7 +454,7 @@ def _combined(level: Level, main: Attempt, other: Attempt, parts: dict[int, Nigh
     if attack.hinted:
         missing.append("you took help before you broke the protocol")
     stars = (3 - len(missing)) * solved
-    tested = solved and (main._has_tested_winner or other._has_tested_winner)
+    tested = solved and (main.has_tested_winner or other.has_tested_winner)
     result = stars_text(stars, missing) if solved else progress_text(level, wins)
     return replace(
         main,

@@ -186,7 +186,7 @@ def results_of(
     marks: Marks, decisions: Mapping[str, Decisions], statuses: Mapping[str, str], per_day: float
 ) -> Iterator[Result]:
     """A result for each student, and for each file without one. `statuses` come from Moodle's worksheet."""
-    people = list(marks._people.values())
+    people = list(marks.people.values())
     for_all = decisions.get(EVERYBODY, Decisions()).cases
     own = (decisions.get(each.id) if each.id else None for each in people)
     first = [
@@ -200,7 +200,7 @@ def results_of(
             yield _result(marks, person, replace(result.decisions, _released=released), statuses, per_day)
         else:
             yield result
-    for rows in marks._unowned_rows():
+    for rows in marks.unowned_rows():
         yield Result(rows, _maximum(marks.homework, rows), Decisions(for_all=for_all))
 
 
@@ -219,10 +219,10 @@ def _result(
 ) -> Result:
     status = statuses.get(person.id, "")
     result = _Submissions(marks, person, own, status, per_day).best()
-    if per_day and result.total is not None and any(e.partner for e in marks._choose(person.entries).values()):
+    if per_day and result.total is not None and any(e.partner for e in marks.choose(person.entries).values()):
         # A late attack or fix may cost more than it adds.
         uncombined = copy(marks)
-        uncombined._combines = False
+        uncombined.combines = False
         other = _Submissions(uncombined, person, own, status, per_day).best()
         return max(result, other, key=lambda each: each.total or 0)
     return result
@@ -238,14 +238,14 @@ class _Submissions:
         self._entries = sorted(person.oldest_first(), key=lambda each: times[each.number].delay)
         self._times = times | self._decided_times(files, times)
         self._file_cases = [
-            case for case in _cases(list(marks._rows_of(person, self._entries))) if case.attempt is None
+            case for case in _cases(list(marks.rows_of(person, self._entries))) if case.attempt is None
         ]
 
     def _lateness(self, file: Sequence[MarkEntry], status: str) -> Lateness:
         marks = self._marks
-        chosen = marks._choose(sorted(file, key=lambda each: each.attempt.began)).values()
+        chosen = marks.choose(sorted(file, key=lambda each: each.attempt.began)).values()
         rows = [
-            marks._row(self._person, "", each, 1) for main in chosen for each in (main, main.partner) if each
+            marks.row(self._person, "", each, 1) for main in chosen for each in (main, main.partner) if each
         ]
         counted = [row for row in rows if row.points] or rows
         return max(lateness(row, status, file[0].graded.submitted, marks.homework.due) for row in counted)
@@ -297,10 +297,10 @@ class _Submissions:
         """Candidate results: all submissions, then those up to each late day, also without confirmed cases."""
         marks, own = self._marks, self._own
         yield self._result(self._entries)
-        if marks._last or own.mark is not None:
+        if marks.last or own.mark is not None:
             return
         # A later attempt at an exam never takes the first one's place.
-        first = marks._choose(self._entries)
+        first = marks.choose(self._entries)
         entries = [
             each
             for each in self._entries
@@ -319,11 +319,11 @@ class _Submissions:
         """Gives a shared attempt the code of the whole copy, unless the decisions file lists it on its own."""
         if case.attempt is None or not case.row.same_as or case.code in self._own.cases:
             return case
-        return case._replace(code=_case_code("copy", *self._marks._copy_evidence(case.attempt)))
+        return case._replace(code=_case_code("copy", *self._marks.copy_evidence(case.attempt)))
 
     def _result(self, entries: Sequence[MarkEntry]) -> Result:
         homework, own = self._marks.homework, self._own
-        evidence = list(self._marks._rows_of(self._person, entries))
+        evidence = list(self._marks.rows_of(self._person, entries))
         cases = [
             *self._file_cases,
             *(self._joined(case) for case in _cases(evidence) if case.attempt is not None),
@@ -342,7 +342,7 @@ class _Submissions:
         }
         counted = [row for row in rows if row.points] or [row for row in rows if row.plays]
         late = max((times[row.file, row.level, row.began, row.moves] for row in counted), default=Lateness())
-        partners = (each.partner for each in self._marks._choose(entries).values())
+        partners = (each.partner for each in self._marks.choose(entries).values())
         late = max([late, *(self._times[each.number] for each in partners if each)])
         return Result(rows, _maximum(homework, rows), own, cases, late, self._per_day, homework.due)
 

@@ -60,7 +60,7 @@ def with_result(attempt: Attempt, replayed: Replayed) -> Attempt:
         reason="; ".join((_result(play, solved), *notes)),
         remarks=(*_missing_stars(play), *notes) if solved else (),
         tested=tested,
-        _has_tested_winner=has_tested_winner,
+        has_tested_winner=has_tested_winner,
         solved=solved,
         stars=replayed.stars if solved else 0,
         counts=True,

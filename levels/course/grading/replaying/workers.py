@@ -384,7 +384,7 @@ def _work(pipe: Connection, grader: Grader, ours: list[Connection]) -> None:
         guard.begin(job)
         try:
             graded = grader.grade(job.submission)
-            answer: Graded | _Failure = replace(graded, _enemy_error=guard.enemy_error)
+            answer: Graded | _Failure = replace(graded, enemy_error=guard.enemy_error)
         except MemoryError:
             answer = _Failure(_NEEDS_MEMORY)
         except RecursionError:
@@ -421,5 +421,5 @@ def _limit_memory() -> None:
 def raise_enemy_error(files: Iterable[Graded]) -> None:
     """Raise the first `SimulatorUnavailableError` that grading these files met, if any."""
     for file in files:
-        if file._enemy_error:
-            raise SimulatorUnavailableError(file._enemy_error)
+        if file.enemy_error:
+            raise SimulatorUnavailableError(file.enemy_error)
