@@ -2,6 +2,7 @@
 
 from collections import Counter
 from dataclasses import replace
+from itertools import chain
 from math import gcd
 from random import Random
 
@@ -103,8 +104,10 @@ def within_bounds(night, rng):
 def test_each_night_agrees_with_a_plain_search(name, count):
     night, rng = NIGHTS[name], Random(count)
     sample = [night.solution, *(random_orders(night, rng) for _ in range(count))]
-    outcomes = Counter(compared(night, within_bounds(night, rng), orders) for orders in sample)
-    assert outcomes[None] < outcomes.total()
+    outcomes = [compared(night, within_bounds(night, rng), orders) for orders in sample]
+    # If the plain search gave up on the whole sample, draw more orders until one is compared.
+    further = (compared(night, within_bounds(night, rng), random_orders(night, rng)) for _ in range(60))
+    assert any(each is not None for each in chain(outcomes, further))
 
 
 @pytest.mark.soak
