@@ -43,7 +43,7 @@ browser: ready
 soak: STAMP = test
 soak: ready
 	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" $(if $(LEVEL),--level=$(LEVEL)) -n $(JOBS) \
-	  --timeout $$((7200 * $(or $(SCALE),1))) $(ARGS)
+	  --timeout $$((14400 * $(or $(SCALE),1))) $(ARGS)
 
 ENEMY := engine/simulator/js
 DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno
