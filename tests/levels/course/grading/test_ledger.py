@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from io import StringIO
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from levels.course.grading.ownership.owners import owners_of
@@ -77,6 +77,15 @@ def classes(draw):
     ]
 
 
+def numbers_look_like_accounts(people):
+    """Whether the roster's numbers fit more namesakes in the gradebook as accounts than as student numbers."""
+    listed = [each for each in people if each.in_roster]
+    # In `NAMES`, those with the same initials differ only in accents or order.
+    initials = {each.account: {each.first[0], each.last[0]} for each in people if each.in_gradebook}
+    fits = sum(initials.get(each.number) == {each.first[0], each.last[0]} for each in listed)
+    return fits > sum(each.in_gradebook for each in listed)
+
+
 def saved(file, rows):
     with open(file, "w", encoding="utf-8", newline="") as stream:
         csv.writer(stream).writerows(rows)
@@ -87,6 +96,8 @@ def saved(file, rows):
 @settings(max_examples=scaled(150), derandomize=True, deadline=None)
 @given(people=classes(), by_login=st.booleans(), typed=st.booleans())
 def test_every_mark_is_accounted_for(tmp_path_factory, platform, people, by_login, typed):
+    # An “id” can be a Canvas ID. The files of such a class are those of another one, whose IDs are just that.
+    assume(platform == "moodle" or by_login or typed or not numbers_look_like_accounts(people))
     file = tmp_path_factory.getbasetemp() / "generated-class.csv"
     ids = {each.account: f"user{each.account}" if by_login else str(each.number) for each in people}
     header = ("login" if by_login else "student number") if typed else "id"
