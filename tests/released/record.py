@@ -51,6 +51,7 @@ title = "Week 3"
 order = ["seven-tents", "written-in-pencil", "the-fourth-general", "my-level", "the-urn", "supper", "treaty"]
 due = 2099-01-15T23:59:00
 time_zone = "Europe/Berlin"
+move_hints = true
 
 [points]
 solved = 4
@@ -286,6 +287,7 @@ def record_course(out, scratch):
     run("assign", "week-3.pack", *COURSE[2:], "-o", "out")
     # The mail merge table has absolute paths.
     shutil.rmtree(out / "out/handout")
+    (out / "out/mail-merge.csv").unlink()
     for student in ("ada", "cleo", "dan"):
         submit(out, scratch, student)
     shutil.copy(out / "submissions/ada.jsonl", out / "submissions/bob.jsonl")
@@ -312,6 +314,7 @@ def record_page_course(out, scratch, pack):
     run("pack", "week-4", "-o", "week-4.pack")
     run("assign", "week-4.pack", *COURSE[2:], "-o", "out")
     shutil.rmtree(out / "out/handout")
+    (out / "out/mail-merge.csv").unlink()
     for student in ("ada", "dan"):
         submit(out, scratch, student)
     run("grade", "submissions", *PAGE_COURSE, "--feedback", "feedback", "--format", "csv", "-o", "marks.csv")
@@ -329,6 +332,8 @@ def record_room(file):
 
 
 if __name__ == "__main__":
+    from tests.released.record_course_folder import record_course_folder
+
     folder = Path(sys.argv[1]).resolve()
     folder.mkdir()
     with tempfile.TemporaryDirectory() as temporary:
@@ -339,6 +344,7 @@ if __name__ == "__main__":
         record_page_course(folder / "page-course", Path(temporary, "page-course"), PAGE_PACK)
         record_page_course(folder / "attack-course", Path(temporary, "attack-course"), ATTACK_PACK)
         record_page_course(folder / "path-course", Path(temporary, "path-course"), PATH_PACK)
+        record_course_folder(folder / "course-folder", Path(temporary, "course-folder"))
         record_room(folder / "room.json")
         record_orders(folder / "orders")
         record_pages(folder / "pages", Path(temporary, "pages"))

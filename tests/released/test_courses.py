@@ -34,6 +34,7 @@ RELEASES = (
     "fff95b30",
     "73296f3e",
     "034dd25c",
+    "d45f59c67",
     "now",
 )
 CAMPAIGN = ("three-tents", "the-fourth-general", "seven-tents", "retreat-to-be-safe", "seal-and-wax")

@@ -7,9 +7,8 @@ from typing import NamedTuple
 
 import pytest
 
-from levels.format.upgrade.archived_levels import FOLDER
 from levels.store.home import Home
-from strategikon import load, moves, play, shipped, start
+from strategikon import moves, play, shipped, start
 from tests.released.data import DATA
 from tests.soak import exhaustive, soak
 from tui.cli.entry import run
@@ -18,12 +17,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 QUICK = ("march-at-dawn", "the-order")
 SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "autopilot", "flight-computers", "three-scribes")
-REWORKED = {
-    "borrowed-seals": "borrowed-seals.26c40f23cdfca37d.toml",
-    "law-books": "law-books.3f50bc2fb0284a70.toml",
-    "north-or-south": "north-or-south.f2da7cc6cecf84d8.toml",
-}
-"""The changelog says to record their scripts again. The moves still win the archived version."""
 
 
 class Win(NamedTuple):
@@ -33,7 +26,7 @@ class Win(NamedTuple):
 
 
 WINS = defaultdict(list)
-for row in (DATA["034dd25c"] / "scripts.tsv").read_text(encoding="utf-8").splitlines():
+for row in (DATA["d45f59c67"] / "scripts.tsv").read_text(encoding="utf-8").splitlines():
     id, seed, lines, words = row.split("\t")
     WINS[id].append(Win(int(seed), tuple(lines.split("|")), tuple(words.split("|"))))
 
@@ -51,19 +44,15 @@ def move_of(word):
     return moves.Draft(int(place), label) if is_draft else moves.from_record({"move": word})
 
 
-def released_level(id):
-    return load(FOLDER / REWORKED[id]) if id in REWORKED else shipped().level(id)
-
-
 @pytest.mark.parametrize("id", CASES)
 def test_random_wins_still_win(id, tmp_path, monkeypatch):
     """Only the API still starts a retired level."""
     for win in WINS[id]:
-        position = start(released_level(id))
+        position = start(shipped().level(id))
         for move in map(move_of, win.moves):
             position = play(position, move).position
         assert position.status == "won"
-        if id not in (*shipped().successors, *REWORKED):
+        if id not in shipped().successors:
             monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / str(win.seed)))
             monkeypatch.setattr(
                 "sys.stdin", io.StringIO("".join(f"{e.removeprefix('?')}\n" for e in win.lines))

@@ -178,7 +178,11 @@ def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, stud
     "homework",
     [
         "825033cb/attack",
-        *(f"{a}/{b}" for a in ("3db329c9", "fff95b30", "73296f3e", "034dd25c") for b in ("attack", "path")),
+        *(
+            f"{a}/{b}"
+            for a in ("3db329c9", "fff95b30", "73296f3e", "034dd25c", "d45f59c67")
+            for b in ("attack", "path")
+        ),
     ],
 )
 def test_attacks_by_hand_and_the_main_path_get_the_same_marks(homework, week_4, tmp_path, monkeypatch):
