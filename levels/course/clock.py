@@ -1,7 +1,6 @@
 """Dates as people and platforms write them, and deadlines in the course's local time."""
 
 import re
-import warnings
 from datetime import datetime, time, timedelta, timezone
 from difflib import get_close_matches
 from math import ceil
@@ -12,6 +11,7 @@ DAY: Final = timedelta(days=1)
 END_OF_DAY: Final = time(23, 59, 59)
 
 _ZONE: Final = re.compile(r"UTC|(?!Etc/GMT)[A-Z][a-z]+(/[A-Z][\w+-]+){1,2}")
+_UTC_AND_SIGN: Final = re.compile(r"(?i)(?<![a-z])(?:UTC|GMT|Z)\s*([-+\N{MINUS SIGN}\N{EN DASH}])\s*")
 
 
 class AmbiguousDateError(ValueError):
@@ -22,23 +22,32 @@ def read_time(text: str) -> datetime:
     """A date, with or without a time and an offset. Raises `ValueError` unless it has exactly one reading."""
     from dateutil import parser  # Only homework has dates.
 
+    def zone(name: str | None, seconds: int | None) -> timezone | None:
+        # Left alone, dateutil takes a name such as CST from this computer, and reverses the sign in EST-5.
+        if name not in (None, "UTC") and (seconds is None or re.search(f"{name}[-+]", text)):
+            raise ValueError(f"{name} is not an offset from UTC")
+        if seconds is not None and not -12 * 3600 <= seconds <= 14 * 3600:  # As in 18:00-20:00.
+            raise ValueError("no time zone has this offset")
+        return None if seconds is None else timezone(timedelta(seconds=seconds))
+
+    # dateutil follows POSIX, where UTC-5 is ahead of UTC, so it gets the opposite sign.
+    posix = _UTC_AND_SIGN.sub(lambda found: "UTC-" if found[1] == "+" else "UTC+", text)
     # Nobody writes the day between the year and the month, or the month first in a date with points.
     orders = (False,) if re.match(r"\d{4}", text) else (True,) if re.match(r"\d+\.", text) else (False, True)
     try:
-        with warnings.catch_warnings(action="error"):  # It only warns of a time zone that it does not know.
-            # A part that the text lacks comes from the default, so it differs between the two.
-            first, second = (
-                {parser.parse(text, default=default, dayfirst=order) for order in orders}
-                for default in (datetime(2000, 1, 1), datetime(2004, 3, 3))
-            )
-    except (OverflowError, Warning) as error:
+        # A part that the text lacks comes from the default, so it differs between the two.
+        first, second = (
+            {parser.parse(posix, default=default, dayfirst=order, tzinfos=zone) for order in orders}
+            for default in (datetime(2000, 1, 1), datetime(2004, 3, 3))
+        )
+    except OverflowError as error:
         raise ValueError(str(error)) from None
     if first != second:
         raise ValueError("the date is incomplete")
     if len(first) > 1:
         raise AmbiguousDateError(" or ".join(f"{each.day} {each:%B}" for each in sorted(first)))
     moment: datetime = first.pop()
-    return moment.replace(tzinfo=None if (offset := moment.utcoffset()) is None else timezone(offset))
+    return moment
 
 
 def zone_named(name: object) -> ZoneInfo:
