@@ -17,7 +17,7 @@ from levels.course.pack import PENALTY, Deadline, TimeZone
 from levels.format.field_types import Id, Table
 from levels.format.io.errors import file_error, read_file
 from levels.format.io.files import reason
-from levels.format.io.text_encoding import decode, encoding_of
+from levels.format.io.text_encoding import decode_lossy, encoding_of
 from levels.format.io.toml_source import BYTES, source_of
 from levels.format.validate import tables_of
 from levels.store.transcript import Transcript, transcripts_in
@@ -150,7 +150,9 @@ def read_key(path: str | os.PathLike[str]) -> bytes:
     file = os.fspath(path)
     raw = read_file(file, MAX_KEY_BYTES)
     # A key may be random bytes, so it is read as text only if an editor has given it a byte-order mark.
-    key = (decode(raw).encode() if encoding_of(raw) in ("utf-8-sig", "utf-16") else raw).strip()
+    text, encoding = decode_lossy(raw), encoding_of(raw)
+    is_text = encoding == "utf-16" or (encoding == "utf-8-sig" and "\ufffd" not in text)
+    key = (text.encode() if is_text else raw).strip()
     if len(raw) > MAX_KEY_BYTES or len(key) < MIN_KEY_LENGTH:
         lengths = f"{MIN_KEY_LENGTH} to {MAX_KEY_BYTES:,} characters"
         message = f"invalid key: it needs {lengths}; strategikon assign creates one"

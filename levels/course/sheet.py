@@ -11,10 +11,10 @@ from dataclasses import dataclass, field
 from io import BytesIO, StringIO
 from typing import Any, Final
 
-from levels.format.io.errors import file_error
+from levels.format.io.errors import decode_file, file_error
 from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.sanitize import clean
-from levels.format.io.text_encoding import decode, encoding_of
+from levels.format.io.text_encoding import decode_lossy, encoding_of
 from levels.phrases import count
 
 MAX_BYTES: Final = 8 * 2**20
@@ -101,21 +101,26 @@ def read_sheets(path: str | os.PathLike[str]) -> tuple[Sheet, ...]:
         for start, message in _OTHER_FORMATS.items():
             if raw.startswith(start):
                 raise Unreadable(message)
-        return tuple(_workbook(raw) if raw.startswith(b"PK") else csv_sheets(raw))
+        return tuple(_workbook(raw) if raw.startswith(b"PK") else csv_sheets(raw, file))
     except Unreadable as unreadable:
         raise file_error(file, str(unreadable)) from None
 
 
-def csv_sheets(raw: bytes) -> Iterator[Sheet]:
-    """A CSV file, read with each separator that it may have. Raises `Unreadable`."""
-    text, note = decode(raw).replace("\r\n", "\n").replace("\r", "\n"), ""
-    if encoding_of(raw) == "cp1252":
-        note = "it is not in UTF-8, so it was read as Windows text: if accents are wrong, save it as CSV UTF-8"
-    if control := _BINARY.search(text[:4_096]):
-        line = text.count("\n", 0, control.start()) + 1
+def csv_sheets(raw: bytes, file: str) -> Iterator[Sheet]:
+    """A CSV file, read with each separator that it may have. Raises `Unreadable` or `LevelErrors`."""
+    start = decode_lossy(raw)[:4_096]
+    if control := _BINARY.search(start):
+        line = len(re.findall("\r\n?|\n", start[: control.start()])) + 1
         raise Unreadable(
             f"this is neither a CSV file nor an Excel file (.xlsx): line {line} has a control character; "
             "remove it, or save the table as CSV UTF-8"
+        )
+    text, note = decode_file(raw, file).replace("\r\n", "\n").replace("\r", "\n"), ""
+    if encoding_of(raw) == "cp1252":
+        # A few accents do not prove the code page, but the lecturer can spot a wrong letter at once.
+        letters = clean(" ".join(sorted({each for each in text if not each.isascii()})))
+        note = (
+            f"it was read as Windows-1252, with the characters {letters}: if one is wrong, save it as CSV UTF-8"
         )
     first, _, rest = text.partition("\n")
     if declared := _SEPARATOR_LINE.match(first):

@@ -17,7 +17,7 @@ from typing import Final
 from engine.model.orders import ATTACK, RETREAT, Order
 from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.sanitize import clean
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 
 INBOX: Final = "INBOX"
 REPLY: Final = "REPLY"
@@ -333,7 +333,7 @@ def find_letters(name: str) -> Letters | Reply | OrdersCode | None:
     if name.lower().endswith(_OTHER_SUFFIXES):
         return None
     try:
-        text = decode(read_bytes(name, 2 * MAX_TEXT_LENGTH))
+        text = decode_lossy(read_bytes(name, 2 * MAX_TEXT_LENGTH))
     except Unreadable:
         return None
     if _INSIDE.search(text) is None:

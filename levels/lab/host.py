@@ -23,7 +23,8 @@ if TYPE_CHECKING:
     from typing import Any, NoReturn
 
 _STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
-_decode = runpy.run_path(os.path.join(os.path.dirname(__file__), "../format/io/text_encoding.py"))["decode"]
+_TEXT_ENCODING = os.path.join(os.path.dirname(__file__), "../format/io/text_encoding.py")
+_decode = runpy.run_path(_TEXT_ENCODING)["decode_lossy"]
 _MAIN_ONLY = 'move this code under `if __name__ == "__main__":`'
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from levels.format.io.files import Unreadable, read_bytes
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 
 _USAGE = "give a .py file, or a command such as `-- node general.js`"
 _INTERPRETERS = {
@@ -112,7 +112,7 @@ def _start(file: str) -> bytes:
 
 
 def _text(file: str) -> str:
-    return decode(_start(file))
+    return decode_lossy(_start(file))
 
 
 def _quoted(name: str) -> str:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from levels.format.io.files import replace_bytes
 from levels.format.io.format_version import is_newer
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 from levels.store.drafts import DRAFTS, merge_draft
 from levels.store.home import Home
 from levels.store.progress import ATTACKS, best_attacks
@@ -45,7 +45,7 @@ def save_backup(folder: Path) -> str:
 
 def is_backup(content: bytes) -> bool:
     """Whether this looks like a progress file, even a damaged one."""
-    return f'"{_KIND}"' in decode(content)
+    return f'"{_KIND}"' in decode_lossy(content)
 
 
 class Loaded(NamedTuple):

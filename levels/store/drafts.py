@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from levels.format.io.files import Unreadable, read_bytes, read_open, reason, replace_bytes, set_aside
-from levels.format.io.text_encoding import decode, encoding_of, newline_of, with_plain_newlines
+from levels.format.io.text_encoding import decode_lossy, encoding_of, newline_of, with_plain_newlines
 
 DRAFTS: Final = "drafts"
 _MAX_BYTES: Final = 2**20
@@ -90,7 +90,7 @@ class Draft:
             self._warn(f"{self.path} is too large for a protocol, so it was not opened.")
             return None
         before, self._content = self.text, found
-        text, self._encoding = decode(found), encoding_of(found)
+        text, self._encoding = decode_lossy(found), encoding_of(found)
         self.text, self._newline = with_plain_newlines(text), newline_of(text)
         return None if self.text == before else self.text
 
@@ -133,7 +133,7 @@ class Draft:
         for file in sorted(files, key=lambda each: (len(each.name), each.name), reverse=True):
             with suppress(Unreadable):
                 if len(content := read_bytes(file, _MAX_BYTES)) <= _MAX_BYTES:
-                    found[file.name] = with_plain_newlines(decode(content))
+                    found[file.name] = with_plain_newlines(decode_lossy(content))
         return found
 
     def _encoded(self, text: str) -> bytes:

@@ -10,7 +10,7 @@ from typing import Any, Final
 from levels.format.io.files import Unreadable, read_bytes, reason, replace_text, set_aside
 from levels.format.io.format_version import NEEDS_UPGRADE, is_newer
 from levels.format.io.sanitize import clean, without_joiners
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 from levels.store.transcript import STUDENT, Header
 
 
@@ -271,7 +271,7 @@ class KnownSymbols:
     def _stored(self) -> set[str]:
         if not self._file.exists():
             return set()
-        text = decode(read_bytes(self._file, _SYMBOLS_BYTES)[:_SYMBOLS_BYTES])
+        text = decode_lossy(read_bytes(self._file, _SYMBOLS_BYTES)[:_SYMBOLS_BYTES])
         return {clean(line, 100).strip() for line in text.splitlines()} - {""}
 
 

@@ -16,7 +16,7 @@ from typing import Any, Final, NoReturn
 
 from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.sanitize import clean, is_clean
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 
 FORMAT: Final = 1
 
@@ -208,7 +208,7 @@ def transcripts_in(raw: bytes, name: str) -> Iterator[Transcript | TranscriptErr
     if len(raw) > MAX_BYTES:
         yield TranscriptError(name, 0, f"is larger than {MAX_BYTES // 2**20} MiB")
         return
-    lines = decode(raw).encode().replace(b"\r\n", b"\n").replace(b"\r", b"\n").split(b"\n")
+    lines = decode_lossy(raw).encode().replace(b"\r\n", b"\n").replace(b"\r", b"\n").split(b"\n")
     # Editors and mail programs add empty lines; the game writes none.
     numbers = [number for number, line in enumerate(lines, 1) if line.strip()]
     # Only header lines start with the format.

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 from engine.language.parse.advice import straightened
 from engine.language.parse.syntax import CodeError, IndentError
 from levels.format.io.errors import LevelErrors, error_at_line, file_error, read_file
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 from levels.format.level import Level
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
@@ -101,7 +101,7 @@ def read_text(file: str) -> OrdersText:
     raw = read_file(file, MAX_BYTES)
     if len(raw) > MAX_BYTES:
         raise file_error(file, f"orders may have at most {MAX_BYTES:,} bytes: shorten this file")
-    text = decode(raw)
+    text = decode_lossy(raw)
     if "\0" in text or text.startswith("{\\rtf"):
         raise file_error(file, "this is not plain text: save it as a text file in UTF-8")
     if not text.strip():

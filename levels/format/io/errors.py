@@ -7,6 +7,7 @@ from typing import Any
 
 from levels.format.io.files import Unreadable, read_bytes, reason, replace_bytes
 from levels.format.io.sanitize import clean
+from levels.format.io.text_encoding import Undecodable, decode
 
 _WINDOW = 76
 """The maximum number of characters to show from a source line."""
@@ -107,6 +108,14 @@ def read_file(file: str, limit: int) -> bytes:
         return read_bytes(file, limit)
     except Unreadable as unreadable:
         raise file_error(file, str(unreadable)) from None
+
+
+def decode_file(raw: bytes, file: str) -> str:
+    """Like `decode`, but raises `LevelErrors`."""
+    try:
+        return decode(raw)
+    except Undecodable as error:
+        raise line_errors(file, {error.line: str(error)}) from None
 
 
 def write_file(file: str | Path, content: bytes) -> None:

@@ -16,6 +16,7 @@ import tomli
 from levels.format.io.errors import (
     LevelError,
     LevelErrors,
+    decode_file,
     error_at_line,
     file_error,
     read_file,
@@ -23,7 +24,6 @@ from levels.format.io.errors import (
 )
 from levels.format.io.problems import MAX_PROBLEMS, Problem
 from levels.format.io.sanitize import clean
-from levels.format.io.text_encoding import decode
 from levels.format.io.toml_positions import MAX_NESTING, Path, Place, Positions, locate
 from levels.format.io.toml_syntax import GUESSES, UNREADABLE, RecoveryError, SyntaxProblem, explain_error, parse
 
@@ -161,7 +161,7 @@ def _order(problem: SyntaxProblem) -> tuple[int, int]:
 def _text(raw: bytes | str, file: str) -> str:
     if len(raw) > BYTES:
         raise file_error(file, f"is larger than {BYTES // 1024} KiB")
-    text = (raw if isinstance(raw, str) else decode(raw)).replace("\r\n", "\n").replace("\r", "\n")
+    text = (raw if isinstance(raw, str) else decode_file(raw, file)).replace("\r\n", "\n").replace("\r", "\n")
     if "\0" in text:
         at = text.index("\0")
         line, start = text.count("\n", 0, at) + 1, text.rfind("\n", 0, at) + 1

@@ -100,7 +100,7 @@ def test_assign_writes_each_student_their_own_variants(desk, capsys):
         "out: 3 assignments of Week 3\n"
     )
     assert "course.key: created a new key" in told.err
-    assert "it was read as Windows text" in told.err
+    assert "it was read as Windows-1252, with the characters ë ü:" in told.err
     if sys.platform != "win32":
         assert stat.S_IMODE(Path("course.key").stat().st_mode) == 0o600
     key, pack = Path("course.key").read_bytes().strip(), open_pack("week3.pack")

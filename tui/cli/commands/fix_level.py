@@ -9,7 +9,7 @@ from levels.certification.certificate import Certificate, Finding, Limits
 from levels.certification.reference_play import reference_of
 from levels.format.io.errors import LevelErrors
 from levels.format.io.files import replace_bytes
-from levels.format.io.text_encoding import decode, encoding_of, newline_of
+from levels.format.io.text_encoding import decode_lossy, encoding_of, newline_of
 from levels.format.io.toml_source import Source, source_of
 from levels.format.level import Level
 from levels.format.load import level_in, loads
@@ -46,7 +46,7 @@ def fix_file(
     if fixed.findings:
         return certificate
     raw = Path(source.file).read_bytes()
-    content = text.replace("\n", newline_of(decode(raw))).encode(encoding_of(raw))
+    content = text.replace("\n", newline_of(decode_lossy(raw))).encode(encoding_of(raw))
     outputs.protect(Path(source.file), content, keep=True)
     replace_bytes(Path(source.file), content)
     return fixed

@@ -9,7 +9,7 @@ from engine.model.signatures.evidence import verify_evidence
 from levels.format.io.errors import whole_file_error
 from levels.format.io.files import reason
 from levels.format.io.sanitize import clean
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 from tui.cli.commands.output import print_json
 
 MAX_BYTES: Final = 10_000_000
@@ -24,7 +24,7 @@ def read_evidence(path: str | os.PathLike[str]) -> list[Any]:
     if os.path.getsize(path) > MAX_BYTES:
         raise NoEvidence("this file is too large to be evidence")
     with open(path, "rb") as stream:
-        text = decode(stream.read())
+        text = decode_lossy(stream.read())
     found = list(_parse_evidence(text))
     if not found:
         raise NoEvidence("there is no evidence in this file")

@@ -12,7 +12,7 @@ from levels.course.identity import plain_words
 from levels.course.sheet import BAD_QUOTES, MAX_BYTES, Row, Sheet, csv_sheets
 from levels.format.io.errors import LevelErrors, file_error, line_errors, write_file
 from levels.format.io.files import Unreadable, read_bytes
-from levels.format.io.text_encoding import decode, encoding_of, newline_of
+from levels.format.io.text_encoding import decode, decode_lossy, encoding_of, newline_of
 
 _COLUMNS: Final = ("student", "decision", "value", "comment", "name", "problem", "case")
 _TEMPLATE: Final = f"""\ufeff{",".join(_COLUMNS)}
@@ -35,7 +35,7 @@ class DecisionsFile:
                 raise Unreadable("rows cannot be added to a workbook: save it as CSV and pass that file")
             if len(saved) > MAX_BYTES:
                 raise Unreadable(f"is larger than {MAX_BYTES // 2**20} MiB")
-            self.is_new = not decode(saved).strip()
+            self.is_new = not decode_lossy(saved).strip()
             self._raw = _TEMPLATE if self.is_new else saved
             sheet, header, self._rows = self._table()
         except Unreadable as error:
@@ -65,7 +65,7 @@ class DecisionsFile:
         return line_errors(self.path, messages)
 
     def _table(self) -> tuple[Sheet, Row, list[Row]]:
-        sheets = list(csv_sheets(self._raw))
+        sheets = list(csv_sheets(self._raw, self.path))
         for sheet in sheets:
             rows = sheet.rows
             for index, row in enumerate(rows):
@@ -114,19 +114,18 @@ class DecisionsFile:
         added = StringIO()
         added.write("" if text.endswith(("\n", "\r")) else newline)
         writer = csv.writer(added, delimiter=self._separator, lineterminator=newline)
-        writer.writerows([cell(record.get(name)) for name in columns] for record in records)
+        for record in records:
+            if not _fits(record["student"], encoding):
+                raise file_error(self.path, "its encoding cannot hold every student's ID: save it as CSV UTF-8")
+            # The name is only a reminder, so it is left out rather than misspelled.
+            shown = record if _fits(record.get("name", ""), encoding) else {**record, "name": ""}
+            writer.writerow(cell(shown.get(name)) for name in columns)
         added.write(f"# homework: {homework}{newline}" if homework else "")
-        try:
-            for record in records:
-                record["student"].encode(encoding)
-        except UnicodeEncodeError:
-            raise file_error(
-                self.path, "its encoding cannot hold every student's ID: save it as CSV UTF-8"
-            ) from None
-        if encoding == "cp1252":  # It may be another code page, some of whose bytes were not decoded.
-            write_file(self.path, self._raw + added.getvalue().encode(encoding, "replace"))
-        else:
-            write_file(self.path, (text + added.getvalue()).encode(encoding, "replace"))
+        write_file(self.path, (text + added.getvalue()).encode(encoding, "replace"))
+
+
+def _fits(text: str, encoding: str) -> bool:
+    return text.encode(encoding, "replace").decode(encoding) == text
 
 
 def _is_comment(row: Row) -> bool:

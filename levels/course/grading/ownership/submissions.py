@@ -22,7 +22,7 @@ from levels.course.identity import Identity
 from levels.format.io.errors import file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
 from levels.format.io.sanitize import clean
-from levels.format.io.text_encoding import decode
+from levels.format.io.text_encoding import decode_lossy
 from levels.store.backup import is_backup
 from levels.store.transcript import MAX_BYTES, MAX_HEADER
 
@@ -276,7 +276,7 @@ def _from_content(raw: bytes, name: str, changed: tuple[int, ...]) -> Submission
         return Submission(name, problem=f"{problem}: {_WANTED}", foreign=True)
     if not raw.strip():
         return Submission(name, problem="this file is empty")
-    start = decode(raw[:MAX_HEADER])
+    start = decode_lossy(raw[:MAX_HEADER])
     if _is_mangled(start.partition("\n")[0]):
         # Spreadsheets strip the quotation marks, and word processors make them curly.
         return Submission(name, problem=f"a spreadsheet or word processor has changed this file: {_WANTED}")
