@@ -1,6 +1,7 @@
 """Saves the failing runs on a blank page with a player's own game, and uses them when it is replayed."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from engine.oracle.question import SearchLimits
@@ -14,6 +15,7 @@ from levels.store.transcript import move_error
 
 if TYPE_CHECKING:
     from levels.typed.rulings import Ruling
+    from levels.typed.saved_tries import SavedTry
 
 MAX_BYTES: Final = 2**20
 """A transcript of this size gets no more runs, so that they cannot make a submission too large."""
@@ -61,13 +63,36 @@ def replay_move(
 
 def overturned_win(session: Session, moves: Sequence[Mapping[str, Any]]) -> "Ruling | None":
     """After a replay: the ruling on a protocol that no longer wins, if that costs a recorded star."""
-    position = session.step.position
-    if position.level is None or not position.level.is_page:
-        return None
-    from levels.format.page.page import page_of
-    from levels.typed.saved_tries import starred_tries
-
     stars = sum(star.earned for star in session.stars)
-    texts = {each.text for each in starred_tries(page_of(position.level), moves) if each.stars > stars}
-    rulings = (node.run.now.last for node in (position.node, *position.node.ancestors()))
+    return _failure(session, {each.text for each in _claimed_wins(session, moves) if each.stars > stars})
+
+
+def overturned_at(session: Session, moves: Sequence[Mapping[str, Any]], at: int) -> "Ruling | None":
+    """After a replay: the ruling on the protocol whose win the move `at` records, if it no longer wins."""
+    wins = [each.text for each in _claimed_wins(session, moves) if each.at < at]
+    ruling = _failure(session, wins[-1:]) if moves[at]["move"] == "end" and moves[at]["won"] else None
+    if ruling is None or ruling.program is not None:
+        return ruling
+    from levels.typed.rulings import mistake_in
+
+    # A text that the earlier language rejects too has never won.
+    return None if mistake_in(replace(ruling.page, old_syntax=True), ruling.text) else ruling
+
+
+def _claimed_wins(session: Session, moves: Sequence[Mapping[str, Any]]) -> "list[SavedTry]":
+    level = session.step.position.level
+    if level is None or not level.is_page:
+        return []
+    from levels.format.page.page import page_of
+    from levels.typed.saved_tries import claimed_wins
+
+    return claimed_wins(page_of(level), moves)
+
+
+def _failure(session: Session, texts: Collection[str]) -> "Ruling | None":
+    """The latest ruling on one of these protocols that is not a win."""
+    if not texts:
+        return None
+    node = session.step.position.node
+    rulings = (each.run.now.last for each in (node, *node.ancestors()))
     return next((each for each in rulings if each and each.text in texts and not each.verdict.holds), None)

@@ -89,6 +89,28 @@ def starred_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[Sa
             yield each
 
 
+def claimed_wins(page: Page, moves: Sequence[Mapping[str, Any]]) -> list[SavedTry]:
+    """The protocols behind each new star in a transcript. Empty if no release can have accepted one of them."""
+    starter = _code(page.file.page.starter)
+    wins: list[SavedTry] = []
+    winner = None
+    for each in saved_tries(page, moves):
+        if _code(each.text) != starter and (not each.result or each.is_undecided):
+            winner = each
+        elif not page.target:  # An attack by hand can add a star to an earlier fix.
+            winner = None
+        if each.stars > (wins[-1].stars if wins else 0):
+            if winner is None:
+                return []
+            wins.append(replace(winner, stars=each.stars))
+    return wins
+
+
+def _code(text: str) -> list[str]:
+    """The lines of a protocol, without comments and blank lines."""
+    return [code for line in tidied(text).splitlines() if (code := line.partition("#")[0].rstrip())]
+
+
 def saved_weathers(page: Page, saved: SavedTry) -> int:
     """How many weathers a failed try earned, according to its saved result alone."""
     passed, results = _saved_results(saved)

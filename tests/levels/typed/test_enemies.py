@@ -112,6 +112,62 @@ def test_an_overturned_win_keeps_its_stars_and_shows_the_run(enemies):
     assert not replay(read_transcript("ada.jsonl"), LEVEL).won
 
 
+def replayed(capsys):
+    """The exit code of `replay`, the field `overturned`, and the lines of its text."""
+    command = ["replay", "ada.jsonl", "--levels", "doorbell.toml"]
+    code, lines = run(command), capsys.readouterr().out.splitlines()
+    assert run([*command, "--json"]) == code
+    return code, json.loads(capsys.readouterr().out)["overturned"], lines
+
+
+def transcript_with(*played):
+    saved_try(LEVEL)
+    header = Path("ada.jsonl").read_text().splitlines()[0]
+    Path("ada.jsonl").write_text("".join(f"{line}\n" for line in (header, *map(json.dumps, played))))
+
+
+def tried(text):
+    return {"move": "write", "text": tidied(text)}, {"move": "dispatch"}
+
+
+WON = {"move": "end", "won": True, "stars": 3}
+WRONG = STARTER.replace("open()", "open(); pass")
+FAILED = {
+    "move": "write",
+    "text": tidied(WRONG) + '\n# saved result: {"passed":1,"results":["proved","fails"]}',
+}
+
+
+@pytest.mark.parametrize("later", [(), (*tried(WRONG), FAILED), (*tried(COUNTS_RINGS), WON)])
+def test_replay_says_that_an_earlier_release_may_have_accepted_a_protocol(later, enemies, capsys):
+    transcript_with(*tried(WRONG), WON, *later)
+    enemies.answer(REFUTES)
+    why = "An earlier release may have accepted this protocol. Today's enemy breaks it in Storm."
+    wrong = "The file says won with 3 stars, but the result is not won."
+    code, overturned, lines = replayed(capsys)
+    assert (code, overturned, lines[1:]) == (1, why, [f"ada.jsonl:4: {wrong}", f"ada.jsonl:4: {why}"])
+
+
+@pytest.mark.parametrize(
+    "played",
+    [
+        (WON,),
+        ({"move": "dispatch"}, WON),
+        (*tried(f"# My own.\n{STARTER}"), WON),
+        (*tried("this is no protocol"), WON),
+        (*tried(WRONG), FAILED, WON),
+        (*tried(WRONG), WON | {"stars": 1}, *tried(STARTER), WON),
+        (*tried(WRONG), WON, {"move": "bet", "option": 0}),
+    ],
+    ids=["no try", "starter", "comment", "no protocol", "saved failure", "later starter", "illegal move"],
+)
+def test_replay_does_not_excuse_a_made_up_win(played, enemies, capsys):
+    transcript_with(*played)
+    enemies.answer(REFUTES)
+    code, overturned, lines = replayed(capsys)
+    assert (code, overturned, len(lines)) == (1, None, 2)
+
+
 def test_a_saved_win_opens_without_deno(enemies):
     home = saved_try(LEVEL)
     enemies.answer(MISSING)

@@ -17,6 +17,7 @@ from levels.game.move_rules import Refused
 from levels.game.opening import Replayed, level_for_transcript, replay
 from levels.game.recording import RecordedPlay
 from levels.game.replays import open_replay
+from levels.game.saved_runs import overturned_at
 from levels.game.session import LevelSession, Session
 from levels.phrases import count
 from levels.store.transcript import Transcript, TranscriptError, read_transcripts
@@ -42,7 +43,20 @@ def report(transcript: Transcript, replayed: Replayed) -> dict[str, Any]:
         "diverges": {"line": _divergence_line(transcript, replayed), "why": replayed.reason}
         if replayed.line
         else None,
+        "overturned": _overturned(transcript, replayed),
     }
+
+
+def _overturned(transcript: Transcript, replayed: Replayed) -> str | None:
+    """Explain a divergence at a recorded win that another release may have given; None for any other."""
+    if not (replayed.line and replayed.whole):
+        return None
+    ruling = overturned_at(replayed.session, transcript.moves, replayed.line - 2)
+    if ruling is None:
+        return None
+    from tui.view.debugger.notes import verdict_today
+
+    return f"An earlier release may have accepted this protocol. {verdict_today(ruling)}"
 
 
 def _report_error(
@@ -130,10 +144,8 @@ def _replay_one(
             outcome = f"{sum(each.right for each in answers)} of {len(answers)} answers right"
         print(f"{name}{header.level}{who}: {count(len(transcript.moves), 'move')}, {outcome}", file=out)
         if replayed.line:
-            print(
-                f"{clean(transcript.file)}:{_divergence_line(transcript, replayed)}: {replayed.reason}",
-                file=out,
-            )
+            for text in filter(None, (replayed.reason, _overturned(transcript, replayed))):
+                print(f"{clean(transcript.file)}:{_divergence_line(transcript, replayed)}: {text}", file=out)
     return 1 if replayed.line else 0
 
 

@@ -86,11 +86,14 @@ def enemy_note(ruling: Ruling) -> str:
 
 def overturned_note(ruling: Ruling) -> str:
     """Says that a protocol that won in a saved game does not win now."""
+    return f"Your protocol won when you played it. {verdict_today(ruling)} You keep your stars."
+
+
+def verdict_today(ruling: Ruling) -> str:
+    """Says why a protocol from a saved game does not win now."""
     if ruling.verdict.attack:
-        now = f"Today's enemy breaks it in {ruling.weather.title}"
-    else:
-        now = f"Today it {summary(ruling).rstrip('.')}"
-    return f"Your protocol won when you played it. {now}. You keep your stars."
+        return f"Today's enemy breaks it in {ruling.weather.title}."
+    return f"Today it {summary(ruling).rstrip('.')}."
 
 
 def scope_note(ruling: Ruling) -> str:

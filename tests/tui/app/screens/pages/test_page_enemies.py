@@ -10,7 +10,7 @@ from textual import events
 
 from levels.format.load import loads
 from levels.game.opening import open_session
-from tests.levels.typed.doorbell import doorbell_text
+from tests.levels.typed.doorbell import STARTER, doorbell_text
 from tests.levels.typed.enemies import LEVEL, MISSING, NO_DENO, PROVED, REFUTES, TESTED
 from tests.levels.typed.enemies import enemies as enemies
 from tests.tui.app.screens.pages.test_blank_page import screen_text
@@ -55,7 +55,9 @@ async def test_without_deno_a_try_is_undecided_and_says_why(tmp_path, enemies):
 
 async def test_reopening_an_overturned_win_says_so_and_shows_the_run(tmp_path, enemies):
     async with player(tmp_path, level=LEVEL) as you:
-        await you.press("enter f2")
+        await you.press("enter")
+        you.screen.editor.text = STARTER.replace("open()", "open(); pass")
+        await you.press("f2")
         shutil.rmtree(you.home.path / "verdicts")
         you.home._release(*you.home.plays())
     enemies.answer(REFUTES)
