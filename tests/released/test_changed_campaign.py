@@ -218,3 +218,27 @@ def test_a_new_game_under_a_retired_id_opens_its_successor(id, command, capsys, 
     monkeypatch.setattr("sys.stdin", io.StringIO())
     results = [(run([*command, each]), capsys.readouterr().out) for each in (id, shipped().successors[id])]
     assert results[0] == results[1]
+
+
+@pytest.mark.parametrize("command", ["challenge one-consul orders.txt", "simulate one-consul"])
+def test_a_command_that_uses_a_retired_level_names_its_successor(command, capsys, tmp_path, monkeypatch):
+    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
+    monkeypatch.chdir(tmp_path)
+    file = str(shipped().source("one-consul"))
+    assert run(["challenge", file, "--starter", "orders.txt", "--night", "1"]) == 0
+    capsys.readouterr()
+    code, by_file = (
+        run([file if each == "one-consul" else each for each in command.split()]),
+        capsys.readouterr(),
+    )
+    assert run(command.split()) == code
+    note = "one-consul is retired, but this command still uses it. Its successor is one-vote-each.\n"
+    assert capsys.readouterr().err == note + by_file.err
+
+
+@pytest.mark.parametrize("command", ["solve", "check"])
+def test_the_notice_of_a_retired_level_stays_out_of_the_json(command, capsys):
+    assert run([command, "last-word", "--json"]) == 0
+    out, err = capsys.readouterr()
+    assert {json.loads(line)["file"] for line in out.splitlines()} == {"last-word"}
+    assert "Its successor is one-last-letter." in err

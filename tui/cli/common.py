@@ -59,7 +59,7 @@ def save_on_leaving(home: "Home") -> bool:
     return not problem
 
 
-# Leads from the ID of a retired level to its successor. The old level is only for saved games and packs.
+# Leads from the ID of a retired level to its successor. New games never start the old level.
 
 
 def current_id(name: str) -> str:
@@ -69,3 +69,14 @@ def current_id(name: str) -> str:
     if new := shipped().successors.get(name):
         print(f"{name} is retired, so this is its successor, {new}.", file=sys.stderr)
     return new or name
+
+
+def note_retired(*names: str) -> None:
+    """Name the successor of each retired level that a command is about to use as it is."""
+    from levels.format.campaign import shipped
+
+    for name in names:
+        if not os.path.exists(name) and (new := shipped().successors.get(name)):
+            print(
+                f"{name} is retired, but this command still uses it. Its successor is {new}.", file=sys.stderr
+            )

@@ -14,7 +14,7 @@ from typing import Any, Final
 import click
 
 from tui.cli import homework_parser
-from tui.cli.common import NAME, CommandError, current_id
+from tui.cli.common import NAME, CommandError, current_id, note_retired
 from tui.cli.launch import play_exam, play_game, play_today, replay_on_screen, watch_challenge, watch_page
 from tui.cli.launch import present as present_level
 from tui.cli.options import flag, json_flag, path_option, seconds_option, states_option, student_option
@@ -297,6 +297,8 @@ def _challenge_orders(
     from tui.cli.commands.challenge_orders import check_file, orders_level, print_task, write_starter
 
     # A file that exists was written for the level that it is checked against.
+    if files:
+        note_retired(name)
     level = orders_level(name if files else current_id(name))
     if files[1:]:
         raise click.UsageError("give one file of orders: strategikon challenge LEVEL FILE")
@@ -352,6 +354,7 @@ def simulate(files: tuple[str, ...], as_json: bool, listing: bool) -> int:
 
     if listing:
         return list_protocols(as_json=as_json, out=sys.stdout, err=sys.stderr)
+    note_retired(*files)
     return simulate_files(files, as_json=as_json, out=sys.stdout, err=sys.stderr)
 
 
@@ -383,6 +386,7 @@ def solve(files: tuple[str, ...], **options: Any) -> int:
     """
     from tui.cli.commands.solve import solve_files
 
+    note_retired(*files)
     return solve_files(files, **options, out=sys.stdout, err=sys.stderr)
 
 
@@ -411,6 +415,7 @@ def check(paths: tuple[str, ...], style: str, as_json: bool, **options: Any) -> 
     """
     from tui.cli.commands.check import check_paths
 
+    note_retired(*paths)
     return check_paths(paths, style="json" if as_json else style, **options, out=sys.stdout, err=sys.stderr)
 
 
