@@ -84,7 +84,8 @@ class Narrator(Console):
                 self.say()
         self._print_stage(session)
         if session.status == "betting" and (evidence := bet_panel(session)):
-            self._print_if_changed(evidence)
+            with self.ranked(Rank.CHOICES):
+                self._print_if_changed(evidence)
 
     def _print_stage(self, session: Session) -> None:
         if names := who_is_who(session):
@@ -95,7 +96,7 @@ class Narrator(Console):
         """Introduce a stage: its story, the player's role, the goal and the rule."""
         role = board.header.role and f"Your role: {board.header.role}"
         for text in (board.story, role, *_goal_and_rule(board)):
-            self._note(text, Rank.REPLY if text in _goal_and_rule(board)[:1] else Rank.STORY)
+            self._note(text, Rank.REPLY if text in _needed(board) else Rank.STORY)
         with self.ranked(Rank.BOARD):
             self.say()
 
@@ -108,6 +109,9 @@ class Narrator(Console):
     def print_board(self, board: Board) -> None:
         """Print the changed panels and new events, and what the header says if that has changed."""
         panels = [panel for panel in board.panels if _is_news(panel)]
+        if _question(board):
+            # The menu shows the question and its answers.
+            panels = [panel for panel in panels if panel.asks is not None or not panel.first]
         with self.ranked(Rank.BOARD):
             self.print_panels(panels)
         # The list of a day's letters already has all its events.
@@ -133,7 +137,12 @@ class Narrator(Console):
     def print_prompt(self, session: Session, menu: Sequence[tuple[str, str]], commands: str) -> None:
         """Print the menu if it has changed, the story and the commands."""
         if self._changed("#menu", [head + text for head, text in menu]) or self.scripted:
-            first = len(menu) if self.scripted else _FIRST_CHOICES
+            question = _question(board_of(session))
+            if question and menu:
+                self._printed_at[question] = self.rows
+                with self.ranked(Rank.PROMPT):
+                    self.say(question)
+            first = len(menu) if self.scripted or question is not None else _FIRST_CHOICES
             for rank, part in ((Rank.CHOICES, menu[:first]), (Rank.MORE_CHOICES, menu[first:])):
                 with self.ranked(rank, "choices"):
                     for head, text in part:
@@ -155,8 +164,9 @@ class Narrator(Console):
         for _ in texts:
             top = self.rows + sum(self._height(self._wrapped(text)) for text in due) + below + 1 - SCREEN_ROWS
             due = {text for text in texts if text and self._printed_at.get(text, top - 1) < top}
-        ranks = Rank.VERDICT if session.feedback else Rank.STORY, Rank.REPLY, Rank.STORY
-        for text, rank in zip(texts, ranks, strict=False):
+        ranks = [Rank.REPLY if text in _needed(board) else Rank.STORY for text in texts]
+        ranks[0] = Rank.VERDICT if session.feedback else Rank.STORY
+        for text, rank in zip(texts, ranks, strict=True):
             self._note(text if text in due else "", rank)
 
     def _changed(self, id: str, lines: Sequence[str]) -> bool:
@@ -164,11 +174,18 @@ class Narrator(Console):
         return before != self._shown[id]
 
     def _print_if_changed(self, panel: Panel) -> bool:
-        changed = self._changed(panel.id, panel_lines(panel))
-        with self.ranked(self._rank, panel.title):
-            for line in (*panel_lines(panel, self.terminal, KEY_WORDS), "") if changed else ():
+        if not self._changed(panel.id, panel_lines(panel)):
+            return False
+        # Within a rank, texts get room in their order, so the choices wait for the panel that they are about.
+        goes_first = panel.asks is not None and self._rank > Rank.CHOICES
+        with self.ranked(Rank.CHOICES if goes_first else None, panel.title):
+            for line in panel_lines(panel, self.terminal, KEY_WORDS):
                 self.line(line)
-        return changed
+            if not goes_first:
+                self.line()
+        if goes_first:
+            self.line()  # Only if there is room.
+        return True
 
     def _explain(self, panels: Sequence[Panel]) -> None:
         """Explain one symbol or term that the player has not seen before."""
@@ -259,6 +276,11 @@ def _goal_and_rule(board: Board) -> tuple[str, ...]:
     return f"{goal.sentence}." if goal.promises else f"Goal: {goal.sentence}", rule
 
 
+def _needed(board: Board) -> tuple[str, ...]:
+    """What comes before the choices: the goal, and the rule too if a question depends on it."""
+    return _goal_and_rule(board)[: 1 if _question(board) is None else 2]
+
+
 def _story(session: Session) -> str:
     """What the screen shows in place of the story."""
     board = board_of(session)
@@ -269,6 +291,11 @@ def _story(session: Session) -> str:
         or board.story
         or without_pointing(board.status)
     )
+
+
+def _question(board: Board) -> str | None:
+    """See `Panel.asks`."""
+    return next((panel.asks for panel in board.panels if panel.asks is not None), None)
 
 
 def _without_targets(panel: Panel) -> Panel:

@@ -69,6 +69,8 @@ def options(board: Board) -> list[Option]:
             number = int(first) if first.isdecimal() and (row.keys or numbers_letters(panel.body)) else 0
             if row.sets:
                 # Name an alternative after its row. If it takes effect immediately, add its label.
+                if cells[:1] == (row.sets,):
+                    name = ": ".join(filter(None, cells))  # An answer, and a note on it.
                 add(name, row.place, row.sets, row.chosen, row.at_once, "" if row.at_once else name)
                 continue
             if not row.options:

@@ -31,6 +31,8 @@ class Panel:
         follows: the (title, body) to show for each cursor position in another panel.
         plans: (columns, lines) to reserve beside other pages; only the lines count. None fits the body.
         news: a key such as "second-world". The drawer opens on this panel when the key first appears.
+        asks: None, unless the board's choices answer a question about this panel. Then it is that question, or
+            "" if the goal asks it. Plain mode never lists the choices before this panel.
     """
 
     id: str
@@ -42,6 +44,7 @@ class Panel:
     follows: Mapping[int, tuple[str, Body]] = field(default_factory=dict)
     plans: tuple[int, int] | None = None
     news: str = ""
+    asks: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,6 @@
 """The view of the task "accuse": each tent shows its letters and gets a verdict."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import ClassVar
 
 from engine.util.grammar import with_verb
@@ -32,8 +32,9 @@ def board(scene: Snapshot, task: Accuse) -> Board:
     now: AccuseState = scene.run.now
     viewers = frozenset((task.general,))
     sight = dealt_run_visibility(scene, task.dealt, task.general, viewers)
+    letters = decision.letters_panel(sight, task.general)
     panels = [
-        decision.letters_panel(sight, task.general),
+        letters and replace(letters, asks=""),
         _pairs(task) if scene.forecast or now.right else None,
         _verdicts(scene, task),
         as_tab(goal.panel(scene, None)),

@@ -25,7 +25,8 @@ def board(snapshot: Snapshot, task: Cases) -> Board:
     now: CasesState = snapshot.run.now
     view = _view(snapshot, task)
     case = Rows((), view.rows, above=tuple(map(Line, view.facts())))
-    panels = [Panel("case", "This case", case, "main", _HELP, first=True), as_tab(goal.panel(snapshot, None))]
+    facts = Panel("case", "This case", case, "main", _HELP, first=True, asks=view.case.story)
+    panels = [facts, as_tab(goal.panel(snapshot, None))]
     part = replace(
         snapshot.part, words=snapshot.part.words or task.argument.role, traitor=task.argument.traitor
     )

@@ -45,7 +45,7 @@ def board(scene: Snapshot, task: Exam) -> Board:
         return assemble_board(scene, None, panels, "", f"{task.score(now)} of {all_} right")
     question = task.questions[done]
     panels = [
-        Panel("question", question.title, _question_body(question), "main", QUESTION_HELP),
+        Panel("question", question.title, _question_body(question), "main", QUESTION_HELP, asks=question.asked),
         Panel("answer", "Your answer", _answer(question, scene.drafts), "low", ANSWER_HELP, first=True),
     ]
     return assemble_board(

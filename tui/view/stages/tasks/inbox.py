@@ -37,7 +37,8 @@ def board(scene: Snapshot, task: Inbox) -> Board:
     answer = Panel("answer", "Your answer", _answer(scene, task), "low", ANSWER_HELP, first=True)
     missing = len(scene.batch) - len(scene.drafts)
     status = "Decide, and name a liar." if missing else "Submit when you are sure: you get one try."
-    return assemble_board(scene, sight, [received_letters.letters_panel(sight, task.general), answer], status)
+    letters = received_letters.letters_panel(sight, task.general)
+    return assemble_board(scene, sight, [letters and replace(letters, asks=""), answer], status)
 
 
 def _answer(scene: Snapshot, task: Inbox) -> Rows:

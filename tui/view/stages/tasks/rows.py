@@ -32,7 +32,7 @@ def board(snapshot: Snapshot, task: RowExchange) -> Board:
     answers = Rows((), tuple(_answers(snapshot)), above=(Line(question),))
     title, table = side_by_side(sight, task) if phase == "done" else own_table(sight, task, phase)
     panels = [
-        Panel("votes", title, table, "main", _HELP),
+        Panel("votes", title, table, "main", _HELP, asks=question),
         Panel("decision", "Your move", answers, "low", "Choose an answer.", first=True),
         as_tab(goal.panel(snapshot, None)),
     ]
