@@ -12,7 +12,12 @@ from levels.course.assignment import submission_name
 from levels.course.grading import graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import LevelMark, level_mark
-from levels.course.grading.replaying.attempt_result import after_earlier_help, format_mismatch, with_result
+from levels.course.grading.replaying.attempt_result import (
+    FOR_FUN,
+    after_earlier_help,
+    format_mismatch,
+    with_result,
+)
 from levels.course.night_marks import has_attack, parts_text, progress_text
 from levels.course.numbers import out_of
 from levels.course.pack import Pack
@@ -20,6 +25,7 @@ from levels.format.exam_file import QUESTIONS
 from levels.format.io.errors import LevelErrors
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
+from levels.format.page.page import page_of
 from levels.format.upgrade.formats import PackFormat
 from levels.game.move_rules import Refused
 from levels.game.opening import mismatch_reason, replay
@@ -214,6 +220,8 @@ def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
     elif has_attack(level := pack.level(attempt.level)) and attempt.wins is not None:
         told = told if attempt.solved else progress_text(level, attempt.wins)
         parts = f" ({parts_text(pack.night_marks(level.id, attempt.wins))})"
+    elif FOR_FUN in attempt.remarks:
+        told, parts = "solved", f" ({FOR_FUN})"
     return f"{told}, {out_of(mark.points, pack.max_points_of(attempt.level))} points{parts}"
 
 
@@ -224,6 +232,8 @@ def _unconfirmed(level: Level, every: Sequence[Attempt]) -> list[Attempt]:
 
 
 def _unconfirmed_note(level: Level, every: Sequence[Attempt]) -> str:
+    if level.is_page and page_of(level).win_earns_all and any(each.won for each in every):
+        return ""
     return "".join(
         f"; your game recorded {count(each.recorded_stars, 'star')}, which cannot be confirmed here. "
         "If grading does not confirm that either, your lecturer decides"

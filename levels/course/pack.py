@@ -255,7 +255,7 @@ class Pack(campaign.Pack):
         return replace(level.with_deal(deal), dealer=dealer, move_hints=self.move_hints)
 
     def with_scheme(self, level: Level) -> Level:
-        """Any version of a level, with this pack's rules on par, and on protocols that are only tested."""
+        """Any version of a level, with this pack's rules on stars, and on protocols that are only tested."""
         if not level.is_page:
             return level
         from levels.format.upgrade.page_copies import with_current_attacks
@@ -267,7 +267,12 @@ class Pack(campaign.Pack):
             level = with_current_attacks(level)
         rule: ProofRule = "required" if self.needs_proof else "optional"
         has_par = self._format.has_par and not self.upgraded
-        return with_scheme(level, rule if self._format.accepts_tests else "to win", has_par)
+        rule = rule if self._format.accepts_tests else "to win"
+        return with_scheme(level, rule, has_par, self.win_earns_all(level))
+
+    def win_earns_all(self, level: Level) -> bool:
+        """Whether a level is a blank page whose records are only for fun."""
+        return self.rewards_correctness and level.is_page and not has_attack(level)
 
     @property
     def _format(self) -> PackFormat:
@@ -361,9 +366,8 @@ class Pack(campaign.Pack):
         return round_points(given.solved + given.per_star * stars if solved else 0)
 
     def level_points(self, id: str, stars: int, solved: bool, answers: int | None = None) -> int | float:
-        """The `points` of this level, before its weight. Records are for fun: a right protocol earns all."""
-        is_blank = self.level(id).is_page and not has_attack(self.level(id))
-        return self.points(3 if is_blank and self.rewards_correctness else stars, solved, answers)
+        """The `points` of this level, before its weight."""
+        return self.points(3 if self.win_earns_all(self.level(id)) else stars, solved, answers)
 
     def share(self, stars: Sequence[int], stages: int) -> int | float:
         """The points for the stages won so far, given the stars after each. Playing on never lowers them."""

@@ -235,7 +235,8 @@ def level_for_transcript(header: Header, level: Level) -> Level:
         from levels.format.page.page import page_of
         from levels.typed.proofs import with_scheme
 
-        form = with_scheme(form, page_of(level).proofs, page_of(level).has_par)
+        page = page_of(level)
+        form = with_scheme(form, page.proofs, page.has_par, page.win_earns_all)
     return form.as_homework() if level.homework or header.pack else form
 
 

@@ -96,7 +96,8 @@ def _records(page: Page) -> tuple[tuple[str, str], ...]:
         f"You earn one star for winning, one for matching {second}, and one for matching every record. "
         "You may use a different protocol for each record. Hints are free. The best known scores:"
     )
-    return ("", scoring), *records, *(("", each) for each in zero_note(page))
+    marks = (("", proofs.WIN_EARNS_ALL),) if page.win_earns_all else ()
+    return *marks, ("", scoring), *records, *(("", each) for each in zero_note(page))
 
 
 def zero_note(page: Page) -> Iterator[str]:

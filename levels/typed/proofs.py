@@ -29,12 +29,17 @@ RULE_TEXTS: Final[dict[ProofRule, str]] = {
     "to win": "This homework needs proofs: a protocol that is only tested does not win.",
 }
 
+WIN_EARNS_ALL: Final = "Any win earns all of this page's points, so more stars are only for fun."
 
-def with_scheme(level: Level, rule: ProofRule, has_par: bool = True) -> Level:
+
+def with_scheme(level: Level, rule: ProofRule, has_par: bool = True, win_earns_all: bool = False) -> Level:
     """A level under the parts of a pack's marking scheme that concern pages."""
-    if not level.is_page or ((page := page_of(level)).proofs, page.has_par) == (rule, has_par):
+    if not level.is_page:
         return level
-    return with_page(level, replace(page, proofs=rule, has_par=has_par))
+    page = page_of(level)
+    if (page.proofs, page.has_par, page.win_earns_all) == (rule, has_par, win_earns_all):
+        return level
+    return with_page(level, replace(page, proofs=rule, has_par=has_par, win_earns_all=win_earns_all))
 
 
 def under_rule(rule: ProofRule, passed: int, verdict: Verdict) -> tuple[int, Verdict]:

@@ -381,4 +381,7 @@ def _menu_line(level: Card, progress: Progress, main: Collection[str], scripted:
     line = f"{title}  won, {progress.stars(level.id)} of 3 stars"
     if progress.small_star(level.id):
         line += ", and a right prediction"
-    return f"{line}, {out_of(mark.points, mark.maximum)} points" if mark else line
+    if not mark:
+        return line
+    full = " (full marks)" if mark.stars < 3 and mark.points == mark.maximum else ""
+    return f"{line}, {out_of(mark.points, mark.maximum)} points{full}"

@@ -29,6 +29,7 @@ from levels.typed.finale import finale_mistake, finale_run, with_death
 from levels.typed.hints import NO_HINT, SKIPPED, hint_title, hints_to_take
 from levels.typed.last_edit import last_edit
 from levels.typed.live import live_clock
+from levels.typed.proofs import WIN_EARNS_ALL
 from levels.typed.rulings import LONGER, Ruling, as_typed, read, rule, tidied
 from levels.typed.versions import is_stored_whole
 from levels.typed.wins import awaits_proof, with_proof
@@ -195,6 +196,8 @@ class PlainPage:
         why = f": {'; '.join(missing)}" if missing and self._page.target else ""
         earned = len(self._session.stars) - len(missing)
         result = f"You win! You have {earned} of 3 stars{why}." if earned else FIX_ALONE
+        if missing and self._page.win_earns_all:
+            result += f" {WIN_EARNS_ALL}"
         mark = attack_mark(self._level, self._home)
         if mark and mark.stars != earned:
             result = mark.sentence

@@ -44,6 +44,7 @@ class Page:
         measures: the scores that the level defines.
         target: what the player attacks, if the page opens with that.
         has_par: whether par earns a star, which it does not in packs before format 6.
+        win_earns_all: whether it is homework in which any win earns all its points, whatever the stars.
         old_syntax: whether protocols are read in the language of 0.5.0, to make a puzzle of one.
     """
 
@@ -59,6 +60,7 @@ class Page:
     measures: Mapping[str, Code] = field(default_factory=dict)
     target: Target | None = None
     has_par: bool = True
+    win_earns_all: bool = False
     old_syntax: bool = False
 
     @property

@@ -162,7 +162,8 @@ def open_records(page: Page, now: PageState) -> str:
     if page.target:
         return ""
     left = [amounts({name: best}) for name, best in page.records.items() if name not in now.records]
-    return f"Records to match for more stars: {'; '.join(left)}." if left else "You hold every record."
+    prize = "fun, not for points" if page.win_earns_all else "more stars"
+    return f"Records to match for {prize}: {'; '.join(left)}." if left else "You hold every record."
 
 
 def score_note(ruling: Ruling) -> str:

@@ -23,6 +23,7 @@ from levels.tasks.page import PageState
 from levels.typed.caveats import proved_label
 
 TESTED: Final = "won with a protocol that is tested, not proved"
+FOR_FUN: Final = "more stars would add no points"
 
 
 def with_result(attempt: Attempt, replayed: Replayed) -> Attempt:
@@ -88,10 +89,14 @@ def _guessed_right(play: LevelSession) -> bool | None:
 
 
 def _missing_stars(play: LevelSession) -> tuple[str, ...]:
-    return tuple(star.why for star in play.stars if not star.earned)
+    missing = tuple(star.why for star in play.stars if not star.earned)
+    return (FOR_FUN,) if missing and play.level.is_page and page_of(play.level).win_earns_all else missing
 
 
 def stars_text(stars: int, remarks: Sequence[str]) -> str:
+    if FOR_FUN in remarks:
+        # A count of stars would suggest that points are missing.
+        return "; ".join(("solved", *remarks))
     return f"{stars} of 3 stars: {'; '.join(dict.fromkeys(remarks))}" if remarks else "all three stars"
 
 

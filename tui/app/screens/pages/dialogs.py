@@ -21,6 +21,7 @@ from levels.game.session import Session
 from levels.store.progress import OwnMark
 from levels.typed.briefing import Section, sections
 from levels.typed.caveats import size_warnings
+from levels.typed.proofs import WIN_EARNS_ALL
 from levels.typed.rulings import Ruling
 from levels.typed.wins import par_of
 from tui.app.look.rich_text import keys_line, styled_line
@@ -305,6 +306,7 @@ class Victory(Reading[Next]):
             stars += "".join(f" {upper(each)}." for each in missing)
         elif earned < count:
             second = "par or one" if par_of(ruling.page) else "one"
+            stars += f" {WIN_EARNS_ALL}" if ruling.page.win_earns_all else ""
             stars += f" For the next, match {second if earned == 1 else 'every'} best known score."
             if any(each.until is None and each in session.level.hints_for(0) for each in ruling.page.file.hint):
                 stars += f" {self.game.keyring.key('page-hint')} in the editor has a hint."
