@@ -4,6 +4,7 @@ import json
 import os
 import re
 from base64 import b64decode, b64encode
+from collections.abc import Iterable
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
@@ -12,9 +13,9 @@ from typing import NamedTuple
 from levels.format.io.files import replace_bytes
 from levels.format.io.format_version import is_newer
 from levels.format.io.text_encoding import decode_lossy
-from levels.store.drafts import DRAFTS, merge_draft
+from levels.store.drafts import DRAFTS, keep_copy, merge_draft, move_draft
 from levels.store.home import Home
-from levels.store.progress import ATTACKS, best_attacks
+from levels.store.owners import merged_setting, owned_draft, owned_settings, owned_symbols
 from levels.store.records import Students, same_student
 from levels.store.transcript import TranscriptError, transcript_of
 
@@ -22,7 +23,8 @@ HOMEWORK = "homework"
 """The subfolder for files that were opened in a browser."""
 
 _KIND = "strategikon-progress"
-_RECORDS = ("settings.json", "student.json", "sent-letters.json")
+_SETTINGS = "settings.json"
+_RECORDS = (_SETTINGS, "student.json", "sent-letters.json")
 _SYMBOLS_FILE = "signs.txt"
 _IN_SUBFOLDER = re.compile(rf"(transcripts|{HOMEWORK}|{DRAFTS})/[^./\\\0][^/\\\0]{{0,240}}")
 
@@ -61,14 +63,17 @@ def load_backup(folder: Path, name: str, content: bytes) -> Loaded:
     """Merge a progress file into a folder, keeping its settings. Of two drafts, the older becomes a copy."""
     files, students = _parse(name, content)
     local = Home(folder).students
-    # If games without an ID belong to somebody else here, the loaded ones must name their owner.
-    owner = students.unnamed if local.said and not same_student(local.unnamed, students.unnamed) else ""
+    # Work without an ID may belong to somebody else here, so the loaded work must name its owner.
+    owner = students.unnamed or local.student
+    local_owner = local.unnamed if local.said else owner
+    packs = _possible_packs((*map(Path, files), *folder.glob(f"{HOMEWORK}/*")))
+    _name_drafts(folder, local_owner, packs)
     games = {file: file.read_bytes() for file in folder.glob("transcripts/*")}
     changed = drafts = older = 0
     for path, (data, modified) in files.items():
         file = folder / path
         if path.startswith("transcripts/"):
-            data = _with_owner(data, owner)
+            data = data if same_student(owner, local_owner) else _with_owner(data, owner)
             if any(game.startswith(data) for game in games.values()):
                 continue
             shorter = (each for each, game in games.items() if b"\n" in game and data.startswith(game))
@@ -80,16 +85,23 @@ def load_backup(folder: Path, name: str, content: bytes) -> Loaded:
                 continue
             file = _free_name(file)
         elif path.startswith(DRAFTS):
-            if not file.exists() or file.read_bytes() != data:
-                # A copy, or the draft of another student without a prefix, never takes an existing one's place.
-                is_current = merge_draft(
-                    file, data, 0 if file.exists() and (owner or ".copy-" in path) else modified
-                )
-                if ".copy-" not in path:
-                    drafts, older = drafts + is_current, older + (not is_current)
-            continue
-        elif file.exists():
-            data = _merged(path, file.read_bytes(), data)
+            file = file.with_name(owned_draft(file.name, owner, packs))
+            if file.exists() and file.read_bytes() == data:
+                continue
+            if ".copy-" not in path:
+                is_current = merge_draft(file, data, modified)
+                drafts, older = drafts + is_current, older + (not is_current)
+                continue
+            if file.exists():
+                keep_copy(file, data)
+                continue
+        else:
+            if path == _SETTINGS:
+                data = json.dumps(owned_settings(json.loads(data), owner)).encode()
+            elif path == _SYMBOLS_FILE:
+                data = owned_symbols(data, owner)
+            if file.exists():
+                data = _merged(path, file.read_bytes(), data)
         replace_bytes(file, data)
         os.utime(file, (modified, modified))
     return Loaded(changed, drafts, older, students.student)
@@ -118,9 +130,20 @@ def _parse(name: str, content: bytes) -> tuple[dict[str, tuple[bytes, float]], S
         raise BackupError(f"{name} is damaged, so nothing was loaded. Save or copy it again.") from None
 
 
+def _possible_packs(files: Iterable[Path]) -> set[str]:
+    """The name of a stored pack or assignment starts with the pack's ID."""
+    names = [file.name for file in files if file.parent.name == HOMEWORK]
+    return {name[:length] for name in names for length in range(len(name))}
+
+
+def _name_drafts(folder: Path, owner: str, packs: set[str]) -> None:
+    """Give the folder's drafts their owner's ID, so that each meets its loaded version."""
+    for file in [*folder.glob(f"{DRAFTS}/*")]:
+        if ".copy-" not in file.name and (name := owned_draft(file.name, owner, packs)) != file.name:
+            move_draft(file, file.with_name(name))
+
+
 def _with_owner(game: bytes, owner: str) -> bytes:
-    if not owner:
-        return game
     try:
         header = transcript_of(game, "").header
     except TranscriptError:
@@ -138,8 +161,8 @@ def _merged(path: str, local: bytes, loaded: bytes) -> bytes:
         return b"".join(line + b"\n" for line in sorted({*local.splitlines(), *loaded.splitlines()}))
     ours, theirs = json.loads(local), json.loads(loaded)
     for key, value in theirs.items():
-        if key.rpartition("/")[2] == ATTACKS:
-            ours[key] = best_attacks(ours.get(key), value)
-        elif isinstance(ours.setdefault(key, value), list) and isinstance(value, list):
+        if isinstance(ours.get(key), list) and isinstance(value, list):
             ours[key] = [each for each in value if each not in ours[key]] + ours[key]
+        else:
+            ours[key] = merged_setting(key, ours.get(key), value)
     return json.dumps(ours).encode()

@@ -46,6 +46,23 @@ def merge_draft(draft: Path, content: bytes, modified: float) -> bool:
     return True
 
 
+def move_draft(draft: Path, target: Path) -> None:
+    """Merge a draft and its copies into another. Raises `OSError`."""
+    for copy in _copies(draft):
+        keep_copy(target, copy.read_bytes())
+        copy.unlink()
+    content = draft.read_bytes()
+    if not target.exists() or target.read_bytes() != content:
+        merge_draft(target, content, draft.stat().st_mtime)
+    draft.unlink()
+
+
+def _copies(draft: Path) -> list[Path]:
+    """Oldest first."""
+    files = draft.parent.glob(f"{glob.escape(draft.stem)}.copy-*{draft.suffix}")
+    return sorted(files, key=lambda each: (len(each.name), each.name))
+
+
 class _ReplacedFile:
     """Keeps a file open after a save has replaced it, because another program may still be writing to it."""
 
@@ -129,8 +146,7 @@ class Draft:
     def copies(self) -> dict[str, str]:
         """File name -> text, newest first."""
         found = {}
-        files = self.path.parent.glob(f"{glob.escape(self.path.stem)}.copy-*{self.path.suffix}")
-        for file in sorted(files, key=lambda each: (len(each.name), each.name), reverse=True):
+        for file in reversed(_copies(self.path)):
             with suppress(Unreadable):
                 if len(content := read_bytes(file, _MAX_BYTES)) <= _MAX_BYTES:
                     found[file.name] = with_plain_newlines(decode_lossy(content))

@@ -8,8 +8,8 @@ the cache `verdicts/`. If something cannot be read or written, the game goes on,
 import os
 import time
 import weakref
-import zlib
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from threading import Lock
@@ -17,8 +17,9 @@ from typing import Final
 
 from levels.format.io.files import reason, try_lock
 from levels.format.io.sanitize import clean
-from levels.store.drafts import DRAFTS, Draft
-from levels.store.progress import ATTACKS, GameSummary, Progress, attack_stars, progress_of
+from levels.store.drafts import DRAFTS, Draft, move_draft
+from levels.store.owners import draft_stem, personal_key
+from levels.store.progress import ATTACKS, GameSummary, Progress, attack_stars, best_attacks, progress_of
 from levels.store.recorder import Recorder
 from levels.store.records import (
     KnownSymbols,
@@ -74,8 +75,8 @@ class Home:
         self._stored = SavedGames(self.transcripts, self._records, self._warn, self._report_damage)
         self._student = ""
         """The current student ID; "" until one is set."""
-        self._prefix: str | None = None
-        """The cached prefix for `personal`."""
+        self._ids: tuple[str, ...] = ()
+        """The cache of `_own_ids`."""
         self._inferred: Students | None = None
         """The student inferred from the first release's saved games; None until they are read."""
         self.pack = ""
@@ -85,7 +86,7 @@ class Home:
         self.nights: Mapping[str, tuple[int, ...]] = {}
         self.sent = SentLetters(self._records)
         self.verdicts = VerdictCache(self.path / "verdicts")
-        self.signs = KnownSymbols(self.path / "signs.txt", self._warn, self.personal)
+        self.signs = KnownSymbols(self.path / "signs.txt", self._warn, self._own_keys)
 
     @classmethod
     def default(cls) -> Home:
@@ -174,7 +175,7 @@ class Home:
     @student.setter
     def student(self, id: str) -> None:
         self._student = clean_id(id)
-        self._prefix = None
+        self._ids = ()
 
     @property
     def students(self) -> Students:
@@ -189,12 +190,21 @@ class Home:
             self._summaries()
         return self._inferred or Students()
 
-    def personal(self, name: str) -> str:
-        """Make a storage key specific to this student. The owner of games without an ID gets no prefix."""
-        if self._prefix is None:
+    @property
+    def _own_ids(self) -> tuple[str, ...]:
+        """The student's ID, followed by "" if the work without an ID is theirs too."""
+        if not self._ids:
             me = self.student
-            self._prefix = f"{me.casefold()}/" if me and not same_student(me, self.students.unnamed) else ""
-        return self._prefix + name
+            self._ids = (me, "") if me and same_student(me, self.students.unnamed) else (me,)
+        return self._ids
+
+    def _own_keys(self, name: str) -> list[str]:
+        return [personal_key(id, name) for id in self._own_ids]
+
+    def personal(self, name: str) -> str:
+        """The key of one of this student's own settings. A new one must be added to `owners.is_personal`."""
+        key, *without_id = self._own_keys(name)
+        return name if without_id and name in self.settings else key
 
     def count_plays(self) -> dict[str, int]:
         """The number of saved games per student, in alphabetical order; "" counts those without an ID."""
@@ -290,7 +300,9 @@ class Home:
         every = self._summaries()
         plays = self._own_games(every)
         progress = progress_of(plays, self.transcripts, self._is_free)
-        attacks = {} if self.pack else attack_stars(self.settings.get(self.personal(ATTACKS)))
+        attacks = (
+            {} if self.pack else attack_stars(best_attacks(*map(self.settings.get, self._own_keys(ATTACKS))))
+        )
         return replace(progress, others=self._others(every), _attacks=attacks)
 
     def _others(self, plays: Mapping[str, GameSummary]) -> tuple[str, ...]:
@@ -333,9 +345,15 @@ class Home:
         return self._drafts[path]
 
     def draft_file(self, level: str) -> Path:
-        owner = self.personal(self.pack)
-        suffix = f"-{zlib.crc32(owner.encode(errors='replace')):08x}" if owner else ""
-        return self.path / DRAFTS / f"{level}{suffix}.txt"
+        """A draft that was begun without an ID stays in its file. If the student has both, they are merged."""
+        own, *others = (self.path / DRAFTS / f"{draft_stem(level, id, self.pack)}.txt" for id in self._own_ids)
+        for without_id in filter(os.path.lexists, others):
+            if os.path.lexists(own):
+                with suppress(OSError):
+                    move_draft(without_id, own)
+                    return own
+            return without_id
+        return own
 
     # Settings.
 

@@ -194,10 +194,10 @@ def attacks_setting(stars: Mapping[str, int]) -> str:
     return " ".join(f"{id}:{number}" for id, number in stars.items())
 
 
-def best_attacks(one: object, other: object) -> str:
-    """The setting with the better stars of two."""
-    ours, theirs = attack_stars(one), attack_stars(other)
-    return attacks_setting({id: max(ours.get(id, 0), theirs.get(id, 0)) for id in ours | theirs})
+def best_attacks(*settings: object) -> str:
+    """The setting with the best stars of all these."""
+    every = [attack_stars(each) for each in settings]
+    return attacks_setting({id: max(each.get(id, 0) for each in every) for stars in every for id in stars})
 
 
 def on_path(progress: Progress, successors: Mapping[str, str] = MappingProxyType({})) -> Progress:

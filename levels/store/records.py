@@ -2,7 +2,7 @@
 
 import json
 import os
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any, Final
@@ -232,23 +232,23 @@ _SYMBOLS_BYTES: Final = 64 * 2**10
 class KnownSymbols:
     """A set of symbols that is saved to a file, or kept in memory with a warning to `complain` if that fails.
 
-    Unknown or damaged lines are preserved. `personal` maps a symbol to its line, which names the student if
-    several share the folder.
+    Unknown or damaged lines are preserved. `personal` maps a symbol to the lines that count for this student,
+    of which the first is written.
     """
 
     def __init__(
-        self, file: Path, complain: Callable[[str], None], personal: Callable[[str], str] = str
+        self, file: Path, complain: Callable[[str], None], personal: Callable[[str], Sequence[str]]
     ) -> None:
         self._file, self._warn, self._personal = file, complain, personal
         self._known: set[str] | None = None
 
     def __contains__(self, id: object) -> bool:
-        return self._personal(str(id)) in self._all()
+        return not self._all().isdisjoint(self._personal(str(id)))
 
     def add(self, id: str) -> None:
         """Remember a symbol. Also saves any that another window or an earlier failure left out."""
         known = self._all()
-        known.add(self._personal(id))
+        known.add(self._personal(id)[0])
         try:
             known |= self._stored()
             replace_text(self._file, "".join(f"{each}\n" for each in sorted(known)))

@@ -65,7 +65,7 @@ class _AllSymbolsKnown(KnownSymbols):
     """Treats every symbol as known, so that no explanations appear in screenshots."""
 
     def __init__(self) -> None:
-        super().__init__(Path(os.devnull), lambda _: None)
+        super().__init__(Path(os.devnull), lambda _: None, lambda id: [id])
 
     def __contains__(self, id: object) -> bool:
         return True

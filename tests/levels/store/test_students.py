@@ -82,7 +82,7 @@ def test_each_student_gets_the_one_time_explanations(tmp_path: Path) -> None:
     assert "par" in home_of(tmp_path, "emil").signs
     assert (emil.personal("lesson-end"), Home(tmp_path).personal("lesson-end")) == (
         "emil/lesson-end",
-        "lesson-end",
+        "ada/lesson-end",
     )
 
 
