@@ -6,7 +6,6 @@ import re
 from base64 import b64decode, b64encode
 from collections.abc import Iterable
 from dataclasses import replace
-from itertools import count
 from pathlib import Path
 from typing import NamedTuple
 
@@ -17,6 +16,7 @@ from levels.store.drafts import DRAFTS, keep_copy, merge_draft, move_draft
 from levels.store.home import Home
 from levels.store.owners import merged_setting, owned_draft, owned_settings, owned_symbols
 from levels.store.records import Students, same_student
+from levels.store.saved_games import free_name
 from levels.store.transcript import TranscriptError, transcript_of
 
 HOMEWORK = "homework"
@@ -77,13 +77,13 @@ def load_backup(folder: Path, name: str, content: bytes) -> Loaded:
             if any(game.startswith(data) for game in games.values()):
                 continue
             shorter = (each for each, game in games.items() if b"\n" in game and data.startswith(game))
-            file = next(shorter, None) or _free_name(file)
+            file = next(shorter, None) or free_name(file)
             games[file] = data
             changed += 1
         elif path.startswith(HOMEWORK):
             if any(each.read_bytes() == data for each in file.parent.glob("*")):
                 continue
-            file = _free_name(file)
+            file = free_name(file)
         elif path.startswith(DRAFTS):
             file = file.with_name(owned_draft(file.name, owner, packs))
             if file.exists() and file.read_bytes() == data:
@@ -149,11 +149,6 @@ def _with_owner(game: bytes, owner: str) -> bytes:
     except TranscriptError:
         return game
     return game if header.student else replace(header, student=owner).line().encode() + game.partition(b"\n")[2]
-
-
-def _free_name(file: Path) -> Path:
-    others = (file.with_stem(f"{file.stem}_{number}") for number in count(2))
-    return next(other for other in others if not other.exists()) if file.exists() else file
 
 
 def _merged(path: str, local: bytes, loaded: bytes) -> bytes:

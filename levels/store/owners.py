@@ -66,3 +66,13 @@ def owned_settings(settings: Mapping[str, Any], owner: str) -> dict[str, Any]:
         key = personal_key(owner, name)
         owned[key] = merged_setting(key, settings[name], owned.get(key))
     return owned
+
+
+def copied_settings(settings: Mapping[str, Any], old: str, new: str, unnamed: str) -> dict[str, Any]:
+    """The settings, with a copy of one student's personal ones for another. `unnamed` is as in `Students`."""
+    copied = owned_settings(settings, unnamed)
+    for key, value in [*copied.items()]:
+        if is_personal(name := key.rpartition("/")[2]) and key == personal_key(old, name):
+            own = personal_key(new, name)
+            copied[own] = merged_setting(own, copied.get(own), value)
+    return copied

@@ -3,6 +3,7 @@
 import os
 import sys
 from collections.abc import Callable, Iterator, Mapping
+from itertools import count
 from pathlib import Path
 from typing import Final
 
@@ -110,6 +111,12 @@ class SavedGames:
     def _write_cache(self, plays: Mapping[str, GameSummary]) -> None:
         record = {"format": 1, "plays": {name: entry_of(play) for name, play in plays.items()}}
         self._records.write(_CACHE, record, "Your progress is not being saved")
+
+
+def free_name(file: Path) -> Path:
+    """This name, or a numbered one if it is taken."""
+    others = (file.with_stem(f"{file.stem}_{number}") for number in count(2))
+    return next(other for other in others if not other.exists()) if file.exists() else file
 
 
 def _belongs_to_other_user(file: Path) -> bool:

@@ -174,6 +174,7 @@ def test_correcting_an_id_offers_to_bring_the_games_along(browser, url):
     tab.click("Student ID")
     tab.page.get_by_label("Your student ID").fill("ada")
     tab.press("Enter", "There is work under the ID “aad”")
+    assert "All of it can move, except" not in tab.text
     tab.photograph("bring-games")
     tab.click("Yes, move it")
     tab.sees("The work of aad now belongs to ada.")

@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING, Any, cast
 from engine.simulator.workers import register_host
 from levels.format.io.errors import LevelErrors
 from levels.format.io.files import replace_bytes
-from levels.phrases import count
 from levels.store.backup import HOMEWORK, BackupError, is_backup, load_backup, save_backup
 from levels.store.home import Home
 from levels.store.records import same_student
@@ -132,17 +131,24 @@ class BrowserTab:
         from levels.course.changed_id import bring_work
 
         await self._stop()
-        left = bring_work(self._home, old, student := Home(self._home).student, self._packs())
+        is_complete = bring_work(self._home, old, student := Home(self._home).student, self._packs())
         await self.on_play(self._name)
-        rest = f" Each ID gets its own cases, so {count(left, 'game')} with cases stayed with {old}."
-        self._send("notice", f"The work of {old} now belongs to {student}.{rest if left else ''}")
+        rest = "" if is_complete else ", except for what could not move"
+        self._send("notice", f"The work of {old} now belongs to {student}{rest}.")
 
-    def _offer_work_of(self, old: str) -> None:
+    def _offer_work_of(self, old: str, notice: str = "") -> None:
+        """Offer to move another ID's work. Shows `notice`, with the reason if none of the work can move."""
         from levels.course.changed_id import work_of
 
         student = Home(self._home).student
-        if old and student and not same_student(old, student) and work_of(self._home, old, self._packs()):
-            self._send("offer", old, student)
+        if old and student and not same_student(old, student):
+            work = work_of(self._home, old, student, self._packs())
+            if work.movable:
+                self._send("offer", old, student, work.staying)
+            elif work.staying:
+                notice = "\n".join((notice, f"This work of {old} cannot move to {student}:", *work.staying))
+        if notice:
+            self._send("notice", notice.strip())
 
     def _packs(self) -> "list[Pack]":
         from levels.course.homework import open_homework
@@ -164,8 +170,7 @@ class BrowserTab:
             text += f" Drafts added or updated: {loaded.drafts}."
         if loaded.older_drafts:
             text += f" Drafts kept as copies, under “protocols” in the editor: {loaded.older_drafts}."
-        self._send("notice", text)
-        self._offer_work_of(loaded.student)
+        self._offer_work_of(loaded.student, text)
 
     def _send(self, *message: object) -> None:
         self._post(json.dumps(message))

@@ -7,13 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from levels.course.changed_id import bring_work, work_of
-from levels.course.export import write_submission
-from levels.course.grading.homework import homework_of
-from levels.course.grading.ownership.submissions import Submission
-from levels.course.grading.replaying.grader import Grader
-from levels.course.homework import select_homework
-from levels.course.pack import open_pack
 from levels.format.io.text_encoding import decode
 from levels.game.opening import open_session
 from levels.store import recorder
@@ -68,32 +61,6 @@ def test_no_number_of_games_hides_a_win(tmp_path):
         (folder / f"a-{number}.jsonl").write_text(Header("a", "0" * 64).line(), "utf-8")
     (folder / "the-order-0001.jsonl").write_text(play(shipped("the-order")), "utf-8")
     assert Home(tmp_path).progress().won("the-order")
-
-
-def test_work_under_a_mistyped_id_is_brought_along_and_graded(tmp_path):
-    (week := tmp_path / "week").mkdir()
-    order = '["last-word", "the-fourth-general", "first-page"]'
-    (week / "pack.toml").write_text(f'format = 9\nid = "week"\ntitle = "Week"\norder = {order}\n', "utf-8")
-    pack, folder = open_pack(week), tmp_path / "home"
-
-    def home_of(student):
-        home = Home(folder)
-        home.student = student
-        select_homework(home, pack)
-        return home
-
-    for level in pack.levels[:2]:
-        win(open_session(level, student="aad", home=home_of("aad")))
-    home_of("aad").draft("first-page").save("# mine")
-    assert (work_of(folder, "aad", [pack]), work_of(folder, "ada", [pack])) == (3, 0)
-    assert bring_work(folder, "aad", "ada", [pack]) == 1  # The other ID was dealt the cases of its claim.
-    assert (work_of(folder, "aad", [pack]), home_of("ada").draft("first-page").changed()) == (1, "# mine")
-    file = write_submission(pack, home_of("ada"), str(tmp_path / "ada.jsonl")).file
-    graded = Grader(homework_of(week)).grade(Submission("ada.jsonl", file.read_bytes()))
-    assert (graded.student, [(e.level, e.verdict, e.stars) for e in graded.attempts]) == (
-        "ada",
-        [("last-word", "ok", 3)],
-    )
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])

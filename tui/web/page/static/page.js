@@ -85,8 +85,10 @@ const handlers = {
     if (!$("cover").hidden) playing = { name: "" };
     fail("The game stopped because of an error.", details);
   },
-  offer(old, student) {
+  offer(old, student, staying) {
     $("whose").textContent = `There is work under the ID “${old}”, which ${student} cannot see. Is it yours?`;
+    $("staying").hidden = !staying.length;
+    $("parts").replaceChildren(...staying.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
     $("bring").value = old;
     $("bringing").showModal();
   },
