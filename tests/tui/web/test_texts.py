@@ -58,3 +58,18 @@ def test_a_file_that_cannot_be_played_is_refused_without_a_command(tmp_path):
     (file := tmp_path / "game.json").write_text('{"level": "last-word"}')
     with pytest.raises(CommandError, match=r"this is JSON, not a level or scenario$"):
         _checked_name(str(file))
+
+
+@pytest.mark.slow
+async def test_the_task_is_wrapped_to_the_width_of_a_phone_and_again_when_it_turns(tmp_path):
+    async with player(tmp_path, start="first-page", size=(63, 48)) as you:
+        for width in (63, 80, 60):
+            await you.resize(width, 48)
+            sheet = you.screen.query_one("#sheet")
+            task = str(sheet.content).partition("\n\n")[0]
+            assert width - 12 < max(map(len, task.splitlines())) <= sheet.content_size.width
+        await you.press("enter f2 y")
+        text = you.screen.query_one("VerticalScroll > Static")
+        task = str(text.content).split("\n\n")[1]
+        assert "comes home" in task
+        assert max(map(len, task.splitlines())) <= text.content_size.width

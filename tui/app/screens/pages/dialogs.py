@@ -88,12 +88,12 @@ def sections_text(shown: Sequence[Section], width: int, glyphs: Glyphs) -> Conte
     return Content("\n\n").join(content_of(section_lines(each, width, glyphs)) for each in shown)
 
 
-def task_notice(page: Page, glyphs: Glyphs) -> Notice:
+def task_notice(page: Page, screen_width: int, glyphs: Glyphs) -> Notice:
     """The story and the task, for the screens that cover the editor."""
-    story = " ".join(page.file.text.before.split())
-    return Notice(
-        page.file.title, [story, "", sections_text(sections(page)[:2], _NOTICE_WIDTH, glyphs)]
-    ).add_class("-code")
+    story, width = " ".join(page.file.text.before.split()), min(_NOTICE_WIDTH, screen_width - 12)
+    return Notice(page.file.title, [story, "", sections_text(sections(page)[:2], width, glyphs)]).add_class(
+        "-code"
+    )
 
 
 class Briefing(Reading[int]):
@@ -122,10 +122,17 @@ class Briefing(Reading[int]):
             yield Static(keys_line(*self.KEYS), classes="keys")
 
     def on_mount(self) -> None:
-        self.action_turn(0)
+        self._show_tab()
+
+    def on_resize(self) -> None:
+        self._show_tab()
 
     def action_turn(self, by: int) -> None:
         self._tab = (self._tab + by) % len(_TABS)
+        self._show_tab()
+        self.query_one(VerticalScroll).scroll_home(animate=False)
+
+    def _show_tab(self) -> None:
         name, part = list(_TABS.items())[self._tab]
         shown = list(sections(page_of(self._level))[part])
         if name == "Task":  # The tab says so already, and a small screen needs the line.
@@ -141,8 +148,8 @@ class Briefing(Reading[int]):
             for at, each in enumerate(_TABS)
         )
         self.query_one(".dialog").border_title = Content.assemble(f"{self._level.title}: ", *tabs)
-        self.query_one("#sheet", Static).update(sections_text(shown, _WIDTH, self.game.glyphs))
-        self.query_one(VerticalScroll).scroll_home(animate=False)
+        width = min(_WIDTH, self.app.size.width - 6)
+        self.query_one("#sheet", Static).update(sections_text(shown, width, self.game.glyphs))
 
     def on_click(self, event: Click) -> None:
         if (tab := event.style.meta.get("tab")) is not None:
@@ -333,7 +340,7 @@ class Victory(Reading[Next]):
             save_film(self, self._worker, partial(win_film, self.ruling))
 
     def action_task(self) -> None:
-        self.app.push_screen(task_notice(self.ruling.page, self.game.glyphs))
+        self.app.push_screen(task_notice(self.ruling.page, self.app.size.width, self.game.glyphs))
 
     def action_first(self) -> None:
         self.dismiss(self._first)

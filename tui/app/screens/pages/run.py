@@ -333,7 +333,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
             self.announce("No variable changes in this run.")
 
     def do_story(self) -> None:
-        self.app.push_screen(task_notice(self._ruling.page, self.game.glyphs))
+        self.app.push_screen(task_notice(self._ruling.page, self.app.size.width, self.game.glyphs))
 
     def do_describe(self) -> None:
         lines = [
