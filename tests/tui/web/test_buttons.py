@@ -111,3 +111,10 @@ async def test_the_keys_that_remove_a_card_share_one_button(tmp_path):
         await you.press("1")
         labels = [label for _, label in buttons_of(you.app).actions]
         assert (labels.count("remove"), "delete" in labels) == (1, False)
+
+
+async def test_the_crash_button_crashes_the_selected_process(tmp_path):
+    async with player(tmp_path, start="vote-again") as you:
+        await you.strike(enabled(you)["crash"])
+        await you.settled()
+        assert (you.says("dies 1 of 1"), "crash" in enabled(you)) == (True, False)

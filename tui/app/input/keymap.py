@@ -448,7 +448,7 @@ COMMANDS: tuple[Command, ...] = (
     _orders("delay", "z", "hold", "Hold the letter back",
             "Lets something else happen before the letter arrives. A held letter is held longer."),
     _orders("interrupt", "k", "crash", "Crash the process",
-            "Crashes the receiver of the selected letter."),
+            "Crashes the selected process, or the receiver of the selected letter."),
     _orders("hand-over", "l", "skip the attack", "Let the enemy attack",
             "Skips your attack, at no cost. The enemy shows the simplest one.", rare=True),
     _orders("no-orders", "i", "impossible", "Claim: this cannot be done",

@@ -61,6 +61,8 @@ class Attacking(OrdersMode):
             found["cycle"] = self._changes[0]
         if self._crash_step is not None:
             found["cycle"] = found["remove"]
+        elif self._changes and (cursor := self._view.stage.cursor) and cursor[1] == VICTIMS:
+            found["interrupt"] = self._changes[0]
         if run and entry and (crash := crash_on_arrival(run, entry.step)):
             found["interrupt"] = crash
         return found
