@@ -47,8 +47,10 @@ def compose(tab, text, **replaced):
 def test_an_assignment_is_played_and_submitted_by_touch_alone(browser, course, url):
     tab = Tab(browser.new_page(), url)
     tab.tap("Not now", "You can earn")
-    if tab.page.get_by_role("button", name="Files and ID").is_visible():
-        tab.tap("Files and ID", "Open file")
+    tab.sees("Click Student ID")
+    assert tab.page.get_by_role("button", name="Student ID").is_visible()
+    if tab.page.locator("#menu").is_visible():
+        tab.tap("Student ID, files", "Open file")
         tab.photograph("menu")
         assert_usable(tab)
     with tab.page.expect_file_chooser() as chooser:

@@ -19,7 +19,7 @@ from levels.store.progress import Progress
 from tui.app.look.rich_text import prose
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.worker import throttled
-from tui.platform import IN_BROWSER, run_job, yield_to_ui
+from tui.platform import IN_BROWSER, SET_ID, run_job, yield_to_ui
 
 _REPLAYING = "Replaying your attempts …"
 
@@ -43,6 +43,10 @@ class HandInScreen(Notice):
 
     def _write(self) -> None:
         lines: Sequence[str]
+        if IN_BROWSER and not self._home.student:
+            # A downloaded file cannot be replaced, so the one without an ID might be submitted by mistake.
+            self.post_message(self.Written([f"A submission needs your ID. {SET_ID}, then submit again."]))
+            return
         thread = get_current_worker()
 
         def stop() -> bool:
@@ -55,10 +59,8 @@ class HandInScreen(Notice):
         try:
             limits = SearchLimits(stop=stop, on_progress=throttled(report))
             written = write_submission(self._pack, self._home, limits=limits)
-            told, folder = written.told, "your downloads." if IN_BROWSER else written.file.absolute().parent
-            if IN_BROWSER and not self._home.student:
-                told = f"{written.file} has no student ID. Click Student ID, then save your submission again."
-            lines = (*written.results, written.total, "", told, f"It is in {folder}")
+            folder = "your downloads." if IN_BROWSER else written.file.absolute().parent
+            lines = (*written.results, written.total, "", written.told, f"It is in {folder}")
         except Stopped:
             return
         except (NothingPlayed, NotWritten) as problem:

@@ -10,6 +10,7 @@ from levels.course.pack import Pack, open_pack
 from levels.format import campaign
 from levels.game.opening import replay
 from levels.store.home import Home
+from levels.store.records import Students
 from levels.store.transcript import read_transcripts
 from tests.tui.app.screens.player import CampaignScreen, player
 from tui.cli.entry import run
@@ -96,6 +97,16 @@ async def test_assignment_is_played_and_submitted(ada: Path, tmp_path: Path) -> 
         assert after.app.home.progress().won("the-order")
         assert not after.app.home.progress().tried("last-word")
         assert "new" not in after.shown().split()
+
+
+async def test_a_browser_downloads_no_submission_without_an_id(ada, tmp_path, monkeypatch) -> None:
+    monkeypatch.setattr("tui.app.screens.campaign.hand_in.IN_BROWSER", True)
+    async with player(tmp_path / "home", pack=open_pack(tmp_path / "levels")) as student:
+        await student.press("enter a enter escape e")
+        assert (student.says("A submission needs your ID."), [*tmp_path.glob("*.jsonl")]) == (True, [])
+        student.app.home.save_students(Students("ada", "ada"))
+        await student.press("enter e")
+        assert [file.name for file in tmp_path.glob("*.jsonl")] == ["week-3-ada.jsonl"]
 
 
 def test_plain_mode_and_export(ada: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys) -> None:
