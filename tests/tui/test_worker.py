@@ -1,5 +1,6 @@
 """Moves run in the worker: keys keep their order, escape cancels, and the UI thread stays free."""
 
+import asyncio
 from collections.abc import Iterator
 from pathlib import Path
 from threading import Event
@@ -8,7 +9,9 @@ import pytest
 from textual import events
 from textual.app import App
 
+from engine.oracle.question import SearchLimits
 from levels.game.session import Session
+from levels.stage.turns import Stopped
 from tests.tui.app.screens.generals.test_oracle import quick, until
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.small_pack import PACK
@@ -76,3 +79,24 @@ async def test_the_guard_notices_the_oracle_on_the_ui_thread(
         await traitor.settled()
     assert {call.split()[0] for call in ui_thread_calls} >= {"play", "solve", "ask"}
     ui_thread_calls.clear()
+
+
+async def test_a_job_that_is_stopped_by_closing_the_app_reports_no_error(tmp_path: Path) -> None:
+    """The browser page closes the app to change the student ID, even while a level is opening."""
+    began, may_end, errors = Event(), Event(), list[Exception]()
+
+    def work(limits: SearchLimits) -> None:
+        began.set()
+        may_end.wait(20)
+        if limits.stopped:
+            raise Stopped
+
+    async with player(tmp_path, pack=PACK, lesson=(), start="lies") as you:
+        jobs = worker.Worker(you.screen)
+        jobs.start(work, print, worker.BACKGROUND, errors.append)
+        await asyncio.to_thread(began.wait, 20)
+        you.app.workers.cancel_all()
+        may_end.set()
+        while jobs.busy:
+            await you.pilot.pause()
+        assert errors == []

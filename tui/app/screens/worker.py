@@ -339,7 +339,8 @@ class Worker:
         try:
             job.outcome.set_result(partial(then, work(limits)))
         except Exception as error:
-            job.outcome.set_result(partial(failed, error))
+            # Closing the app cancels the thread. The error that ends its search would crash the app.
+            job.outcome.set_result((lambda: None) if thread.is_cancelled else partial(failed, error))
         self._screen.call_later(self._finish, job)
 
     async def _hold_input(self, job: _Job) -> None:
