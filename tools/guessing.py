@@ -3,9 +3,9 @@
 import json
 
 from levels.certification.certificate import Limits
-from levels.course.course_file import weeks
 from levels.course.guessers import STORED, guessers, key_of, stored_guessers
 from levels.course.pack import open_pack
+from levels.course.shipped_weeks import weeks
 
 
 def main() -> None:

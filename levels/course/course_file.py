@@ -1,7 +1,6 @@
-"""What is the same in every week of a course: `course.toml`, the secret key, and the shipped weeks."""
+"""What is the same in every week of a course: `course.toml`."""
 
 import os
-import secrets
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,10 +13,9 @@ from pydantic import AfterValidator, Field, PlainValidator
 from levels.course.grading.ownership.submissions import find_submissions
 from levels.course.instructions import checked_address, checked_page
 from levels.course.pack import PENALTY, Deadline, TimeZone
+from levels.course.shipped_weeks import unpadded, weeks
 from levels.format.field_types import Id, Table
 from levels.format.io.errors import file_error, read_file
-from levels.format.io.files import reason
-from levels.format.io.text_encoding import decode_lossy, encoding_of
 from levels.format.io.toml_source import BYTES, source_of
 from levels.format.validate import tables_of
 from levels.store.transcript import Transcript, transcripts_in
@@ -136,58 +134,3 @@ platform = "other"            # or "canvas" or "moodle", for a file that its gra
 
 [due]  # a date and a time, or a date for the end of that day
 {deadlines}"""
-
-
-# The lecturer's secret key, which determines the variants that students get.
-
-MIN_KEY_LENGTH: Final = 16
-MAX_KEY_BYTES: Final = 4_096
-"""The minimum length of a key, and the maximum size of its file."""
-
-
-def read_key(path: str | os.PathLike[str]) -> bytes:
-    """Read a key, ignoring surrounding whitespace. Raises `LevelErrors` if the file has none."""
-    file = os.fspath(path)
-    raw = read_file(file, MAX_KEY_BYTES)
-    # A key may be random bytes, so it is read as text only if an editor has given it a byte-order mark.
-    text, encoding = decode_lossy(raw), encoding_of(raw)
-    is_text = encoding == "utf-16" or (encoding == "utf-8-sig" and "\ufffd" not in text)
-    key = (text.encode() if is_text else raw).strip()
-    if len(raw) > MAX_KEY_BYTES or len(key) < MIN_KEY_LENGTH:
-        lengths = f"{MIN_KEY_LENGTH} to {MAX_KEY_BYTES:,} characters"
-        message = f"invalid key: it needs {lengths}; strategikon assign creates one"
-        raise file_error(file, message)
-    return key
-
-
-def make_key(path: str | os.PathLike[str]) -> bytes:
-    """Write a random key to a new file that only its owner can read. Raises `LevelErrors` on failure."""
-    key = secrets.token_hex(32).encode()
-    try:
-        Path(path).parent.mkdir(parents=True, exist_ok=True)
-        descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-        with open(descriptor, "wb") as stream:
-            stream.write(key + b"\n")
-    except OSError as error:
-        raise file_error(os.fspath(path), f"cannot be written: {reason(error)}") from None
-    return key
-
-
-# The thirteen weeks of labs that ship with the game. Each is a folder in `levels/weeks/`, ready to pack.
-
-FOLDER: Final = Path(__file__).parents[1] / "weeks"
-
-
-def weeks() -> list[Path]:
-    return sorted(FOLDER.glob("week-*"))
-
-
-def week_or_path(name: str) -> str:
-    """A pack's path, as given, or else the folder of the shipped week with this name."""
-    shipped = (each for each in weeks() if name in (each.name, unpadded(each.name)))
-    return name if os.path.exists(name) else str(next(shipped, name))
-
-
-def unpadded(id: str) -> str:
-    """People write week-7 for week-07."""
-    return id.replace("week-0", "week-")

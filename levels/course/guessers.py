@@ -17,12 +17,12 @@ from engine.oracle.question import SearchLimits
 from levels.certification.certificate import Limits
 from levels.certification.persistence import Win, best_guess
 from levels.certification.random_plays import stage_start
-from levels.course.course_file import FOLDER
 from levels.course.grading.graded import Attempt
 from levels.course.grading.homework import Homework
 from levels.course.night_marks import ATTACK, has_attack, has_fix
 from levels.course.numbers import out_of
 from levels.course.pack import Pack
+from levels.course.shipped_weeks import FOLDER
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.upgrade.formats import PackFormat

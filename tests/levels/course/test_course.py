@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from levels.course.course_file import weeks
 from levels.course.instructions import Access, course_instructions
 from levels.course.pack import open_pack
+from levels.course.shipped_weeks import weeks
 from levels.format.campaign import page_topics, shipped
 from levels.format.io.errors import LevelErrors
 from levels.game.opening import open_session

@@ -3,9 +3,9 @@
 import pytest
 
 from levels.certification.certificate import Limits
-from levels.course.course_file import weeks
 from levels.course.guessers import guessers, key_of, stored_guessers
 from levels.course.pack import open_pack
+from levels.course.shipped_weeks import weeks
 from tests.soak import soak_except
 
 LEVELS = {level.id: level for week in weeks() for level in open_pack(week).levels}

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from levels.course.assignment import assigned_level
-from levels.course.course_file import read_key
 from levels.course.grading.homework import homework_of
 from levels.course.grading.ownership.submissions import find_submissions
 from levels.course.grading.replaying.corrections import CorrectedGrader
+from levels.course.keys import read_key
 from levels.course.pack import open_pack
 from levels.format import campaign
 from tests.levels.cards.examples import SUPPER

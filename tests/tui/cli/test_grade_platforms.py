@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from levels.course.assignment import assigned_level
-from levels.course.course_file import read_key
+from levels.course.keys import read_key
 from levels.course.pack import open_pack
 from tests.levels.course.grading.plays import play, shipped
 from tui.cli.entry import run

@@ -13,15 +13,17 @@ from levels.course.assignment_folder import (
     earlier_assignment,
     in_assigned_format,
 )
-from levels.course.course_file import COURSE_FILE, make_key, open_course, read_key, week_or_path
+from levels.course.course_file import COURSE_FILE, open_course
 from levels.course.grading.platforms.ledger import Enrollment
 from levels.course.grading.reports.cells import table
 from levels.course.identity import names_differ
 from levels.course.instructions import Access, course_instructions
+from levels.course.keys import make_key, read_key
 from levels.course.moodle_zip import HANDOUT_ZIP, feedback_zip, participant_number
 from levels.course.pack import Pack, has_own_cases, open_pack
 from levels.course.publishing import handout_notes, pack_file
 from levels.course.roster import Roster, Student, read_roster
+from levels.course.shipped_weeks import week_or_path
 from levels.course.variants import answers, why_no_variants, why_not_equivalent
 from levels.format.io.errors import LevelErrors, file_error, line_errors, whole_file_error
 from levels.format.io.files import reason

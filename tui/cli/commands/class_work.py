@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TextIO
 
-from levels.course.course_file import COURSE_FILE, Course, open_course, read_key, week_or_path
+from levels.course.course_file import COURSE_FILE, Course, open_course
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.ownership.submissions import count_submissions
@@ -15,8 +15,10 @@ from levels.course.grading.replaying.assigned_variants import ByKey
 from levels.course.grading.replaying.corrections import CorrectedGrader, with_earlier_versions
 from levels.course.grading.replaying.grader import Grader
 from levels.course.identity import values
+from levels.course.keys import read_key
 from levels.course.moodle_zip import participant_number
 from levels.course.roster import Roster, read_roster
+from levels.course.shipped_weeks import week_or_path
 from levels.format.io.errors import file_error, line_errors
 from levels.format.io.sanitize import clean
 from tui.cli.progress import show_count

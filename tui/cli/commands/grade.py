@@ -6,7 +6,6 @@ from functools import partial
 from html import escape
 from typing import Any, Literal, TextIO
 
-from levels.course.course_file import read_key
 from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.marking.decisions import has_confirmed_case, read_decisions
 from levels.course.grading.marking.decisions_file import DecisionsFile
@@ -50,6 +49,7 @@ from levels.course.grading.reports.summary import (
     needs_review,
     outdated_worksheet_warning,
 )
+from levels.course.keys import read_key
 from levels.course.roster import Roster, read_roster, roster_of
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean

@@ -14,13 +14,13 @@ from typing import Any, Final, TextIO
 from engine.simulator.host import JUDGE_BYTES
 from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
-from levels.course.course_file import make_key, read_key
 from levels.course.grading.graded import Attempt, Graded, Winner
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.decisions import oral_case, read_decisions
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.ownership.submissions import find_submissions
 from levels.course.grading.replaying.workers import grade_all, raise_enemy_error
+from levels.course.keys import make_key, read_key
 from levels.course.oral.flaws import QUESTIONS
 from levels.course.oral.questions import Pool, Sheet, chosen, protocol_of, winners_to_examine
 from levels.course.oral.sheets import examiners_file, students_file

@@ -10,11 +10,12 @@ from typing import TextIO
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import Limits, warnings_of
 from levels.course.archive import is_archive, text_files
-from levels.course.course_file import open_course, week_or_path
+from levels.course.course_file import open_course
 from levels.course.guessers import MOVES, Guessed, guessed
 from levels.course.numbers import out_of
 from levels.course.pack import PACK_FILE, Pack, misnamed_levels, open_pack
 from levels.course.publishing import handout_notes, pack_file
+from levels.course.shipped_weeks import week_or_path
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.problems import join_words
 from levels.format.io.sanitize import clean
