@@ -139,7 +139,6 @@ READS_OUTSIDE_TEXT = (
     "levels/lab/",
     "levels/lecture/",
     "levels/store/backup.py",
-    "tui/cli/commands/grade.py",
     # The output of other programs.
     "engine/language/run/call_frame.py",
     "levels/format/validate.py",

@@ -1,6 +1,6 @@
 """Compares the assignments that a roster needs with those that an earlier run left in the folder."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, replace
@@ -27,6 +27,7 @@ from levels.format.level import Level
 from levels.format.play_digest import identity
 from levels.format.upgrade.archived_levels import earlier_versions, released_versions
 from levels.format.upgrade.formats import PackFormat
+from levels.store.outputs import HANDOUT
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,12 +55,30 @@ def in_assigned_format(pack: Pack, folder: Path | None) -> Pack:
 
 
 def earlier_assignment(pack: Pack, folder: Path) -> Pack | None:
-    """The first readable assignment of this pack in a folder."""
+    """The first readable assignment of this pack in a folder, or else the one file that everybody got."""
     for path in sorted(folder.glob(f"*{SUFFIX}")):
         with suppress(LevelErrors):
             if read_assignment(path).pack == pack.id:
                 return open_pack(path)
+    return shared_pack(pack, folder)
+
+
+def shared_pack(pack: Pack, folder: Path) -> Pack | None:
+    with suppress(LevelErrors):
+        return open_pack(folder / HANDOUT / f"{pack.id}.pack")
     return None
+
+
+def has_assignments(folder: Path) -> bool:
+    return any(folder.glob(f"*{SUFFIX}"))
+
+
+def same_levels(theirs: Iterable[Level], ours: Iterable[Level]) -> bool:
+    """Whether only their texts may differ."""
+    first, second = (
+        {each.id: (identity(each), each.set_nights) for each in levels} for levels in (theirs, ours)
+    )
+    return first == second
 
 
 def as_assigned(pack: Pack, folder: Path, key: bytes) -> Pack:
@@ -67,6 +86,8 @@ def as_assigned(pack: Pack, folder: Path, key: bytes) -> Pack:
 
     An update may change a campaign level while the homework is out. Late students then get what the others got.
     """
+    if not has_assignments(folder) and (shared := shared_pack(pack, folder)):
+        return _with_versions_of(shared, pack, pack, key)
     found: Pack | None = None
     for path in sorted(folder.glob(f"*{SUFFIX}")):
         with suppress(LevelErrors):
@@ -134,8 +155,7 @@ class AssignmentFolder:
         if earlier.digest == digest_of(pack.id, levels):
             return ""
         with suppress(LevelErrors):
-            theirs = {each.id: (identity(each), each.set_nights) for each in open_pack(path).levels}
-            if earlier.pack == pack.id and theirs == {e.id: (identity(e), e.set_nights) for e in levels}:
+            if earlier.pack == pack.id and same_levels(open_pack(path).levels, levels):
                 return ""
         if earlier.pack_digest != pack.digest:
             return "the pack has changed"

@@ -112,6 +112,10 @@ class Directory:
                 return Match(tuple(sorted(keys)), rank)
         return Match()
 
+    def namesakes(self, name: str) -> set[str]:
+        """Everyone with this name, in any spelling."""
+        return {key for spellings in _NAME_FORMS for key in self._get(spellings, ["name"], spellings(name))}
+
     def group(self, name: str) -> tuple[str, ...]:
         """The members of a group; nobody unless exactly one group has this name."""
         for form, groups in self._group_index.items():
@@ -162,18 +166,23 @@ def link(ours: Directory, theirs: Directory) -> dict[str, Match]:
 
 def _infer_id_type(ours: Directory, theirs: Directory) -> IdType:
     """What our untyped IDs are: the type under which the other list knows most of them."""
+    # A Canvas ID can equal a student number by chance, and then only a name that nobody else has tells.
+    distinct = {key for key, identity in ours.people.items() if not _has_namesake(identity, theirs)}
     votes: Counter[IdType] = Counter(
         id_type
-        for identity in ours.people.values()
+        for our, identity in ours.people.items()
         for value in values(identity, "id")
-        for id_type in _PERMANENT
+        for id_type in (_PERMANENT if our in distinct else _PERSONAL)
         for key in theirs.match((Identifier(id_type, value),)).keys
         if values(theirs.people[key], id_type) and not names_differ(identity, theirs.people[key])
     )
-    # A Canvas ID can equal a student number by chance, so it takes a majority.
-    if 2 * votes["canvas"] <= len(ours.people):
+    if 2 * votes["canvas"] <= len(distinct):
         del votes["canvas"]
     return max(votes, key=votes.__getitem__) if votes else "id"
+
+
+def _has_namesake(identity: Identity, directory: Directory) -> bool:
+    return any(len(directory.namesakes(name)) > 1 for name in values(identity, "name"))
 
 
 def _unaccented(text: str) -> str:

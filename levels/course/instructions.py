@@ -1,21 +1,28 @@
 """The students' instructions. `python -m levels.course.instructions` prints docs/students.md."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Final
 
 from levels.course.assignment import SUFFIX, file_names, submission_name
 from levels.course.night_marks import has_attack, has_fix
 from levels.course.numbers import points_text
 from levels.course.pack import Pack, has_own_cases, round_points
+from levels.course.penalty import Penalty
+from levels.course.roster import Roster
 from levels.format.io.errors import file_error
 from levels.format.io.problems import join_words
+from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.upgrade.formats import PackFormat
 from levels.phrases import count
 from levels.typed.proofs import RULE_TEXTS
 from levels.typed.wins import par_of
+
+INSTRUCTIONS: Final = "students.md"
+_ANY_STUDENT: Final = "YOUR-ID"
 
 _BROWSER: Final = """\
 **In a browser:** open {page} and choose "Open file".
@@ -37,7 +44,18 @@ Moves are saved. Your best attempt at this file counts; in an exam, your first.
 
 **Submit:** back in the level list, `e` saves `{submission}`.
 Upload that file to your course, unchanged. The game sends nothing itself.
-Late uploads may lose points. If your course keeps several, the best counts."""
+{late}"""
+_MAY_COST: Final = "Late uploads may lose points. If your course keeps several, the best counts."
+_BEST_COUNTS: Final = "If you upload several times, the best result counts."
+_LISTED_ID: Final = "the one under which your lecturer lists you, such as your user name"
+_IDS: Final = {
+    "login": "your user name on the course's platform",
+    "number": "your student number",
+    "sid": "your student number",
+    "email": "the e-mail address that the course has for you",
+    **dict.fromkeys(("name", "first", "last"), "your full name"),
+}
+"""What the column of a roster's IDs holds -> how a student knows it."""
 
 _STARS: Final = "The stars are for the goal, for the best possible solution, and for using no help."
 _FREE_ANSWERS: Final = "Wrong answers and undo cost nothing."
@@ -112,22 +130,58 @@ def checked_address(address: str) -> str:
     return address
 
 
-def course_instructions(pack: Pack, access: Access, student: str = "YOUR-ID", file: str = "") -> str:
+@dataclass(frozen=True, slots=True)
+class Terms:
+    """What a course adds to a pack. `penalty` is None if it is not known, and `own_id` says which ID to use."""
+
+    penalty: Penalty | None = None
+    own_id: str = _LISTED_ID
+
+
+def own_id_in(roster: Roster) -> str:
+    """How the students on this roster know their ID. It quotes none of them."""
+    if roster.id_column in _IDS:
+        return _IDS[roster.id_column]
+    if all(each.id.isdigit() for each in roster.students) and roster.kind == "table":
+        return _IDS["number"]
+    own = _LISTED_ID
+    if all(each.email for each in roster.students):
+        return f"{own}. If in doubt, use {_IDS['email']}"
+    return f"{own}. If in doubt, use your full name" if all(each.name for each in roster.students) else own
+
+
+def deadline_in_words(due: datetime) -> str:
+    return f"{due:%A} {due.day} {due:%B %Y, %H:%M} {due.tzinfo}"
+
+
+def course_instructions(
+    pack: Pack, access: Access, student: str = _ANY_STUDENT, file: str = "", terms: Terms | None = None
+) -> str:
     """The instructions in Markdown, for the whole class or for one student. `file` may be the pack itself."""
+    terms = terms or Terms()
     file = file or file_names([student])[student]
     is_own = file.endswith(SUFFIX)
     command = file if is_own else f"{file} --student {student}"
     title = re.sub(r"[\\`*_<\[]", r"\\\g<0>", pack.title)
-    due = f" Due {pack.due:%A} {pack.due.day} {pack.due:%B %Y, %H:%M} {pack.due.tzinfo}." if pack.due else ""
+    due = f" Due {deadline_in_words(pack.due)}." if pack.due else ""
+    own_id = f" **{student}** is your student ID: {terms.own_id}." if student == _ANY_STUDENT else ""
     return _paragraphs(
         f"# {title}",
         f"{count(len(pack.ids), 'level')}, maximum mark {points_text(pack.max_points)}.{due}\n"
-        f"Download {'your own file, ' if is_own else ''}`{file}`. Don't unzip it.",
+        f"Download {'your own file, ' if is_own else ''}`{file}`. Don't unzip it.{own_id}",
         _BROWSER.format(page=f"<{access.page}>") if access.page else "",
         _terminal(access.install, command) if access.install or not access.page else "",
-        _PLAY.format(submission=submission_name(pack.id, student)),
+        _PLAY.format(submission=submission_name(pack.id, student), late=_late(pack, terms.penalty)),
         _points(pack),
     )
+
+
+def _late(pack: Pack, penalty: Penalty | None) -> str:
+    if penalty is None:
+        return _MAY_COST
+    if not (penalty.amount and pack.due):
+        return _BEST_COUNTS
+    return f"Each late day, or part of one, costs {penalty.in_words(pack.max_points)}.\n{_BEST_COUNTS}"
 
 
 def _points(pack: Pack) -> str:
@@ -146,7 +200,7 @@ def _points(pack: Pack) -> str:
         gives_shares = PackFormat(pack.format).gives_shares
         if blank:
             pages = _RIGHT_PROTOCOL if pack.rewards_correctness else _PAGES
-            lines += [pages + (_WEATHERS.format(_amount(pack.share([0], 1))) if gives_shares else "")]
+            lines += [pages + (_weathers(pack, blank) if gives_shares else "")]
         lines += {RULE_TEXTS.get(page_of(level).proofs, "") for level in pack.levels if has_fix(level)}
         starred = [] if pack.rewards_correctness else blank
         if any(par_of(page_of(level)) for level in starred):
@@ -174,9 +228,19 @@ def _points(pack: Pack) -> str:
         lines.append(f"An exam gives {_amount(pack.points(0, True, 1))} for each right answer.")
     factors = ((id, pack.weighted(id, 1)) for id in pack.ids)
     lines += (
-        f"The points for {id} are multiplied by {points_text(each)}." for id, each in factors if each != 1
+        f"The points for {id} are multiplied by {points_text(each)}. "
+        f"It is worth {_amount(pack.max_points_of(id))}."
+        for id, each in factors
+        if each != 1
     )
     return "**Points:** " + "\n".join(filter(None, lines)) if lines else ""
+
+
+def _weathers(pack: Pack, pages: Sequence[Level]) -> str:
+    shares = {each.id: _amount(pack.weighted(each.id, pack.share([0], 1))) for each in pages}
+    if len(set(shares.values())) == 1:
+        return _WEATHERS.format(shares[pages[0].id])
+    return _WEATHERS.format(join_words([f"{points} in {id}" for id, points in shares.items()], "and"))
 
 
 def _mistakes(pack: Pack) -> Iterator[str]:
@@ -217,7 +281,7 @@ def general_instructions() -> str:
         f"Download the `{SUFFIX}` or `.pack` file from your lecturer. Don't unzip it.",
         _BROWSER.format(page="your course's game page"),
         _terminal("", "FILE") + "\nFor a `.pack`, add `--student` and your student ID to that command.",
-        _PLAY.format(submission=submission_name("HOMEWORK", "YOUR-ID")),
+        _PLAY.format(submission=submission_name("HOMEWORK", _ANY_STUDENT), late=_MAY_COST),
     )
 
 

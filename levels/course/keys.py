@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final
 
 from levels.format.io.errors import file_error, read_file
-from levels.format.io.files import reason
+from levels.format.io.files import reason, replace_bytes
 from levels.format.io.text_encoding import decode_lossy, encoding_of
 
 MIN_KEY_LENGTH: Final = 16
@@ -29,14 +29,18 @@ def read_key(path: str | os.PathLike[str]) -> bytes:
     return key
 
 
-def make_key(path: str | os.PathLike[str]) -> bytes:
-    """Write a random key to a new file that only its owner can read. Raises `LevelErrors` on failure."""
+def read_or_make_key(path: str | os.PathLike[str]) -> bytes:
+    """If there is no key, write a random one that only its owner can read. Raises `LevelErrors`."""
+    if has_key(path):
+        return read_key(path)
     key = secrets.token_hex(32).encode()
     try:
-        Path(path).parent.mkdir(parents=True, exist_ok=True)
-        descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-        with open(descriptor, "wb") as stream:
-            stream.write(key + b"\n")
+        replace_bytes(Path(path), key + b"\n", mode=0o600)
     except OSError as error:
         raise file_error(os.fspath(path), f"cannot be written: {reason(error)}") from None
     return key
+
+
+def has_key(path: str | os.PathLike[str]) -> bool:
+    """On a full disk, release 1.0.0 left an empty file, with which nothing can have been made."""
+    return os.path.exists(path) and not (os.path.isfile(path) and os.path.getsize(path) == 0)

@@ -6,7 +6,6 @@ A pack is a folder with a `pack.toml` and level files, or the same files in a zi
 import hashlib
 import json
 import os
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
@@ -58,7 +57,6 @@ if TYPE_CHECKING:
     from levels.format.page.page import ProofRule
 
 PACK_FILE: Final = "pack.toml"
-PENALTY: Final = re.compile(r"(\d{1,4}(?:[.,]\d+)?) ?(%?)")
 ASSIGNMENT_FILE: Final = "assignment.toml"
 MAX_LEVELS: Final = 150
 
@@ -283,6 +281,11 @@ class Pack(campaign.Pack):
         """Homework that was first handed out in an earlier format keeps its scheme."""
         return self._format.rewards_correctness and not self.upgraded
 
+    @property
+    def had_other_judge(self) -> bool:
+        """Whether a release with another judge can have played it, and recorded a win that is none today."""
+        return self.upgraded or not self._format.needs_current_judge
+
     def in_format(self, format: Format, *, move_hints: bool | None = None) -> Pack:
         """The same levels in this format. `move_hints` is like that key, but cannot override its `false`."""
         other = copy(self)
@@ -314,9 +317,8 @@ class Pack(campaign.Pack):
         return pack
 
     def with_due(self, due: datetime | None) -> Pack:
-        """None keeps the pack's own deadline."""
         pack = copy(self)
-        pack.due = due or self.due
+        pack.due = due
         return pack
 
     def under_own_rules(self, variant: Level) -> Level:

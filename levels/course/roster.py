@@ -74,6 +74,7 @@ class Student:
         row: the student's row in the file.
         identifiers: the IDs, names and groups, each with its type.
         late: whether Moodle's worksheet lists the student's submission as late.
+        has_left: whether the student is only remembered from an earlier roster.
     """
 
     id: str
@@ -83,6 +84,7 @@ class Student:
     row: Row
     identifiers: Identity = ()
     late: bool = False
+    has_left: bool = False
 
     @property
     def label(self) -> str:
@@ -104,6 +106,7 @@ class Roster:
         above: the rows between the header and the first student, such as Canvas's “Points Possible”.
         notes: a sentence for everything that was assumed or skipped.
         teams: whether each group works as a team, so that a member's submission counts for all.
+        id_column: what the column of the main IDs holds, such as "login" or "email".
     """
 
     file: str
@@ -113,6 +116,7 @@ class Roster:
     above: tuple[Row, ...] = ()
     notes: tuple[str, ...] = ()
     teams: bool = False
+    id_column: str = "id"
 
     def __getstate__(self) -> dict[str, Any]:
         # The index cannot be pickled; worker processes rebuild it.
@@ -257,7 +261,8 @@ def _roster(file: str, sheet: Sheet, table: Table) -> Roster:
             )
     if errors:
         raise LevelErrors(errors)
-    return Roster(file, table.kind, tuple(students.values()), table.header, tuple(above), tuple(notes))
+    found = tuple(students.values())
+    return Roster(file, table.kind, found, table.header, tuple(above), tuple(notes), id_column=id_column)
 
 
 def _run_on_cells(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:

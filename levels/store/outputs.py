@@ -15,11 +15,15 @@ from pathlib import Path
 from typing import Final, Self
 
 from levels.format.io.errors import file_error, write_file
-from levels.format.io.files import reason, replace_text
+from levels.format.io.files import reason, replace_bytes, replace_text
 from levels.format.io.sanitize import clean
 from levels.store.home import Home
 
 REPLACED: Final = "replaced"
+HANDOUT: Final = "handout"
+"""The subfolder of `assign` for what the whole class may see. Nothing in it names a student."""
+_PUBLISHED: Final = (("site.json", "index.html"), ("autograder.py", "game.zip"))
+"""The files by which a site and a Classroom 50 autograder are known."""
 _HANDED_OUT: Final = (".pack", ".assignment")
 _MAX_NAMED: Final = 3
 
@@ -54,13 +58,20 @@ class Outputs:
         self.record(Path(file), content)
 
     def protect(
-        self, file: Path, content: bytes | None = None, *, copies: Path | None = None, keep: bool = False
+        self,
+        file: Path,
+        content: bytes | None = None,
+        *,
+        copies: Path | None = None,
+        keep: bool = False,
+        is_edited: bool = False,
     ) -> None:
         """Copy a file that is about to be removed or to get other `content`, if it is edited or is homework.
 
         Args:
-            copies: the folder in which `replaced` is made, if the file's own is published.
+            copies: the folder in which `replaced` is made, if not the file's own. It is never a shared one.
             keep: copy it in any case.
+            is_edited: the caller knows that it is.
 
         Raises:
             LevelErrors: it cannot be copied, and so must stay.
@@ -73,13 +84,24 @@ class Outputs:
             if checksum in (_checksum(b""), content is not None and _checksum(content)):
                 return
             recorded = self._recorded(file)
-            if recorded not in ("", checksum):
+            if is_edited or recorded not in ("", checksum):
                 self._edited.add(file)
-            if keep or file.suffix in _HANDED_OUT or checksum != recorded:
-                self._kept.append((file, _copy(file, (copies or file.parent) / REPLACED)))
+            if keep or is_edited or file.suffix in _HANDED_OUT or checksum != recorded:
+                self._kept.append((file, _copy(file, private_folder(copies or file.parent) / REPLACED)))
         except OSError as error:
             message = f"was not replaced, because no copy of it could be kept: {reason(error)}"
             raise file_error(str(file), message) from None
+
+    def remove(self, file: Path, *, keep: bool = False) -> bool:
+        """Remove a file that is out of date, or raise `LevelErrors`. Returns whether there was one."""
+        self.protect(file, keep=keep)
+        try:
+            file.unlink()
+        except FileNotFoundError:
+            return False
+        except OSError as error:
+            raise file_error(str(file), f"is out of date and cannot be removed: {reason(error)}") from None
+        return True
 
     def record(self, file: Path, content: bytes) -> None:
         """Remember what was written. If that fails, the next run only makes a needless copy."""
@@ -95,15 +117,30 @@ class Outputs:
         return self._records / _checksum(os.fsencode(os.path.realpath(file)))[:32]
 
 
+def private_folder(folder: Path) -> Path:
+    """The folder itself, or the nearest one above it that is not part of anything shared or published."""
+    whole = Path(os.path.realpath(folder))
+    shared = [each for each in (whole, *whole.parents) if _is_shared(each)]
+    if not shared:
+        return folder
+    steps = len(whole.parts) - len(shared[-1].parts) + 1
+    above = Path(os.path.normpath(folder.joinpath(*[os.pardir] * steps)))
+    return above if os.path.realpath(above) == str(shared[-1].parent) else shared[-1].parent
+
+
+def _is_shared(folder: Path) -> bool:
+    return folder.name == HANDOUT or any(all(os.path.exists(folder / e) for e in names) for names in _PUBLISHED)
+
+
 def _checksum(content: bytes) -> str:
     return sha256(content).hexdigest()
 
 
 def _copy(file: Path, folder: Path) -> Path:
     """`NAME.1.csv`, `NAME.2.csv` and so on. An identical copy is used again."""
-    folder.mkdir(exist_ok=True)
     copies = (folder / f"{file.stem}.{number}{file.suffix}" for number in count(1))
     copy = next(each for each in copies if not os.path.lexists(each) or filecmp.cmp(file, each, shallow=False))
     if not copy.exists():
-        shutil.copy2(file, copy)
+        replace_bytes(copy, file.read_bytes(), mode=file.stat().st_mode)
+        shutil.copystat(file, copy)
     return copy

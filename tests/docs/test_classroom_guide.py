@@ -15,7 +15,7 @@ import pytest
 from levels.course.pack import open_pack
 from levels.game.opening import open_session
 from levels.store.home import Home
-from tests.docs.pages import File, save, steps, text
+from tests.docs.pages import File, save, steps
 from tests.levels.course.grading.plays import shipped, solve, win
 from tui.cli.entry import run
 
@@ -84,16 +84,18 @@ def test_classroom_guide_works_from_empty_folder_to_marks(tmp_path, monkeypatch,
             capsys.readouterr()
             code = run(arguments)
             printed[" ".join(arguments)] = said = "".join(capsys.readouterr())
-            assert code == (arguments[:2] == ["grade", "submissions.zip"]), (step.line, said)
+            needs_review = arguments[0] == "grade" and arguments[1:2] in ([], ["submissions.zip"], ["week-01"])
+            # The lecturer has tried the week with the page's own solution.
+            assert code == (needs_review or "--dry-run" in arguments), (step.line, said)
 
     assert "3 marks withheld: ada, bob and cleo" in printed["grade submissions.zip"]
-    assert "questions for 2 students" in printed["oral submissions.zip"]
+    assert "questions for 2 students" in printed["oral week-01"]
     assert "three-all: 24 variants" in printed["assign liars"]
     decisions = Path("out/week-01/decisions.csv")
     cases = decisions.read_text("utf-8").replace("\nbob,,", "\nbob,confirmed,")
     decisions.write_text(re.sub(r"\n(ada|cleo),,", r"\n\1,accepted,", cases), encoding="utf-8")
-    assert run(["grade", "submissions.zip"]) == 0
-    [summary] = (each for each in capsys.readouterr().err.splitlines() if each.startswith("Column"))
-    assert f"\n    {summary}\n" in text(PAGE)
+    assert run(["grade"]) == 0
+    assert "Total: 0 of 50" in Path("out/week-01/feedback/bob.txt").read_text("utf-8")
+    assert len(list(Path("out/week-01/submissions").glob("*.jsonl"))) == 3
     marks = Path("out/week-01/marks.csv").read_text("utf-8-sig")
-    assert [row[-1] for row in csv.reader(StringIO(marks))][1:] == ["50", "50", "0", "50", ""]
+    assert [row[-1] for row in csv.reader(StringIO(marks))][1:] == ["50", "50", "0", "50"]

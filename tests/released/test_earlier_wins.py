@@ -71,10 +71,27 @@ def test_a_submission_keeps_its_mark_or_the_lecturer_decides(id, capsys):
         assert graded(capsys, "--decisions", "decisions.csv")[-1]["total"] == total
 
 
-def test_the_rule_holds_in_the_newest_format(capsys):
+def test_the_rule_holds_in_the_last_format_of_another_judge(capsys):
     submitted(QUICK[0], 9)
     Path("class.csv").write_text("id\nada\n")
     assert [row["verdict"] for row in graded(capsys)] == ["disputed", "unfinished"]
+
+
+@pytest.mark.parametrize(("format", "keeps_failure"), [(10, True), (10, False), (9, True)])
+def test_a_win_that_no_release_can_have_recorded_is_edited_and_never_paid(format, keeps_failure, capsys):
+    level, home = write_pack(Path("week"), format, CASES["values-compared"][0]).levels[0], Home(Path("home"))
+    home.pack = level.dealer
+    game = open_session(level, student="ada", home=home)
+    game.play(moves.Write(host("if d[1] == 3: open()")))
+    game.play(moves.Dispatch())
+    lines = next(Path("home/transcripts").iterdir()).read_text("utf-8").splitlines()
+    assert "# saved result" in lines[-1]
+    forged = [*lines[: None if keeps_failure else -1], '{"move":"end","won":true,"stars":3}']
+    Path("ada.jsonl").write_text("\n".join(forged) + "\n", "utf-8")
+    Path("class.csv").write_text("id\nada\n")
+    Path("decisions.csv").write_text("student,decision,case\nall,accepted,case-enemy\n")
+    (row,) = graded(capsys, "--decisions", "decisions.csv")
+    assert (row["verdict"], row["solved"], row["total"]) == ("edited", False, None)
 
 
 def test_the_lecturer_is_told_which_word_gives_which_figure(capsys):

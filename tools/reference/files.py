@@ -10,7 +10,8 @@ from typing import Any
 from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
 from engine.util.grammar import upper
-from levels.course.course_file import CourseTables
+from levels.course.folder.course_file import CourseTables
+from levels.course.folder.week import WeekTables
 from levels.course.pack import PackTables
 from levels.format.clock_table import ClockTable
 from levels.format.field_types import Table
@@ -32,14 +33,28 @@ HEADS = ("key", "value", "meaning")
 MAX_CHOICES = 12
 """Longer lists of values, such as the names of all properties, are left to the text."""
 _TYPES = {"integer": "number", "string": "text", "boolean": "true or false", "array": "list", "object": "table"}
-_UNTYPED = {"time_zone": "text", "late_penalty": "number or text", "due": "date, or date and time"}
+_UNTYPED = {
+    "assigned": "date",
+    "time_zone": "text",
+    "late_penalty": "number or text",
+    "due": "date, or date and time",
+}
 """The keys that have a validator of their own, and so no type in the schema."""
 
 
 def models() -> dict[str, type[Table]]:
     """Every table that a person can write, by the name of its class."""
     found: dict[str, type[Table]] = {}
-    pending: list[Any] = [Head, StagedFile, OrdersFile, PageFile, ClockTable, PackTables, CourseTables]
+    pending: list[Any] = [
+        Head,
+        StagedFile,
+        OrdersFile,
+        PageFile,
+        ClockTable,
+        PackTables,
+        CourseTables,
+        WeekTables,
+    ]
     pending += [task.tables for task in task_forms().values()]
     while pending:
         each = pending.pop()

@@ -1,7 +1,8 @@
 """The subcommands that publish, submit and grade homework."""
 
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 import click
@@ -96,6 +97,7 @@ def pack(folder: str, **options: Any) -> int:
 @path_option("--gradebook", help="Moodle's grading worksheet, to write a zip of feedback files. [the roster]")
 @click.option("--page", default="", metavar="URL", help="Where students can play in a browser.")
 @click.option("--install", default="", metavar="ADDRESS", help="The wheel or git+URL that students install.")
+@flag("--each", help="In a course, write a file for each student even if no level has variants.")
 @flag("--replace", help="Overwrite existing assignments even if their levels differ.")
 @json_flag(help="Print one JSON object per level and per student.")
 @with_status("Making the assignments...")
@@ -106,11 +108,23 @@ def assign(pack: str, **options: Any) -> int:
     `strategikon play FILE`. DIR also gets a table for a mail merge and a zip for Moodle. Share only DIR/handout
     with the whole class: it has their instructions.
 
-    A course.toml in the current folder supplies the options. Without one, pass --roster, --key-file and -o.
+    The course's course.toml supplies the options. Without one, pass --roster, --key-file and -o.
     """
+    from tui.cli.commands.assign import AssignOptions
     from tui.cli.commands.assign import assign as assign_pack
 
-    return assign_pack(pack, **options, out=sys.stdout, err=sys.stderr)
+    return assign_pack(pack, AssignOptions(**options), out=sys.stdout, err=sys.stderr)
+
+
+def _penalty(_context: click.Context, _option: click.Parameter, text: str | None) -> object:
+    from levels.course.penalty import read_penalty
+
+    try:
+        return None if text is None else read_penalty(text)
+    except ValueError:
+        raise click.UsageError(
+            "--late-penalty takes points or a percentage of the maximum, such as 2 or 10%"
+        ) from None
 
 
 def _class_options(command: Callable[..., int]) -> Callable[..., int]:
@@ -127,13 +141,13 @@ def _class_options(command: Callable[..., int]) -> Callable[..., int]:
             "--earlier",
             metavar="PACK",
             multiple=True,
-            callback=lambda context, option, paths: [home_folder(context, option, path) for path in paths],
+            callback=lambda context, option, paths: tuple(home_folder(context, option, path) for path in paths),
             help="Also accept work on this earlier version of the pack. Repeatable.",
         ),
         path_option(
             "--levels",
             metavar="PACK",
-            help="The pack, assignment or level file to grade against. [the campaign]",
+            help="The pack, assignment or level file to grade against. [the course's, or the campaign]",
         ),
     ):
         command = option(command)
@@ -141,8 +155,9 @@ def _class_options(command: Callable[..., int]) -> Callable[..., int]:
 
 
 @click.command()
-@click.argument("hand_ins", nargs=-1, metavar="SUBMISSIONS...")
+@click.argument("submissions", nargs=-1)
 @_class_options
+@flag("--dry-run", help="Grade only these files, print the result, and store nothing in the course.")
 @flag("--last", help="Count each student's last submission instead of their best.")
 @click.option(
     "--format",
@@ -156,7 +171,9 @@ def _class_options(command: Callable[..., int]) -> Callable[..., int]:
 @path_option(
     "--decisions", help="A CSV file of your decisions, extensions and marks. New suspicions are added to it."
 )
-@click.option("--late-penalty", metavar="POINTS", help="Deduct this per late day, such as 2 or 10%.")
+@click.option(
+    "--late-penalty", metavar="POINTS", callback=_penalty, help="Deduct this per late day, such as 2 or 10%."
+)
 @path_option(
     "--feedback", metavar="DIR", help="Also write a feedback file for each student, and a zip for Moodle."
 )
@@ -170,23 +187,29 @@ def _class_options(command: Callable[..., int]) -> Callable[..., int]:
     help="Instead of grading, write an autograder to DIR. PLATFORM is gradescope or classroom50.",
 )
 @with_status("Grading...")
-def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **options: Any) -> int:
+def grade(
+    submissions: tuple[str, ...],
+    autograder: tuple[Any, str] | None,
+    dry_run: bool,
+    as_json: bool,
+    **options: Any,
+) -> int:
     """Grade submissions by replaying them.
 
     SUBMISSIONS are files, folders, or zip files from your course platform.
 
-    A course.toml in the current folder supplies the options. The marks and the decisions file then go into the
-    homework's folder.
+    In a course, its course.toml supplies the options. Each file is stored under its homework, whose marks are
+    derived from all that is stored. Give the ID of a homework to grade that again, or nothing to bring all of
+    them up to date.
     """
-    from tui.cli.commands.grade import autograder as write_autograder
+    from levels.course.grading.class_work import GradingOptions
+    from tui.cli.commands.autograder import autograder as write_autograder
     from tui.cli.commands.grade import grade as grade_all
-    from tui.cli.commands.grade import grade_options
-    from tui.web.page.build import refuse_inside_site
+    from tui.cli.commands.wanted import Wanted
 
-    refuse_inside_site(*map(options.get, ("output", "html", "decisions", "feedback")))
+    wanted = Wanted(**{name: options.pop(name) for name in ("style", "output", "html", "feedback")})
     if autograder is not None:
-        refuse_inside_site(autograder[1])
-        if any(options[name] for name in ("decisions", "late_penalty", "feedback")):
+        if options["decisions"] or options["late_penalty"] or wanted.feedback:
             raise click.UsageError(
                 "an autograder cannot apply --decisions, --late-penalty or --feedback: omit them"
             )
@@ -194,44 +217,40 @@ def grade(hand_ins: tuple[str, ...], autograder: tuple[Any, str] | None, **optio
             raise click.UsageError("an autograder knows only one version of the pack: omit --earlier")
         if options["teams"]:
             raise click.UsageError("an autograder takes its teams from the platform: omit --teams")
-        given = {name: options[name] for name in ("levels", "roster", "key_file")}
-        return write_autograder(*autograder, **given, out=sys.stdout)
-    if not hand_ins:
-        raise click.UsageError("specify the submissions: files, folders, or a zip file from Canvas or Moodle")
-    return grade_all(hand_ins, **grade_options(hand_ins, options), draw=_draw, out=sys.stdout, err=sys.stderr)
+        return write_autograder(*autograder, GradingOptions(**options), sys.stdout)
+    if as_json:
+        wanted = replace(wanted, style="json")
+    return grade_all(
+        submissions, GradingOptions(**options), wanted, dry_run=dry_run, out=sys.stdout, err=sys.stderr
+    )
 
 
 @click.command()
-@click.argument("submissions", nargs=-1, required=True)
+@click.argument("submissions", nargs=-1)
 @_class_options
 @output_option(metavar="DIR", help="Output folder. Run it again with the same one to resume.")
 @path_option("--decisions", help="The decisions file of grade. It gets a row for each student's result.")
 @json_flag(help="Print one JSON object per student.")
 @with_status("Reading the submissions...")
-def oral(submissions: tuple[str, ...], **options: Any) -> int:
+def oral(submissions: tuple[str, ...], output: str | None, as_json: bool, **options: Any) -> int:
     """Write three questions about each student's own protocol.
 
     SUBMISSIONS are as for `grade`. Each question removes one thing from a protocol that won, and asks what the
     enemy can then do. DIR gets one printable file for the students, and one with the answers for the examiner.
 
-    A course.toml in the current folder supplies the options.
+    In a course, its course.toml supplies the options, and `grade` then keeps both files current.
     """
-    from tui.cli.commands.class_work import with_course
-    from tui.cli.commands.oral import oral as write_sheets
-    from tui.web.page.build import refuse_inside_site
+    from levels.course.grading.class_work import GradingOptions
+    from tui.cli.commands.grade import grade as grade_all
+    from tui.cli.commands.wanted import Wanted
 
-    options, course, id = with_course(submissions, options)
-    if options["output"] is None:
-        if not (course and id):
-            raise click.UsageError("specify an output folder: -o DIR")
-        options["output"] = str(course.folder(id))
-    refuse_inside_site(options["output"], options["decisions"])
-    return write_sheets(submissions, **options, out=sys.stdout, err=sys.stderr)
+    wanted = Wanted("json" if as_json else None, output, is_oral=True)
+    return grade_all(submissions, GradingOptions(**options), wanted, out=sys.stdout, err=sys.stderr)
 
 
 @click.command()
 @click.argument("submissions", nargs=-1, required=True)
-@path_option("--levels", help="The pack or level that the students played. [the campaign]")
+@path_option("--levels", help="The pack or level that the students played. [the course's, or the campaign]")
 @output_option(required=True, metavar="DIR", help="Output folder: new or empty.")
 @click.option(
     "--most", type=click.IntRange(1, 50), default=6, metavar="N", help="The most puzzles to make. [6]"
@@ -265,13 +284,6 @@ def page(packs: tuple[str, ...], **options: Any) -> int:
     from tui.cli.commands.page import build_page
 
     return build_page(packs, **options, out=sys.stdout, err=sys.stderr)
-
-
-def _draw(matches: Sequence[Any]) -> Sequence[str]:
-    """Render boards as SVG, importing Textual only when needed."""
-    from tui.capture.screenshots import draw_boards
-
-    return draw_boards(matches)
 
 
 COMMANDS = [export, whoami, pack, assign, grade, oral, puzzles, page]

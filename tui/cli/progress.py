@@ -6,7 +6,7 @@ runs during a search that reports nothing.
 
 import os
 import sys
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout, suppress
 from functools import wraps
 from shutil import get_terminal_size
@@ -87,6 +87,14 @@ def counted[T](items: Collection[T], noun: str) -> Iterator[T]:
         show_count(done, len(items), noun)
         yield item
     show_progress(before)
+
+
+def with_progress[T](results: Iterable[T], total: int, noun: str) -> Iterator[T]:
+    """Pass results through as they arrive, and count them."""
+    show_count(0, total, noun)
+    for done, each in enumerate(results, 1):
+        show_count(done, total, noun)
+        yield each
 
 
 class _Line:

@@ -20,7 +20,7 @@ Verdict = Literal[
 class Suspicion(NamedTuple):
     """Why the lecturer must decide whether a valid attempt counts. One decision can settle all of a `kind`."""
 
-    kind: Literal["solution", "exam"]
+    kind: Literal["solution", "exam", "early", "several"]
     text: str
 
 
@@ -144,6 +144,10 @@ class Graded:
         unknown_player: an ID in its attempts that is not in the roster.
         other_pack: the pack its attempts are from, if that is not the one being graded.
         pending: whether the `problem` is only that the time limit was reached.
+        was_cut_short: whether its worker failed outside any attempt.
+        is_misplaced: see `Submission`.
+        players: the IDs in its saved games.
+        candidates: the students who fit its name equally well, if nothing else tells whose it is.
         enemy_error: why the enemy was unavailable for one of its searches; "" if it never was.
     """
 
@@ -163,4 +167,8 @@ class Graded:
     other_pack: str = ""
     submitted: str = ""
     pending: bool = False
+    was_cut_short: bool = False
+    is_misplaced: bool = False
+    players: tuple[str, ...] = ()
+    candidates: tuple[str, ...] = ()
     enemy_error: str = field(default="", repr=False)

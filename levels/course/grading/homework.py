@@ -4,11 +4,12 @@ import os
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
 from levels.course.clock import end_of_minute
 from levels.course.night_marks import NightMark
-from levels.course.pack import Pack, is_pack, open_pack
+from levels.course.pack import PACK_FILE, Pack, is_pack, open_pack
 from levels.format import campaign
 from levels.format.exam_file import QUESTIONS
 from levels.format.level import Level
@@ -103,6 +104,15 @@ class Homework:
     def id(self) -> str:
         """The ID of the pack or the level; "campaign" if it is neither."""
         return self.pack.id if self.pack is not None else next(iter(self.single), "campaign")
+
+    @property
+    def digest(self) -> str:
+        """Changes with anything that a replay can depend on, but not with the deadline."""
+        if self.pack is None:
+            return sha256(ascii([each.data for each in self.single.values()]).encode()).hexdigest()
+        texts = [text for name, text in self.pack.texts.items() if name != PACK_FILE]
+        head = self.pack.with_due(None).head
+        return sha256(ascii((head, sorted(self.pack.alike), texts)).encode()).hexdigest()
 
     @property
     def due(self) -> datetime | None:

@@ -9,6 +9,8 @@ from typing import Final
 from levels.course.oral.questions import Answer, Arrow, Pool, Question, Sheet, Step
 from levels.format.io.sanitize import clean
 
+STUDENTS: Final = "oral-questions.html"
+EXAMINER: Final = "oral-answers.html"
 _MAX_LINE: Final = 600
 _STYLE: Final = """
 body { font: 15px/1.4 system-ui, sans-serif; max-width: 48rem; margin: 2rem auto; padding: 0 1rem }

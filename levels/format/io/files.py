@@ -10,6 +10,8 @@ from io import BytesIO, StringIO
 from pathlib import Path
 from typing import IO, Any
 
+_UNFINISHED = ".strategikon.tmp"
+
 
 class Unreadable(Exception):
     """A file cannot be read. The message is a short reason."""
@@ -53,11 +55,11 @@ def replace_text(file: Path, text: str) -> None:
     replace_bytes(file, text.encode())
 
 
-def replace_bytes(file: Path, content: bytes) -> None:
+def replace_bytes(file: Path, content: bytes, mode: int | None = None) -> None:
     """Write a file atomically: readers see either the old content or the new one.
 
-    Permissions are preserved, and symbolic links are followed. A file with several hard links is written in
-    place, because replacing it would break the links.
+    Permissions are preserved unless `mode` gives them, and symbolic links are followed. A file with several
+    hard links is written in place, because replacing it would break the links.
 
     Raises:
         OSError: the file cannot be written. The old one is unchanged.
@@ -68,15 +70,23 @@ def replace_bytes(file: Path, content: bytes) -> None:
     if before is not None and before.st_nlink > 1:
         file.write_bytes(content)
         return
-    temporary = file.with_name(f".{file.name}.{os.getpid()}.tmp")
+    temporary = file.with_name(f".{file.name}.{os.getpid()}{_UNFINISHED}")
     try:
+        if mode is not None:
+            temporary.touch(mode)
         temporary.write_bytes(content)
-        if before is not None:
+        if before is not None and mode is None:
             temporary.chmod(stat.S_IMODE(before.st_mode))
         os.replace(temporary, file)
-    except OSError:
+    except BaseException:
         remove_quietly(temporary)
         raise
+
+
+def remove_unfinished(folder: Path) -> None:
+    """Remove what `replace_bytes` has left in a folder because its process was killed."""
+    for file in folder.glob(f".*{_UNFINISHED}"):
+        remove_quietly(file)
 
 
 def remove_quietly(file: Path) -> None:

@@ -28,6 +28,8 @@ class PackFormat(int):
     has_weights = Since(9)
     rewards_correctness = Since(10)
     """A page's records earn no points, and the default scheme gives most of the marks to pages."""
+    needs_current_judge = Since(10)
+    """Every release that opens it has today's language, goals and enemy. Raise this when those get stricter."""
 
 
 class LevelFormat(int):

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.course.course_file import open_course
+from levels.course.folder.course_file import find_course
 from levels.course.pack import open_pack
 from tui.cli.entry import run
 
@@ -51,7 +51,7 @@ def test_a_mistake_is_named_with_its_place_and_nothing_is_written(text, message,
 
 def test_a_level_that_is_called_course_is_no_course():
     assert run(["new", "course", "--like", "one-last-letter"]) == 0
-    assert open_course() is None
+    assert find_course() is None
 
 
 def test_without_a_course_assign_says_what_it_needs(capsys):
@@ -63,11 +63,3 @@ def test_a_week_can_be_named_without_its_zero():
     Path("course.toml").write_text('time_zone = "UTC"\n[due]\nweek-1 = 2099-01-15\n', encoding="utf-8")
     assert run(["assign", "week-1"]) == 0
     assert open_pack("out/week-01/week-01.pack").due.year == 2099
-
-
-def test_grading_from_another_folder_names_the_course(capsys):
-    Path("course").mkdir()
-    Path("course/course.toml").write_text("", encoding="utf-8")
-    Path("course/ada.jsonl").write_text("", encoding="utf-8")
-    assert run(["grade", "course/ada.jsonl"]) == 2
-    assert "this course is in another folder" in capsys.readouterr().err

@@ -60,7 +60,7 @@ def test_the_students_page_is_current_and_fits_one_screen():
 
 def test_instructions_have_the_commands_and_dates_of_the_course(assign):
     page = Path("out/handout/students.md")
-    assert "Add --page or --install" in assign(ADA)
+    assert "set page or install" in assign(ADA)
     assign(ADA, options="--page https://example.org/game/ --install https://example.org/s.whl")
     text = page.read_text()
     assert text.startswith("# Week \\<3>\n")

@@ -8,8 +8,10 @@ from pathlib import Path
 
 import pytest
 
+from levels.course.grading.class_work import GradingOptions
 from tests.levels.course.grading.plays import play, shipped
 from tui.cli.commands.grade import grade
+from tui.cli.commands.wanted import Wanted
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow
@@ -182,7 +184,7 @@ def test_progress_is_shown_on_a_terminal(monkeypatch):
     shown = []
     monkeypatch.setattr("tui.cli.progress.show_progress", shown.append)
     out, err = StringIO(), Terminal()
-    assert grade(["submissions.zip"], out=out, err=err) == 0
+    assert grade(["submissions.zip"], GradingOptions(), Wanted(), out=out, err=err) == 0
     assert shown == [
         "[....................] 0 of 2 submissions",
         "[##########..........] 1 of 2 submissions",

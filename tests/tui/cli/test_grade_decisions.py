@@ -132,11 +132,11 @@ def test_spreadsheet_format_is_preserved_when_appending(decide, encoding):
 
 
 def test_an_edit_saved_during_grading_is_kept(decide, monkeypatch):
-    def edit_and_grade(grader, files, seconds):
+    def edit_and_grade(grader, files, **limits):
         FILE.write_text(HEADER + "zoe,mark,1\n", encoding="utf-8")
         return enumerate(map(grader.grade, files))
 
-    monkeypatch.setattr("tui.cli.commands.grade.grade_all", edit_and_grade)
+    monkeypatch.setattr("levels.course.grading.replaying.class_replay.grade_all", edit_and_grade)
     assert decide(copied())[1] == ["1", "", ""]
     assert FILE.read_text("utf-8").startswith(HEADER + "zoe,mark,1\ntom,")
 
@@ -181,9 +181,10 @@ def test_an_extension_moves_the_deadline(decide, until):
         (ZOE["moodle"], " - 20 Tage 1 Stunde zu spät", 10, "21", "0", "Moodle's worksheet"),
         (ZOE["moodle"], " - Graded", 20, "0", "3", "Moodle's worksheet"),
         (ZOE["canvas"], "", 20, "0", "3", "Canvas's file name"),
-        ("peñazoë_LATE_11_5_x", "", 10, "1", "2.7", "the platform's late flag, which gives no time"),
+        ("peñazoë_LATE_11_5_x", "", 10, "1", "", "the platform's late flag, which gives no time"),
         ("peñazoë_LATE_11_5_x", "", 17, "2", "2.4", "the student's clock"),
-        ("Lab_zoe_attempt_2027-01-16-12-00-00_x", "", 20, "1", "2.7", "Blackboard's file name"),
+        ("Lab_zoe_attempt_2027-01-16-12-00-00_x", "", 10, "1", "2.7", "Blackboard's file name"),
+        ("Lab_zoe_attempt_2027-01-16-12-00-00_x", "", 20, "1", "", "Blackboard's file name"),
         ("5-6 - Zoë Peña - Jan 16, 2027 1201 PM/x", "", 10, "2", "2.4", "Brightspace's file name"),
         ("zoe.jsonl", "", 18, "3", "2.1", "the student's clock"),
     ],
@@ -244,7 +245,7 @@ def test_grading_one_more_student_keeps_the_others_feedback(decide):
         assert "Total: 3 of 3" in Path(f"fb/{student}.txt").read_text("utf-8")
 
 
-def test_edited_feedback_is_delivered_and_never_overwritten(decide):
+def test_edited_feedback_is_delivered_until_its_mark_changes_and_is_then_kept_as_a_copy(decide):
     arguments, file = ({"tom.jsonl": won()}, "moodle", "--feedback", "fb"), Path("fb/tom.txt")
     decide(*arguments)
     edited = file.read_bytes() + b"Well done!\n"
@@ -253,8 +254,11 @@ def test_edited_feedback_is_delivered_and_never_overwritten(decide):
     with zipfile.ZipFile("fb/moodle-feedback.zip") as archive:
         assert edited in map(archive.read, archive.namelist())
     FILE.write_text(HEADER + "tom,mark,1\n", encoding="utf-8")
-    assert decide(*arguments)[:2] == (2, None)
-    assert file.read_bytes() == edited
+    assert "The new file does not have the edits" in decide(*arguments)[2]
+    assert ("Total: 1 of 3" in file.read_text("utf-8"), Path("replaced/tom.1.txt").read_bytes()) == (
+        True,
+        edited,
+    )
 
 
 @pytest.mark.parametrize(
@@ -263,7 +267,7 @@ def test_edited_feedback_is_delivered_and_never_overwritten(decide):
         ("-o in/tom.jsonl", "would overwrite"),
         ("-o decisions.csv", "would overwrite"),
         ("--html lab/pack.toml", "would overwrite"),
-        ("--feedback .", "tom.txt: was edited or is not feedback"),
+        ("--feedback .", "tom.txt: is not feedback"),
         ("--feedback in/fb", "would be graded as a submission"),
         ("--decisions in/new.csv", "would be graded as a submission"),
         ("--decisions out", "this is a table of marks"),
@@ -290,12 +294,16 @@ def test_an_earlier_output_is_replaced(decide, options):
 
 
 @pytest.mark.parametrize(("decision", "code"), [("", 1), ("confirmed", 1), ("accepted", 0)])
-def test_grading_a_copy_without_its_original_needs_review(decide, decision, code):
+def test_grading_a_copy_without_its_original_gives_no_mark(decide, decision, code):
     copy = won(play=SHARED)
     decide({"tom.jsonl": copy, "kim.jsonl": copy})
     fill_in(kim=decision)
-    result, _, summary = decide({"kim.jsonl": copy})
-    assert (result, "kim gets a mark despite this case" in summary) == (code, bool(code))
+    result, marks, summary = decide({"kim.jsonl": copy})
+    assert (result, marks[2], "do not show the case in line" in summary) == (
+        code,
+        "" if code else "3",
+        bool(code),
+    )
 
 
 def test_a_deleted_mark_is_removed_from_the_feedback(decide):

@@ -41,17 +41,28 @@ def won(student="", **header):
     return play(shipped("the-order"), student, **header)
 
 
+def imported(rows, book, column):
+    """The gradebook's rows after an import. The platforms take an empty cell as a change, so there is none."""
+    assert all(row[column] for row in rows)
+    before = [row for row in csv.DictReader(book.splitlines(True)) if row.get("ID") != ""]
+    key = next((name for name in ("ID", "Identifier") if name in before[0]), None)
+    if key is None:
+        return rows
+    new = {row[key]: row for row in rows}
+    return [new.get(row[key], {column: row.get(column, "")}) for row in before]
+
+
 @pytest.fixture
 def grade(tmp_path, monkeypatch, capsys):
-    """Grade files. Returns the exit code, each row's mark (None if nothing was written), and the summary."""
+    """Grade files. Returns the exit code, each student's mark (None without an output), and the summary."""
     monkeypatch.chdir(tmp_path)
     Path("lab").mkdir()
     Path("lab/pack.toml").write_text(PACK, encoding="utf-8")
 
-    def in_process(grader, files, seconds):
+    def in_process(grader, files, **limits):
         return enumerate(map(grader.grade, files))
 
-    monkeypatch.setattr("tui.cli.commands.grade.grade_all", in_process)
+    monkeypatch.setattr("levels.course.grading.replaying.class_replay.grade_all", in_process)
 
     def command(files, style="csv", *options, book="", roster=ROSTER, levels="lab", unzip=False):
         with zipfile.ZipFile("in.zip", "w") as archive:
@@ -69,6 +80,8 @@ def grade(tmp_path, monkeypatch, capsys):
         if Path("out").exists() and "--json" not in options:
             rows = list(csv.DictReader(Path("out").read_text("utf-8-sig").splitlines()))
             column = {"csv": "points", "moodle": "Grade"}.get(style) or list(rows.pop(0))[-1]
+            if style != "csv":
+                rows = imported(rows, book or BOOKS[style], column)
             marks = [row[column] for row in rows if row.get("level") != ""]
         return code, marks, capsys.readouterr().err
 
@@ -90,7 +103,8 @@ def test_the_summary_accounts_for_every_mark(grade):
     assert summary.splitlines()[-5:] == [
         "Column “Lab 2 (40)”: 2 marks written, 1 replaced, 2 not placed",
         "  replaced: Zoë Peña (zoe): 1.00 is now 3",
-        "  not placed: Kim Park (kim), mark 3: no row in the gradebook matches this student",
+        "  not placed: Kim Park (kim), mark 3: no row in the gradebook matches this student; "
+        "if they enrolled late, export it again",
         "  not placed: in.zip/ngal_14_8_x: student unknown",
         "The marks are in out",
     ]
@@ -127,8 +141,9 @@ def test_names_match_without_apostrophes_and_the_exact_spelling_wins(grade):
 
 def test_namesakes_get_nothing_unless_the_attempt_names_one(grade):
     roster = ROSTER + "zp,Zoë Peña,\n"
-    code, marks, summary = grade({ZOE["canvas"]: won()}, roster=roster)
-    assert (code, marks) == (1, ["0"] * 4)
+    code, _, summary = grade({ZOE["canvas"]: won()}, roster=roster)
+    rows = csv.DictReader(Path("out").read_text("utf-8-sig").splitlines())
+    assert (code, {row["total"] for row in rows}, "2 marks withheld: zoe and zp" in summary) == (1, {""}, True)
     assert "Zoë Peña (zoe) and Zoë Peña (zp) match equally well" in summary
     assert grade({ZOE["canvas"]: won("zp")}, roster=roster)[:2] == (0, ["0", "0", "0", "3"])
 

@@ -9,7 +9,7 @@ import pytest
 from levels.store.backup import save_backup
 from tests.tui.cli import test_grade_decisions, test_grade_platforms
 from tests.tui.cli.test_grade_decisions import FILE, HEADER, SHARED, column, copied, fill_in
-from tests.tui.cli.test_grade_platforms import MOODLE, PACK, ZOE, won
+from tests.tui.cli.test_grade_platforms import MOODLE, PACK, ROSTER, ZOE, won
 from tui.cli.entry import run
 
 grade, decide = test_grade_platforms.grade, test_grade_decisions.decide
@@ -40,29 +40,44 @@ def test_a_confirmed_copy_does_not_cost_the_students_own_attempt(decide, began):
     assert decide(work, "canvas")[:2] == (0, ["1.00", "3", "2" if "2026" in began else "1.7"])
 
 
-@pytest.mark.parametrize(("row", "before", "after"), [("zoe,mark,1", "1", "1"), ("zoe,late,0", "2", "3")])
-def test_a_decision_stops_the_run_when_its_work_was_replaced(decide, row, before, after):
+@pytest.mark.parametrize(
+    ("row", "before", "answer", "after"),
+    [
+        ("zoe,mark,1", "1", "confirmed", "1"),
+        ("zoe,mark,1", "1", "accepted", "1.5"),
+        ("zoe,late,0", "2", "confirmed", "3"),
+        ("zoe,late,0", "2", "accepted", "1.5"),
+    ],
+)
+def test_a_decision_is_asked_for_again_when_its_work_was_replaced(decide, row, before, answer, after):
     write(row)
     for name in ("zoe.jsonl", "again/zoe (1).jsonl"):
         assert (decide({name: HELPED}, "csv")[0], column("total")[0]) == (0, before)
     for _ in range(2):
-        code, marks, summary = decide({"zoe.jsonl": NEWER}, "csv")
-        assert (code, marks, "decisions.csv:2:1: this" in summary) == (2, None, True)
-    write(f"{row},{re.search('work-[0-9a-f]+', summary)[0]}")
+        code, _, summary = decide({"zoe.jsonl": NEWER}, "csv")
+        assert (code, column("total")[0], "new work has arrived since your" in summary) == (1, "", True)
+    assert FILE.read_text("utf-8").count("case-work-") == 1
+    fill_in(zoe=answer)
     assert (decide({"zoe.jsonl": NEWER}, "csv")[0], column("total")[0]) == (0, after)
-    assert decide({"zoe.jsonl": won()}, "csv")[0] == 2
+    assert (decide({"zoe.jsonl": won()}, "csv")[0], column("total")[0]) == (1, "")
+
+
+def test_the_code_with_which_release_1_extended_a_decision_still_does(decide):
+    write("zoe,mark,1")
+    decide({"zoe.jsonl": HELPED}, "csv")
+    write("zoe,mark,1,work-884bd7")
+    assert (decide({"zoe.jsonl": NEWER}, "csv")[0], column("total")[0]) == (0, "1")
 
 
 def test_a_mark_for_a_missing_submission_does_not_hide_a_later_one(decide):
     write("zoe,mark,0")
-    assert [decide({f"{id}.jsonl": won()})[0] for id in ("tom", "zoe")] == [0, 2]
+    assert [decide({f"{id}.jsonl": won()})[:2] for id in ("tom", "zoe")] == [(0, ["0", "3", ""]), (1, [""] * 3)]
 
 
 def test_waived_penalty_applies_only_to_the_old_upload(decide):
     write("zoe,late,0")
     decide({"zoe.jsonl": HELPED}, "csv")
-    summary = decide({"zoe.jsonl": HELPED, "zoe-2.jsonl": NEWER}, "csv")[2]
-    assert (column("total")[0], "does not cover the work that zoe has submitted" in summary) == ("2", True)
+    assert (decide({"zoe.jsonl": HELPED, "zoe-2.jsonl": NEWER}, "csv")[0], column("total")[0]) == (0, "2")
 
 
 def test_correcting_canvas_late_days_does_not_affect_the_on_time_upload(decide):
@@ -172,18 +187,33 @@ def test_values_are_never_partially_parsed(decide, row, message):
     assert (code, f"decisions.csv:2:1: {message}" in summary) == (2, True)
 
 
-@pytest.mark.parametrize(("value", "warned"), [("0.1", True), ("10", True), ("1", False), ("10%", False)])
-def test_a_penalty_that_may_be_meant_as_a_percentage_is_explained(grade, value, warned):
+@pytest.mark.parametrize(
+    ("value", "code", "said"),
+    [
+        ("0.1", 0, "For a percentage, write 10%"),
+        ("10", 2, 'write "10%", or "10 points"'),
+        ("2", 2, "would take 2 of 3 points a day"),
+        ("1", 0, ""),
+        ("10%", 0, ""),
+        ("10 points", 0, ""),
+    ],
+)
+def test_a_penalty_that_may_be_meant_as_a_percentage_is_explained_or_refused(grade, value, code, said):
     Path("lab/pack.toml").write_text(PACK + "due = 2027-01-15T12:00:00+01:00\n", encoding="utf-8")
-    assert (
-        "For a percentage, write 10%" in grade({"zoe.jsonl": won()}, "csv", "--late-penalty", value)[2]
-    ) == warned
+    found, _, summary = grade({"zoe.jsonl": won()}, "csv", "--late-penalty", value)
+    assert (found, said in summary if said else "%" not in summary) == (code, True)
 
 
 @pytest.mark.parametrize(
     ("due", "file", "code", "total", "warning"),
     [
-        ("2027-01-16T04:59:00Z", "Lab_zoe_attempt_2027-01-16-03-45-00_x", 1, "3", "Submitted before their"),
+        (
+            "2027-01-16T04:59:00Z",
+            "Lab_zoe_attempt_2027-01-16-03-45-00_x",
+            1,
+            "",
+            "played after the time in its",
+        ),
         ("2027-01-16T04:59:00Z", "Lab_zoe_attempt_2027-01-16-09-45-00_x", 0, "2.7", "were read as UTC: zoe"),
         ('2027-01-15\ntime_zone = "America/New_York"', "Lab_zoe_attempt_2027-01-16-03-45-00_x", 0, "2.7", ""),
         ("2027-01-16T04:59:00Z", ZOE["canvas"], 0, "3", "Later by their own clock"),
@@ -198,7 +228,7 @@ def test_doubtful_times_are_reported(decide, due, file, code, total, warning):
 
 
 @pytest.mark.skipif(not hasattr(time, "tzset"), reason="the time zone cannot be changed here")
-@pytest.mark.parametrize(("zone", "code", "total"), [("", 1, "2.7"), ('time_zone = "Europe/Berlin"', 0, "3")])
+@pytest.mark.parametrize(("zone", "code", "total"), [("", 1, ""), ('time_zone = "Europe/Berlin"', 0, "3")])
 def test_an_extension_across_a_clock_change(decide, zone, code, total):
     Path("lab/pack.toml").write_text(f"{PACK}due = 2027-10-29T23:59:00+02:00\n{zone}", encoding="utf-8")
     write("zoe,extension,2027-11-02")
@@ -220,9 +250,40 @@ def test_date_in_a_student_file_name_is_not_a_canvas_timestamp(decide, name, tot
     assert column("total")[0] == total
 
 
-def test_moodle_single_timestamp_is_noted(decide):
-    summary = decide({ZOE["moodle"]: won(way="helped"), ZOE["moodle"] + "2": won()})[2]
-    assert "Moodle gives only the time of the last upload, so all their files count as late: zoe" in summary
+@pytest.mark.parametrize(("answer", "total"), [("late,0", "3"), ("late,1", "2.7"), ("accepted,", "3")])
+def test_moodles_one_time_does_not_make_an_earlier_upload_late(decide, answer, total):
+    files = {ZOE["moodle"]: won(), ZOE["moodle"] + "2": won(way="helped", began="2027-01-15T12:00:00Z")}
+    code, marks, summary = decide(files)
+    assert (code, marks[0], "Moodle gives only the time of a later upload" in summary) == (1, "", True)
+    FILE.write_text(FILE.read_text("utf-8").replace("\nzoe,,,", f"\nzoe,{answer},"), encoding="utf-8")
+    assert decide(files)[:2] == (0, [total, "", ""])
+
+
+def test_an_old_worksheet_does_not_make_a_later_upload_punctual(decide):
+    files = {ZOE["moodle"]: won(way="helped"), ZOE["moodle"] + "2": won(began="2027-01-16T10:00:00Z")}
+    code, marks, summary = decide(files, book=MOODLE.replace(" - 3 hours late", ""))
+    assert (code, marks[0], "may be that of an earlier upload" in summary) == (1, "", True)
+
+
+def test_the_worksheet_does_not_date_a_file_that_was_mailed_after_an_upload(decide):
+    files = {ZOE["moodle"]: won(way="helped"), "zoe.jsonl": won(began="2027-01-16T10:00:00Z")}
+    assert decide(files, book=MOODLE.replace(" - 3 hours late", ""))[:2] == (0, ["2.7", "", ""])
+
+
+def test_a_file_without_any_time_is_not_taken_as_punctual(decide):
+    code, marks, summary = decide({"tom.jsonl": won(began="")}, book=ROSTER)
+    assert (code, marks, "neither the platform nor the file gives a time" in summary) == (1, [], True)
+
+
+def test_marks_that_a_smaller_run_overwrites_are_kept_as_a_copy(decide, capsys):
+    decide({"zoe.jsonl": won(), "tom.jsonl": won()}, "csv")
+    before = Path("out").read_bytes()
+    Path("kim.jsonl").write_text(won(), encoding="utf-8")
+    assert (
+        run(["grade", "kim.jsonl", "--levels", "lab", "--roster", "roster", "--format", "csv", "-o", "out"])
+        == 0
+    )
+    assert Path("replaced/out.1").read_bytes() == before
 
 
 def test_summary_gives_the_moodle_upload_order(grade):

@@ -3,6 +3,7 @@
 import csv
 import json
 import re
+from concurrent.futures import ProcessPoolExecutor
 from html import escape
 from pathlib import Path
 from zipfile import ZipFile
@@ -95,7 +96,7 @@ def protocol_of(id):
     return "\n" * (id == "ada") + ORIGINAL.replace("heard", "votes" if id == "bob" else "heard")
 
 
-def submit(capsys, monkeypatch, id, pack):
+def submit(capsys, monkeypatch, id, pack, text=""):
     monkeypatch.setenv("STRATEGIKON_HOME", str(Path("homes", id).resolve()))
     home, levels = Home(Path("homes", id)), open_pack(pack)
     home.pack, home.student = levels.id, id
@@ -103,7 +104,7 @@ def submit(capsys, monkeypatch, id, pack):
         win(open_session(levels.level("march-at-dawn"), student=id, home=home))
     else:
         game = open_session(levels.level("treaty"), student=id, home=home)
-        game.play(Write(protocol_of(id)))
+        game.play(Write(text or protocol_of(id)))
         game.play(Dispatch())
     command(capsys, "export", pack, "--student", id, "-o", f"{id}.jsonl")
 
@@ -156,7 +157,10 @@ def replay(student, question):
 
 
 def test_a_course_of_twelve_from_its_file_to_the_gradebook_and_the_oral_sheets(download, capsys, monkeypatch):
-    assert "marks.csv" in command(capsys, "grade", download).err
+    assert "1 mark withheld: dan" in command(capsys, "grade", download, code=1).err
+    file = Path("out/week-07/decisions.csv")
+    file.write_text(file.read_text("utf-8").replace("\ndan,,,", "\ndan,late,1,"), "utf-8")
+    command(capsys, "grade")
     before = marks()
     # A right protocol earns all 40 of the page's points, of 50. Dan is a day late.
     assert [float(before[id]) for id in ("ada", "bob", "dan", "jo")] == [80, 80, 70, 20]
@@ -190,13 +194,12 @@ def test_a_course_of_twelve_from_its_file_to_the_gradebook_and_the_oral_sheets(d
     assert "&lt;b&gt;&amp;" in asked
 
     # A second run resumes: it searches nothing, and asks the same.
-    monkeypatch.setattr("tui.cli.commands.oral.ProcessPoolExecutor", None)
-    assert command(capsys, "oral", download, "--json").out == said.out
+    monkeypatch.setattr("tui.cli.commands.oral_sheets.ProcessPoolExecutor", None)
+    assert command(capsys, "oral", "--json").out == said.out
 
     # An empty result changes no mark.
     command(capsys, "grade", download)
     assert marks() == before
-    file = Path("out/week-07/decisions.csv")
     text = file.read_text("utf-8-sig")
     assert text.count("case-oral-") == 10
     file.write_text(text.replace("\nada,,", "\nada,passed,").replace("\nbob,,", "\nbob,Failed,"), "utf-8")
@@ -208,3 +211,16 @@ def test_a_course_of_twelve_from_its_file_to_the_gradebook_and_the_oral_sheets(d
     # Flags override the course.
     rows = map(json.loads, command(capsys, "grade", download, "--late-penalty", "0", "--json").out.splitlines())
     assert {each["total"] for each in rows if each.get("student") == "dan"} == {40}
+
+    # The failed check is about the protocol that Bob had then. The sheets follow his new one.
+    monkeypatch.setattr("tui.cli.commands.oral_sheets.ProcessPoolExecutor", ProcessPoolExecutor)
+    Path("homes/bob").rename("homes/old")
+    submit(capsys, monkeypatch, "bob", "out/week-07/handout/week-07.pack", ORIGINAL.replace("heard", "ballots"))
+    assert "a new win has arrived since the failed oral" in command(capsys, "grade", "bob.jsonl", code=1).err
+    assert ("bob" in marks(), "ballots" in Path("out/week-07/oral-questions.html").read_text("utf-8")) == (
+        False,
+        True,
+    )
+    file.write_text(file.read_text("utf-8").replace("\nbob,,", "\nbob,passed,"), "utf-8")
+    command(capsys, "grade")
+    assert marks() == before

@@ -145,7 +145,7 @@ def test_a_time_that_cannot_be_read_waits_for_the_lecturer(grade, time):
     upload(time)
     options = *COURSE, "--late-penalty", "1", "--decisions", "decisions.csv"
     code, totals, err = grade("subs", *options)
-    assert (code, totals["ada"], "time cannot be read for ada" in err) == (1, "", True)
+    assert (code, totals["ada"], "time for it is missing or cannot be read" in err) == (1, "", True)
     write("decisions.csv", Path("decisions.csv").read_text("utf-8") + "ada,late,2\n")
     assert grade("subs", *options)[:2] == (0, {"ada": "1", "bob": ""})
 

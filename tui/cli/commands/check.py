@@ -17,7 +17,8 @@ from engine.util.resources import START_METHOD, processes_that_fit
 from levels.certification.borrowed import in_copy, with_solutions
 from levels.certification.certificate import Certificate, Finding, Limits, warnings_of
 from levels.course.archive import is_archive
-from levels.course.course_file import COURSE_FILE, Course, open_course
+from levels.course.folder.course_checks import check_course
+from levels.course.folder.course_file import COURSE_FILE, Course, read_course
 from levels.course.guessers import Guessed, guessed
 from levels.course.homework import pack_around
 from levels.course.pack import PACK_FILE
@@ -140,7 +141,7 @@ def _check_file(
 ) -> int:
     """Check a level, scenario or pack, and print the result."""
     try:
-        if os.path.normpath(file) == COURSE_FILE and (course := open_course()):
+        if os.path.basename(file) == COURSE_FILE and (course := read_course(Path(file).parent)):
             _check_course(course, style, out)
             return 0
         if is_pack_file(file):
@@ -341,10 +342,11 @@ def _print_success(
 
 
 def _check_course(course: Course, style: str, out: TextIO) -> None:
-    """Raises `LevelErrors` if the course's roster is invalid."""
+    """Raises `LevelErrors` if the course's roster, deadlines or penalty are wrong."""
+    check_course(course)
     students, due = len(read_roster(course.roster).students), list(course.tables.due)
     if style == "json":
-        print_json({"file": COURSE_FILE, "students": students, "due": due}, out)
+        print_json({"file": str(course.file), "students": students, "due": due}, out)
     elif style == "text":
         facts = f"{count(students, 'student')} and {count(len(due), 'deadline')}"
-        print(f"{COURSE_FILE}: a valid course, with {facts}", file=out)
+        print(f"{clean(str(course.file))}: a valid course, with {facts}", file=out)

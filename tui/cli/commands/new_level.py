@@ -76,7 +76,7 @@ _LEFT_OUT: Final = '''
 
 
 def write_course(as_json: bool, out: TextIO) -> int:
-    from levels.course.course_file import COURSE_FILE, course_template
+    from levels.course.folder.course_file import COURSE_FILE, course_template
 
     if Path(COURSE_FILE).exists():
         raise file_error(COURSE_FILE, "already exists; nothing was written")

@@ -1,4 +1,4 @@
-"""Checks that a command's output will not destroy one of the lecturer's files."""
+"""Checks that a command's output will neither destroy one of the lecturer's files, nor be published."""
 
 import os
 from collections.abc import Sequence
@@ -6,8 +6,11 @@ from contextlib import suppress
 from pathlib import Path
 
 from levels.course.grading.marking.decisions_file import DecisionsFile
+from levels.course.instructions import INSTRUCTIONS
 from levels.format.io.errors import LevelErrors, file_error
+from levels.store.outputs import HANDOUT
 from levels.store.transcript import Transcript, transcripts_in
+from tui.web.page.build import refuse_inside_site
 
 _COURSE_SUFFIXES = (".toml", ".pack", ".assignment", ".key", ".zip")
 
@@ -33,6 +36,16 @@ def require_outside(output: str | None, option: str, submissions: Sequence[str])
         )
 
 
+def require_private(option: str, file: str | None, assignments: Path | None = None) -> None:
+    """Refuse a path in a site, or in the shared folder of `assign`, which is about to write `assignments`."""
+    refuse_inside_site(file)
+    path = Path(file or "").resolve()
+    for folder in (path, *path.parents) if file else ():
+        is_planned = assignments is not None and folder.parent == assignments.resolve()
+        if folder.name == HANDOUT and (is_planned or (folder / INSTRUCTIONS).exists()):
+            raise file_error(file or "", f"the whole class may see {folder}: give {option} a place outside it")
+
+
 def same_file(first: str, second: str) -> bool:
     """Whether two paths refer to the same file. On macOS they may differ in case."""
     with suppress(OSError):
@@ -44,7 +57,11 @@ def _is_course_file(path: str) -> bool:
     if path.lower().endswith(_COURSE_SUFFIXES):
         return True
     with suppress(OSError), open(path, "rb") as stream:
-        if isinstance(next(iter(transcripts_in(stream.readline(), path)), None), Transcript):
+        first = stream.readline()
+        # Searching a large report or table for the header of a decisions file would take a second.
+        if first.startswith(b"<!doctype html>") or b",total_status," in first:
+            return False
+        if isinstance(next(iter(transcripts_in(first, path)), None), Transcript):
             return True
     with suppress(LevelErrors):
         return not DecisionsFile(path).is_new

@@ -10,7 +10,7 @@ from typing import TextIO
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import Limits, warnings_of
 from levels.course.archive import is_archive, text_files
-from levels.course.course_file import open_course
+from levels.course.folder.course_file import find_course
 from levels.course.guessers import MOVES, Guessed, guessed
 from levels.course.numbers import out_of
 from levels.course.pack import PACK_FILE, Pack, misnamed_levels, open_pack
@@ -44,8 +44,8 @@ def write_pack(
 ) -> int:
     """Check a pack (folder or zip) and write it if `check_paths` returns 0. The output is reproducible."""
     pack = open_pack(week_or_path(folder))
-    if course := open_course():
-        pack = pack.with_due(course.due(pack.id))
+    if course := find_course(folder, output):
+        pack = course.with_deadline(pack)
     if pack.assignment is not None:
         raise file_error(folder, f"this assignment is for {pack.student}; use the original pack instead")
     file = Path(output or f"{pack.id}{SUFFIX}")

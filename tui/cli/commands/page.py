@@ -1,12 +1,12 @@
 """`strategikon page`: builds a static site that runs the game in a browser."""
 
 import gzip
-import os
 import sys
 from collections.abc import Iterable
 from pathlib import Path
 from typing import TextIO
 
+from levels.course.folder.course_file import find_course
 from levels.course.pack import Pack, is_pack, open_pack
 from levels.course.publishing import handout_notes, public_pack
 from levels.format.io.errors import file_error
@@ -23,6 +23,8 @@ def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out:
     notes: list[str] = []
     for path in packs:
         pack = _open_publishable(path)
+        if course := find_course(path):
+            pack = course.with_deadline(pack)
         if f"{pack.id}.pack" in homework:
             raise file_error(path, f"another pack also has the id “{pack.id}”; change it in pack.toml")
         homework[f"{pack.id}.pack"] = public_pack(pack)
@@ -33,7 +35,7 @@ def build_page(packs: Iterable[str], output: str, *, as_json: bool = False, out:
     files = site_files(pins, fetch_all(pins, err), homework)
     with output_files(err) as outputs:
         for name in sorted(built_files(folder)):
-            outputs.protect(folder / name, files.get(name), copies=Path(os.path.normpath(folder / os.pardir)))
+            outputs.protect(folder / name, files.get(name))
         write_site(folder, files)
         for name, content in files.items():
             outputs.record(folder / name, content)

@@ -5,20 +5,19 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TextIO
 
-from levels.course.grading.homework import homework_of
-from levels.course.grading.ownership.submissions import find_submissions
-from levels.course.grading.replaying.grader import Grader
-from levels.course.grading.replaying.workers import grade_all
+from levels.course.grading.class_work import GradingOptions, class_work
+from levels.course.grading.ownership.submissions import count_submissions
+from levels.course.grading.replaying.class_replay import ClassReplay
 from levels.course.grading.reports.misconceptions import typical_wrong_orders
 from levels.course.puzzle_pack import pack_texts, puzzles_of
 from levels.format.io.errors import file_error, write_file
 from levels.format.io.sanitize import clean
 from levels.format.orders.night import Par
 from levels.phrases import count
-from tui.cli.commands.class_work import with_progress
+from tui.cli.commands.class_files import class_files
 from tui.cli.commands.output import print_json
 from tui.cli.commands.overwrites import require_outside
-from tui.cli.progress import show_progress
+from tui.cli.progress import show_progress, with_progress
 
 
 def write_puzzles(
@@ -29,9 +28,14 @@ def write_puzzles(
     folder = Path(output)
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
         raise file_error(output, "already exists: give -o a new or empty folder")
-    homework = homework_of(levels)
-    graded = grade_all(Grader(homework, courses=True), find_submissions(paths))
-    wrong = typical_wrong_orders(homework, (each for _, each in with_progress(graded, paths, err)))
+    found = class_files(paths, levels)
+    options = GradingOptions(found.levels)
+    if found.course:
+        options = options.for_week(found.week) if found.week else options.for_course(found.course)
+    work = class_work(options)
+    homework, total = work.homework, count_submissions(found.paths) if err.isatty() else 0
+    graded = with_progress(ClassReplay(work, found, report=True), total, "submissions")
+    wrong = typical_wrong_orders(homework, (each for _, each in graded), work.students)
     show_progress("Searching for the shortest attacks...")
     if not (puzzles := puzzles_of(wrong, most)):
         print("Nothing was written: no submission has orders that fail only against the enemy.", file=err)

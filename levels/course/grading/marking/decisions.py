@@ -1,16 +1,16 @@
 """Interprets and checks the rows of a decisions file."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, time, timedelta
-from hashlib import sha256
 from itertools import combinations
 from typing import Final
 
 from levels.course.clock import END_OF_DAY, AmbiguousDateError, end_of_minute, read_time
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.decisions_file import DecisionsFile
+from levels.course.grading.marking.doubts import LATE, NAMESAKE, TEAM, Doubt
 from levels.course.numbers import points_text
 from levels.course.roster import Roster
 from levels.phrases import join_names
@@ -20,12 +20,13 @@ EVERYBODY: Final = ""
 KINDS: Final = {
     "case-solution": "everybody who won with a solution that comes with the page",
     "case-exam": "everybody who sat another exam than the class",
+    "case-early": "everybody whose work began long before the homework was assigned",
     "case-enemy": "everybody whose game recorded more points than today's judge gives",
     "case-old-game": "everybody whose game recorded no result for a try that may have earned more",
 }
 """The code that stands for all cases of a kind, and whom it concerns."""
 
-_ORAL: Final = "case-oral-"
+_SUSPICION: Final = re.compile(r"case-[0-9a-f]{10}")
 _RULINGS: Final = ("accepted", "confirmed", "undecided", "")
 _WITH_VALUE: Final = ("mark", "extension", "late")
 _SYNONYMS: Final = {
@@ -41,14 +42,17 @@ class Decisions:
     """What the lecturer decided about one student.
 
     Attributes:
-        cases: the decision on each case in the file; "" if its cell is empty.
+        cases: the decision on each case in the file, or the value that answers a `Doubt`; "" if it is open.
         mark: the mark that replaces the computed one.
         extension: the time added to the deadline.
         late: the number of days late, which replaces the computed one.
         lines: the line of each case, and of "mark", "extension" and "late".
-        work: the fingerprints of the attempts that "mark" and "late" were made for.
-        comments: the whole text of the rows with those two decisions.
-        for_all: the decision on each of `KINDS` that the file lists.
+        comments: the whole text of the rows with "mark" and "late".
+        for_all: the decision in each row for the whole class, by its code.
+        work: the fingerprints of the attempts that "mark" and "late" cover.
+        oral: the result of the oral check on the current work, by level.
+        bound: the attempts that each decision was made for, to be recorded. A new value is a new decision.
+        doubts: the open questions, apart from those about times.
         _released: the cases of copying that the decisions about the other students have settled.
     """
 
@@ -60,25 +64,15 @@ class Decisions:
     work: dict[str, frozenset[str]] = field(default_factory=dict)
     comments: dict[str, str] = field(default_factory=dict)
     for_all: Mapping[str, str] = field(default_factory=dict)
+    oral: dict[str, str] = field(default_factory=dict)
+    bound: dict[str, frozenset[str]] = field(default_factory=dict)
+    doubts: list[Doubt] = field(default_factory=list)
     _released: set[str] = field(default_factory=set, repr=False)
 
     @property
     def suspicions(self) -> dict[str, str]:
-        """The `cases` that `grade` has added. An oral check withholds no mark, and `grade` never finds one."""
-        return {code: word for code, word in self.cases.items() if not code.startswith(_ORAL)}
-
-    def key(self, student: str, word: str) -> str:
-        """Identifies a decision from run to run. A different value makes it a new decision."""
-        return f"{student} {word} {getattr(self, word)}"
-
-    def bind(self, student: str, work: frozenset[str], earlier: Mapping[str, Sequence[str]]) -> None:
-        """Bind "mark" and "late" to the attempts of their first run, or to `work` if the row has its code."""
-        for word, text in self.comments.items():
-            known = earlier.get(self.key(student, word))
-            if known is not None and work_code(work) not in text:
-                self.work[word] = frozenset(known)
-            elif work or word == "mark":
-                self.work[word] = work.union(known or ())
+        """The `cases` that are about a suspicion, and not about a `Doubt` or an oral check."""
+        return {code: word for code, word in self.cases.items() if _SUSPICION.fullmatch(code)}
 
     def value_of(self, name: str) -> object:
         """What was decided about a case, or as "mark", "extension" or "late"; None if nothing."""
@@ -106,16 +100,6 @@ class Decisions:
         return self.cases.get(case, "undecided") or ("undecided" if self.mark is None else "mark")
 
 
-def oral_case(level: str) -> str:
-    """The code of the row that has the result of an oral check."""
-    return _ORAL + level
-
-
-def work_code(work: frozenset[str]) -> str:
-    """What the lecturer writes in a decision's row to apply it to these attempts."""
-    return "work-" + sha256(" ".join(sorted(work)).encode()).hexdigest()[:6]
-
-
 def read_decisions(file: DecisionsFile, roster: Roster, homework: Homework) -> dict[str, Decisions]:
     """The decisions by student ID. Raises `LevelErrors` with every wrong line."""
     for line, id in file.homeworks():
@@ -130,7 +114,7 @@ def read_decisions(file: DecisionsFile, roster: Roster, homework: Homework) -> d
             try:
                 if not any(record[name] for name in ("decision", "value", "case")):
                     raise ValueError("this row has no decision: fill in “decision”, or start the row with #")
-                if record["case"] in KINDS:
+                if record["case"] in KINDS or record["case"].startswith(TEAM):
                     if record["decision"].lower() in _WITH_VALUE or record["student"].lower() not in (
                         "",
                         "all",
@@ -154,11 +138,6 @@ def read_decisions(file: DecisionsFile, roster: Roster, homework: Homework) -> d
         for id in members:
             decisions.setdefault(id, Decisions()).inherit(shared)
     return decisions
-
-
-def has_confirmed_case(file: DecisionsFile) -> bool:
-    words = (record["decision"].lower() for _, record in file.records())
-    return any(_SYNONYMS.get(word, word) == "confirmed" for word in words)
 
 
 def _team(text: str, roster: Roster) -> tuple[str, ...]:
@@ -188,7 +167,15 @@ def _student(text: str, roster: Roster) -> str:
 def _add(own: Decisions, record: dict[str, str], line: int, homework: Homework) -> None:
     word, text, case = record["decision"].lower(), record["value"], record["case"]
     word = _SYNONYMS.get(word, word)
-    if word in _RULINGS:
+    if case.startswith(LATE) and word in ("late", "accepted", "confirmed"):
+        if word == "confirmed":
+            raise ValueError("this case needs a time: write late, and the number of days under “value”")
+        word = str(_late(text, homework) if text or word == "late" else 0)
+    elif case == NAMESAKE and word in ("account", "accepted", "confirmed"):
+        if word != "account" or not text:
+            raise ValueError("this case needs a row of the gradebook: write account, and its ID under “value”")
+        word = text
+    elif word in _RULINGS:
         if text:
             raise ValueError(f"the value “{text}” needs the decision mark, extension or late")
         if word and not case:

@@ -20,7 +20,7 @@ _TEMPLATE: Final = f"""\ufeff{",".join(_COLUMNS)}
 # Add rows for other decisions: extension (value: days or a date) / late (days) / mark (points).
 """.encode()
 _HOMEWORK: Final = re.compile(r"# homework: ([a-z0-9-]+)")
-_CASE: Final = re.compile(r"(?i)case-[0-9a-f]{10}")
+_CASE: Final = re.compile(r"(?i)case-(([a-z0-9]+-)*[0-9a-f]{10}|namesake)")
 _REST_OF_VALUE: Final = re.compile(r"(?i)\d\d?[:.]\d\d(:\d\d)?( ?[ap]m)?|\d\d? ?[ap]m|h|hours?|weeks?|%")
 
 
@@ -36,6 +36,8 @@ class DecisionsFile:
             if len(saved) > MAX_BYTES:
                 raise Unreadable(f"is larger than {MAX_BYTES // 2**20} MiB")
             self.is_new = not decode_lossy(saved).strip()
+            self.saved = saved
+            """The bytes on disk, as they were read or last written."""
             self._raw = _TEMPLATE if self.is_new else saved
             sheet, header, self._rows = self._table()
         except Unreadable as error:
@@ -121,7 +123,8 @@ class DecisionsFile:
             shown = record if _fits(record.get("name", ""), encoding) else {**record, "name": ""}
             writer.writerow(cell(shown.get(name)) for name in columns)
         added.write(f"# homework: {homework}{newline}" if homework else "")
-        write_file(self.path, (text + added.getvalue()).encode(encoding, "replace"))
+        self.saved = (text + added.getvalue()).encode(encoding, "replace")
+        write_file(self.path, self.saved)
 
 
 def _fits(text: str, encoding: str) -> bool:

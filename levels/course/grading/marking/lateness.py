@@ -5,13 +5,9 @@ from datetime import datetime, timedelta
 from typing import Final, NamedTuple
 
 from levels.course.clock import days_rounded_up, elapsed
-from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
 from levels.course.grading.platforms.downloads import UNREADABLE_TIME, parse_path
-from levels.course.numbers import out_of
-from levels.course.pack import PENALTY
 from levels.course.roster import LATE_STATUS
-from levels.format.io.errors import file_error
 
 CLOCK: Final = "the student's clock"
 FLAG: Final = "the platform's late flag, which gives no time"
@@ -92,24 +88,3 @@ def _moodle_delay(status: str) -> timedelta | None:
         delay += int(number) * unit
     # Moodle rounds down: “1 day late” means that the second day has begun.
     return delay + _SECOND if delay else None
-
-
-def points_per_day(text: str, homework: Homework) -> float:
-    """The value of `--late-penalty`, in points."""
-    found = PENALTY.fullmatch(text.strip())
-    if found is None:
-        raise file_error("", "--late-penalty takes points or a percentage of the maximum, such as 2 or 10%")
-    if not homework.expected:
-        raise file_error("", "--late-penalty also needs the pack: --levels PACK")
-    return float(found[1].replace(",", ".")) * (homework.max_points / 100 if found[2] else 1)
-
-
-def penalty_warning(text: str, homework: Homework) -> str:
-    """Say how `--late-penalty` was read, if it looks like a fraction or a percentage without its sign."""
-    points, maximum = points_per_day(text, homework), homework.max_points
-    if "%" in text or not (0 < points < 1 or points >= min(5, maximum) > 0):
-        return ""
-    percent = points * 100 if points < 1 else points
-    return (
-        f"--late-penalty deducts {out_of(points, maximum)} points a day. For a percentage, write {percent:g}%"
-    )

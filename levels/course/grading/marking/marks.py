@@ -131,6 +131,11 @@ class Marks:
 
     def add(self, number: int, graded: Graded) -> None:
         """Count a submission for each of its owners. `number` is its position among all submissions."""
+        if graded.candidates and graded.attempts:
+            # Each of them gets a case, in which the lecturer says whether the file is theirs.
+            graded = replace(
+                graded, student=graded.candidates[0], teammates=graded.candidates[1:], account=None
+            )
         if not graded.student and (self.roster is not None or not graded.attempts):
             self._unowned += [(number, mark) for mark in self._file_rows(graded)]
             return
@@ -236,7 +241,9 @@ class Marks:
     def rows_of(self, person: Person, entries: Sequence[MarkEntry]) -> Iterator[tuple[Mark, Attempt | None]]:
         """A student's rows if only these entries count, with the attempt that each is about."""
         name, levels = self._name(person.id), self.choose(entries)
-        plays = Counter(each.attempt.level for each in person.entries)
+        # Each export repeats the attempts of the one before.
+        distinct = {(each.attempt.level, each.attempt.fingerprint) for each in person.entries}
+        plays = Counter(level for level, _ in distinct)
         files = person.files if levels else [*person.files, *person.foreign]
         for _, mark in sorted(files, key=itemgetter(0)):
             yield replace(mark, student=person.id, name=name), None
@@ -292,10 +299,6 @@ class Marks:
     def accounts(self) -> dict[str, set[Identifier]]:
         """The Canvas or Moodle accounts that each student's work came from, by ID."""
         return {person.id: person.accounts for person in self.people.values()}
-
-    def fingerprints(self) -> dict[str, frozenset[str]]:
-        """The fingerprints of each student's attempts, by ID."""
-        return {person.id: fingerprints(person.entries) for person in self.people.values()}
 
     def _name(self, id: str) -> str:
         student = None if self.roster is None else self.roster.find(id)
@@ -359,10 +362,6 @@ def _missing_row(person: Person, name: str, level: str, files: Sequence[tuple[in
         return Mark(person.id, name, level, "unreadable", "no readable attempt at this level")
     reason = "no attempt at this level was submitted" if person.entries or files else "nothing was submitted"
     return Mark(person.id, name, level, "missing", reason)
-
-
-def fingerprints(entries: Iterable[MarkEntry]) -> frozenset[str]:
-    return frozenset(each.attempt.fingerprint[:16] for each in entries)
 
 
 def _submission_time(graded: Graded, due: datetime | None) -> float:

@@ -1,26 +1,22 @@
 """Each student's final mark, after suspicions, decisions and late days. Every output is made from these."""
 
-import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from itertools import groupby
 from typing import Final, NamedTuple
 
 from levels.course.grading.graded import Attempt
 from levels.course.grading.homework import Homework
-from levels.course.grading.marking.decisions import EVERYBODY, Decisions, oral_case
+from levels.course.grading.marking.decisions import EVERYBODY, Decisions
+from levels.course.grading.marking.doubts import Doubt, case_code
 from levels.course.grading.marking.lateness import (
-    CLOCK,
-    FLAG,
-    LECTURER,
-    UNKNOWN,
     UNREADABLE,
     Lateness,
-    lateness,
 )
-from levels.course.grading.marking.marks import Mark, MarkEntry, Marks, Person, fingerprints
+from levels.course.grading.marking.marks import Mark, MarkEntry, Marks, Person
+from levels.course.grading.marking.submission_times import SubmissionTimes
+from levels.course.grading.marking.time_doubts import Deadline
 from levels.course.grading.reports.cells import Cell
 from levels.course.numbers import out_of, points_text
 from levels.course.pack import round_points
@@ -60,7 +56,7 @@ class Result:
 
     Attributes:
         late, times: how late the work that counts was, and each of the student's submissions.
-        work: the fingerprints of all the student's attempts.
+        doubts: the open questions on which the mark depends.
         omits_late_work: whether later work is left out, because the mark is at least as high without it.
         cleared: the codes of the cases that there would be without `--earlier`.
     """
@@ -73,7 +69,7 @@ class Result:
     per_day: float = 0
     due: datetime | None = None
     times: Sequence[Lateness] = ()
-    work: frozenset[str] = frozenset()
+    doubts: Sequence[Doubt] = ()
     omits_late_work: bool = False
     cleared: frozenset[str] = frozenset()
 
@@ -82,9 +78,14 @@ class Result:
         return self.rows[0].student
 
     @property
+    def name(self) -> str:
+        return self.rows[0].name
+
+    @property
     def label(self) -> str:
-        name = self.rows[0].name
-        return f"{name} ({self.student})" if name else self.student or max(row.file for row in self.rows)
+        return (
+            f"{self.name} ({self.student})" if self.name else self.student or max(row.file for row in self.rows)
+        )
 
     @property
     def status(self) -> str:
@@ -92,15 +93,26 @@ class Result:
             return "withheld"
         if self.decisions.mark is not None:
             return "overridden"
-        if self.is_pending or (self.per_day and self.has_unreadable_time):
+        if self.is_pending:
             return "withheld"
         return "graded" if any(row.plays for row in self.rows) else "none"
 
     @property
+    def deadline(self) -> Deadline:
+        return Deadline(self.due, self.decisions.extension)
+
+    def in_doubt(self, doubts: Sequence[Doubt]) -> Result:
+        """The same, withheld until these questions are answered."""
+        if not doubts:
+            return self
+        asked = [row for row in self.rows if row.plays] or self.rows
+        rows = [replace(row, decision="undecided") if row in asked else row for row in self.rows]
+        return replace(self, rows=rows, doubts=(*self.doubts, *doubts))
+
+    @property
     def has_failed_oral(self) -> bool:
         """Whether a failed oral check counts in the mark. It does not if the lecturer has set the mark."""
-        results = (self.decisions.cases.get(oral_case(row.level)) for row in self.rows)
-        return self.decisions.mark is None and "confirmed" in results
+        return self.decisions.mark is None and "confirmed" in self.decisions.oral.values()
 
     @property
     def has_unreadable_time(self) -> bool:
@@ -217,13 +229,26 @@ def _copies(results: Sequence[Result]) -> dict[str, dict[str, Suspect]]:
 def _result(
     marks: Marks, person: Person, own: Decisions, statuses: Mapping[str, str], per_day: float
 ) -> Result:
-    status = statuses.get(person.id, "")
-    result = _Submissions(marks, person, own, status, per_day).best()
+    """A time that is in doubt is asked for only if the mark depends on it."""
+    times = SubmissionTimes(marks, person, own, statuses.get(person.id, ""))
+    result, doubts = _best(marks, person, own, times, per_day), times.doubts()
+    if not (doubts and per_day and own.mark is None):
+        return result.in_doubt(own.doubts)
+    if result.total is None:
+        matters = len(times.ranges) == len(times.decided)
+    else:
+        early, late = (_best(marks, person, own, times.at(end), per_day) for end in ("earliest", "latest"))
+        matters = early.total != late.total
+    return result.in_doubt([*own.doubts, *(doubts if matters else ())])
+
+
+def _best(marks: Marks, person: Person, own: Decisions, times: SubmissionTimes, per_day: float) -> Result:
+    result = _Submissions(marks, person, own, times, per_day).best()
     if per_day and result.total is not None and any(e.partner for e in marks.choose(person.entries).values()):
         # A late attack or fix may cost more than it adds.
         uncombined = copy(marks)
         uncombined.combines = False
-        other = _Submissions(uncombined, person, own, status, per_day).best()
+        other = _Submissions(uncombined, person, own, times, per_day).best()
         return max(result, other, key=lambda each: each.total or 0)
     return result
 
@@ -231,39 +256,15 @@ def _result(
 class _Submissions:
     """One student's submissions. Each is graded together with the earlier ones, and the best mark counts."""
 
-    def __init__(self, marks: Marks, person: Person, own: Decisions, status: str, per_day: float) -> None:
+    def __init__(
+        self, marks: Marks, person: Person, own: Decisions, times: SubmissionTimes, per_day: float
+    ) -> None:
         self._marks, self._person, self._own, self._per_day = marks, person, own, per_day
-        files = {number: list(group) for number, group in groupby(person.entries, lambda each: each.number)}
-        times = {number: self._lateness(entries, status) for number, entries in files.items()}
-        self._entries = sorted(person.oldest_first(), key=lambda each: times[each.number].delay)
-        self._times = times | self._decided_times(files, times)
+        self._entries = sorted(person.oldest_first(), key=lambda each: times.found[each.number].delay)
+        self._times = times.decided
         self._file_cases = [
-            case for case in _cases(list(marks.rows_of(person, self._entries))) if case.attempt is None
+            case for case in _cases(list(marks.rows_of(person, self._entries)), own) if case.attempt is None
         ]
-
-    def _lateness(self, file: Sequence[MarkEntry], status: str) -> Lateness:
-        marks = self._marks
-        chosen = marks.choose(sorted(file, key=lambda each: each.attempt.began)).values()
-        rows = [
-            marks.row(self._person, "", each, 1) for main in chosen for each in (main, main.partner) if each
-        ]
-        counted = [row for row in rows if row.points] or rows
-        return max(lateness(row, status, file[0].graded.submitted, marks.homework.due) for row in counted)
-
-    def _decided_times(
-        self, files: Mapping[int, Sequence[MarkEntry]], times: Mapping[int, Lateness]
-    ) -> dict[int, Lateness]:
-        """Apply `late` to the work it was made for, except submissions that the platform dates earlier."""
-        if self._own.late is None:
-            return {}
-        decided, known = Lateness(timedelta(days=self._own.late), LECTURER), self._own.work.get("late")
-        covered = {key: times[key] for key in files if known is None or fingerprints(files[key]) <= known}
-        limit = min(decided.delay, max(covered.values(), default=decided).delay)
-        return {
-            number: decided
-            for number, time in covered.items()
-            if time.delay >= limit or time.source in (CLOCK, FLAG, UNKNOWN, UNREADABLE)
-        }
 
     def best(self) -> Result:
         """The highest mark, unless a case that may affect it is undecided."""
@@ -283,7 +284,6 @@ class _Submissions:
             rows=rows,
             cases=list({(case.code, case.row.level): case for each in options for case in each.cases}.values()),
             times=list(self._times.values()),
-            work=fingerprints(self._entries),
             omits_late_work=omitted,
             cleared=frozenset(
                 _case_code(level, attempt.overruled, attempt.fingerprint)
@@ -326,7 +326,7 @@ class _Submissions:
         evidence = list(self._marks.rows_of(self._person, entries))
         cases = [
             *self._file_cases,
-            *(self._joined(case) for case in _cases(evidence) if case.attempt is not None),
+            *(self._joined(case) for case in _cases(evidence, own) if case.attempt is not None),
         ]
         rulings = {case.row: own.ruling(case.code, case.kind) for case in cases}
         rows = [
@@ -357,7 +357,7 @@ def _not_counted(row: Mark) -> Mark:
     return replace(row, points=0, reason=f"{row.reason}; too late to raise the mark") if row.points else row
 
 
-def _cases(evidence: Sequence[tuple[Mark, Attempt | None]]) -> Iterator[Case]:
+def _cases(evidence: Sequence[tuple[Mark, Attempt | None]], own: Decisions) -> Iterator[Case]:
     everything = sorted(attempt.fingerprint for _, attempt in evidence if attempt)
     lost_level = any(row.level and row.verdict == "unreadable" for row, _ in evidence)
     for row, attempt in evidence if everything else ():
@@ -368,12 +368,14 @@ def _cases(evidence: Sequence[tuple[Mark, Attempt | None]]) -> Iterator[Case]:
             # A stray file matters only if it may hold a level that is otherwise missing.
             damaged = row.verdict == "unreadable" and lost_level and not row.level
             suspect, facts = row.verdict == "other-student" or damaged, [row.reason, *everything]
-        if suspect and row.student:
-            yield Case(_case_code(row.level, row.verdict, *facts), row, attempt)
+        code = _case_code(row.level, row.verdict, *facts)
+        # A case stays with its attempt, even if this run lacks what showed it, such as the author's solutions.
+        if row.student and (suspect or (attempt is not None and code in own.cases)):
+            yield Case(code, row, attempt)
 
 
 def _case_code(*evidence: str) -> str:
-    return "case-" + hashlib.sha256("\n".join(evidence).encode()).hexdigest()[:10]
+    return case_code("case-", evidence)
 
 
 def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, homework: Homework) -> Mark:
@@ -407,7 +409,7 @@ def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, hom
 
 
 def _after_oral(row: Mark, decisions: Decisions) -> Mark:
-    result = decisions.cases.get(oral_case(row.level))
+    result = decisions.oral.get(row.level)
     if result == "confirmed":
         return replace(
             row, points=0, nights=(), reason=f"{row.reason}; no points, because the oral check was failed"

@@ -31,12 +31,14 @@ class Owners:
         source: what identified them.
         account: the Canvas or Moodle account that submitted the file, for an individual submission.
         doubt: why nobody, or not everybody, could be identified.
+        candidates: the students who fit equally well, if that is why.
     """
 
     ids: tuple[str, ...] = ()
     source: Source = ""
     account: Identifier | None = None
     doubt: str = ""
+    candidates: tuple[str, ...] = ()
 
 
 def player_id(roster: Roster | None, text: str) -> str:
@@ -107,7 +109,7 @@ def _decide(roster: Roster, submitter: Identity, candidates: Sequence[Student], 
         return Owners((player,), "hand-in", doubt="" if ids else _other_submitter(roster, submitter, player))
     if ids:
         both = join_names([student.label for student in candidates])
-        return Owners(doubt=f"{both} match equally well: rename the file to its owner's ID")
+        return Owners(doubt=f"{both} match equally well", candidates=tuple(ids))
     if _describe(submitter):
         return Owners(doubt=f"submitted by {_describe(submitter)}, who matches nobody in the roster")
     return Owners(doubt="neither the file name nor its attempts name a student in the roster")

@@ -9,15 +9,21 @@ import re
 import time
 import zipfile
 import zlib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from hashlib import sha256
 from io import BytesIO
 from itertools import accumulate
 from pathlib import Path
 from typing import IO, Final
 
-from levels.course.grading.platforms.downloads import BLACKBOARD_RECEIPT, GRADESCOPE_METADATA, parse_path
+from levels.course.grading.platforms.downloads import (
+    BLACKBOARD_RECEIPT,
+    GRADESCOPE_METADATA,
+    parse_path,
+    path_parts,
+)
 from levels.course.identity import Identity
 from levels.format.io.errors import file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
@@ -69,6 +75,8 @@ class Submission:
         problem: why it cannot be graded, in a sentence without a full stop; "" if grading can be attempted.
         foreign: whether it is a file of another kind, such as an image that a student attached.
         submitters, submitted: who submitted it and when (in ISO format), if it comes from a Gradescope export.
+        is_misplaced: whether it came with the Canvas or Moodle download of another homework. What that says
+            about its account and its time is about that homework.
     """
 
     name: str
@@ -78,6 +86,26 @@ class Submission:
     foreign: bool = False
     submitters: tuple[Identity, ...] = ()
     submitted: str = ""
+    is_misplaced: bool = False
+
+    @property
+    def own_name(self) -> str:
+        """Its name without that of the platform's download, so that it is the same in the next one."""
+        parts, download = path_parts(self.name), parse_path(self.name)
+        if self.submitters:
+            return parts[-1]
+        return "/".join(parts[download.depth :]) if download else self.name
+
+    @property
+    def changed(self) -> tuple[int, ...]:
+        """The time in the platform's name for it, or else `time`."""
+        return download.time if (download := parse_path(self.name)) and download.time else self.time
+
+    @property
+    def digest(self) -> str:
+        """Identifies the content, and what the platform says about it."""
+        facts = self.own_name, self.problem, self.submitters, self.submitted, self.is_misplaced
+        return sha256(json.dumps(facts).encode() + self.raw).hexdigest()
 
 
 def find_submissions(paths: Sequence[str | os.PathLike[str]]) -> Iterator[Submission]:
@@ -98,6 +126,11 @@ def find_submissions(paths: Sequence[str | os.PathLike[str]]) -> Iterator[Submis
             raise file_error(os.fspath(path), "there are no files in this folder")
 
 
+def loose_submissions(folder: Path, others: Collection[Path]) -> Iterator[Submission]:
+    """The submissions in a folder, apart from these `others`."""
+    return _without_index(_in_path(folder, others))
+
+
 def count_submissions(paths: Sequence[str | os.PathLike[str]]) -> int:
     """Estimate the number of submissions, for a progress bar. Nothing is unpacked."""
     count = 0
@@ -112,9 +145,9 @@ def count_submissions(paths: Sequence[str | os.PathLike[str]]) -> int:
     return count
 
 
-def _in_path(path: Path) -> Iterator[Submission]:
+def _in_path(path: Path, skip: Collection[Path] = ()) -> Iterator[Submission]:
     if path.is_dir():
-        files = {file.relative_to(path.parent).as_posix(): file for file in _files(path)}
+        files = {file.relative_to(path.parent).as_posix(): file for file in _files(path, skip)}
         submitters: _Submitters = {}
         for name in _metadata_files(files):
             with suppress(OSError), open(files[name], "rb") as stream:
@@ -157,14 +190,14 @@ def _attributed(files: Iterator[Submission], name: str, submitters: _Submitters)
     return (replace(file, submitters=people, submitted=when) if people else file for file in files)
 
 
-def _files(folder: Path) -> Iterator[Path]:
+def _files(folder: Path, skip: Collection[Path] = ()) -> Iterator[Path]:
     """The files in a folder and its subfolders, sorted by name."""
     try:
         entries = sorted(folder.iterdir(), key=lambda entry: entry.name)
     except OSError as error:
         raise file_error(os.fspath(folder), f"cannot be read: {reason(error)}") from None
     for entry in entries:
-        if _is_relevant(entry.name):
+        if entry not in skip and _is_relevant(entry.name):
             # A link to a folder could lead back here.
             if entry.is_dir() and not entry.is_symlink():
                 yield from _files(entry)
@@ -188,7 +221,8 @@ def _file(path: Path, name: str) -> Iterator[Submission]:
         start = read_bytes(path, 3)
         if start in (_ZIP, _EMPTY_ZIP):
             with open(path, "rb") as stream:
-                yield from _archive(stream, name, inside=False)
+                for each in _archive(stream, name, inside=False):
+                    yield _with_content(each, read_bytes(path, MAX_BYTES)) if each.name == name else each
             return
         changed = time.localtime(path.stat().st_mtime)[:6]
         yield _from_content(read_bytes(path, MAX_BYTES), name, changed)
@@ -257,11 +291,17 @@ def _entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo, name: str, inside: 
         return
     if raw[:4] in (_ZIP, _EMPTY_ZIP) and len(raw) <= MAX_BYTES:
         if inside:
-            yield Submission(name, problem="this is a zip file in a zip file: unpack it")
+            yield Submission(name, raw, problem="this is a zip file in a zip file: unpack it")
         else:
-            yield from _archive(BytesIO(raw), name, inside=True)
+            found = _archive(BytesIO(raw), name, inside=True)
+            yield from (_with_content(each, raw) if each.name == name else each for each in found)
         return
     yield _from_content(raw, name, entry.date_time)
+
+
+def _with_content(archive: Submission, raw: bytes) -> Submission:
+    """A zip file that cannot be graded is kept whole, unless it is too large."""
+    return replace(archive, raw=raw) if len(raw) <= MAX_BYTES else archive
 
 
 def _from_content(raw: bytes, name: str, changed: tuple[int, ...]) -> Submission:
@@ -273,15 +313,17 @@ def _from_content(raw: bytes, name: str, changed: tuple[int, ...]) -> Submission
     if BLACKBOARD_RECEIPT.search(name):
         problem = "this is only Blackboard's receipt"
     if problem:
-        return Submission(name, problem=f"{problem}: {_WANTED}", foreign=True)
+        return Submission(name, raw, problem=f"{problem}: {_WANTED}", foreign=True)
     if not raw.strip():
         return Submission(name, problem="this file is empty")
     start = decode_lossy(raw[:MAX_HEADER])
     if _is_mangled(start.partition("\n")[0]):
         # Spreadsheets strip the quotation marks, and word processors make them curly.
-        return Submission(name, problem=f"a spreadsheet or word processor has changed this file: {_WANTED}")
+        return Submission(
+            name, raw, problem=f"a spreadsheet or word processor has changed this file: {_WANTED}"
+        )
     if '{"format"' not in start and _HEADING.search(start):
-        return Submission(name, problem=NOT_EXPORTED)
+        return Submission(name, raw, problem=NOT_EXPORTED)
     return Submission(name, raw, changed)
 
 

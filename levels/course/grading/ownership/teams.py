@@ -46,7 +46,7 @@ def team_notes(files: Sequence[Graded], roster: Roster | None) -> Iterator[str]:
     if roster is None:
         return
     credited = _credited(files)
-    missing = [id for id in roster.by_id if id not in credited]
+    missing = [each.id for each in roster.students if each.id not in credited and not each.has_left]
     left_out: dict[tuple[str, ...], list[str]] = {}
     apart: dict[tuple[str, ...], None] = {}
     for file in sorted((each for each in files if each.attempts and each.student), key=lambda each: each.file):

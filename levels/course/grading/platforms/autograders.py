@@ -18,6 +18,7 @@ from levels.course.grading.replaying.assigned_variants import table_of
 from levels.course.publishing import game_files, public_pack, zipped
 from levels.course.roster import Roster
 from levels.format.io.errors import file_error
+from levels.format.io.files import remove_unfinished
 from levels.format.level import Level
 from levels.store.outputs import Outputs
 
@@ -63,12 +64,14 @@ def write_autograder(
     roster: Roster | None,
     key: bytes | None,
     say: Callable[[str], object] = print,
+    copies: Path = Path(),
 ) -> tuple[Path, ...]:
     """Write an autograder and return the paths of its files.
 
     Gradescope takes one zip file, and Classroom 50 the files of the assignment's folder. Without a `roster`,
     anybody's attempts are accepted. `key` is needed if each student has their own variant. Raises `LevelErrors`
     for invalid input, or if a file cannot be written. `say` is told of edited files that were kept.
+    Classroom 50 publishes the whole repository, so those are kept in the folder `copies`.
     """
     if homework.pack is None or homework.pack.assignment is not None:
         raise file_error(homework.path or "", "an autograder needs the pack: --levels PACK")
@@ -95,10 +98,11 @@ def write_autograder(
         if roster is None and (Path(folder) / TABLE).exists():
             message = "this file would be published and used for grading: delete it, or update it with --roster"
             raise file_error(f"{folder}/{TABLE}", message)
+        remove_unfinished(Path(folder))
         refuse_private_files(Path(folder), files)
     with Outputs(say) as outputs:
         for name, content in files.items():
-            outputs.write(f"{folder}/{name}", content, copies=Path() if platform == "classroom50" else None)
+            outputs.write(f"{folder}/{name}", content, copies=copies if platform == "classroom50" else None)
     return tuple(Path(folder) / name for name in sorted(files))
 
 

@@ -5,7 +5,7 @@ docs/reference/grading.md shows an example of each format and lists the sources.
 
 import re
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, tzinfo
 from typing import Final, Literal
 
@@ -40,6 +40,7 @@ class DownloadName:
         number: the platform's number for them; "" if there is none.
         late: whether the platform marked the submission as late.
         time: when it was submitted, from year to second; empty if the name does not say, or is not understood.
+        depth: the index of the part of the path that the platform has named.
     """
 
     platform: Platform
@@ -47,6 +48,7 @@ class DownloadName:
     number: str
     late: bool
     time: tuple[int, ...]
+    depth: int = field(default=0, compare=False)
 
     @property
     def account(self) -> Identifier | None:
@@ -88,7 +90,7 @@ def parse_path(path: str) -> DownloadName | None:
             name, number, late, time = (
                 match.groupdict().get(key) or "" for key in ("name", "number", "late", "time")
             )
-            return DownloadName(platform, name.strip(), number, bool(late), _timestamp(time))
+            return DownloadName(platform, name.strip(), number, bool(late), _timestamp(time), depth)
     return None
 
 

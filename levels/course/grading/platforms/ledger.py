@@ -5,11 +5,10 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from levels.course.grading.platforms.uploads import Upload, parse_number
-from levels.course.identity import Identifier, Match, link, names_differ, values
+from levels.course.identity import Identifier, Match, link, names_differ, same_id, values
 from levels.course.pack import round_points
 from levels.course.roster import STATUS_HEADERS, Roster, Student
 from levels.format.io.errors import line_errors
-from levels.phrases import join_names
 
 
 class Enrollment:
@@ -57,6 +56,26 @@ class Enrollment:
         ]
         return replace(student, identifiers=(*own, *row.identifiers), late=row.late)
 
+    def choose_rows(self, answers: Mapping[str, str]) -> None:
+        """Give namesakes the rows that the lecturer has named, by any ID in them."""
+        for id, answer in answers.items():
+            for row in self._candidates(id) if answer else ():
+                if same_id(answer) in map(same_id, row.ids):
+                    self._rows[id] = row
+                    self.by_name.discard(id)
+
+    def rivals(self, id: str, accounts: Collection[Identifier]) -> list[Student]:
+        """The rows that may be a student's, if it is not known which one is, or whether the only one is."""
+        return [] if id in self._rows or self._submitters_row(id, accounts) else self._candidates(id)
+
+    def _candidates(self, id: str) -> list[Student]:
+        return [self._gradebook.by_id[key] for key in self._matches.get(id, Match()).keys]
+
+    def _submitters_row(self, id: str, accounts: Collection[Identifier]) -> Student | None:
+        """Of the rows of namesakes, that of the account from which the work came."""
+        rows = [row for row in self._candidates(id) if any(each in row.identifiers for each in accounts)]
+        return rows[0] if len(rows) == 1 else None
+
     def is_late(self, account: Identifier | None) -> bool:
         """Whether the gradebook lists an account's submission as late, even if its row is anonymous."""
         return account is not None and any(row.late for row in self._gradebook.matching(account))
@@ -77,7 +96,7 @@ class Enrollment:
         """The gradebook row of a student who submitted from these accounts, or the reason there is none."""
         if len(accounts) > len({account.type for account in accounts}):
             return "submitted from more than one account"
-        row = self._rows.get(id)
+        row = self._rows.get(id) or self._submitters_row(id, accounts)
         for account in accounts:
             if account.type == "participant" and self._gradebook.kind == "moodle":
                 found = self._gradebook.matching(account)
@@ -88,17 +107,9 @@ class Enrollment:
                         f"submitted as participant {account.value}, which is not this student's number; "
                         "is the worksheet from another assignment?"
                     )
-        if row is not None:
-            return row
-        lines = [str(self._gradebook.by_id[key].row.line) for key in self._matches.get(id, Match()).keys]
-        if not lines:
-            return "no row in the gradebook matches this student"
-        clash = (
-            f"lines {join_names(lines)} match equally well"
-            if lines[1:]
-            else f"line {lines[0]} also matches someone else"
-        )
-        return f"gradebook {clash}; give the roster the same logins or e-mail addresses"
+        if row is None and self._candidates(id):
+            return "the gradebook does not tell this student from a namesake"
+        return row or "no row in the gradebook matches this student; if they enrolled late, export it again"
 
 
 @dataclass(frozen=True, slots=True)

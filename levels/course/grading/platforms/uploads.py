@@ -52,7 +52,7 @@ def parse_number(text: str) -> float | None:
 
 
 class CanvasUpload:
-    """Canvas treats every cell as a change, so it gets only the student columns and one assignment."""
+    """Canvas treats every cell as a change, so it gets only one assignment, and only the rows with a mark."""
 
     platform = "Canvas"
     advice = ""
@@ -102,7 +102,7 @@ class CanvasUpload:
         # Canvas finds the assignment by the number in its header, and does not rename it.
         rows = [line(book.header, _RESERVED.sub(lambda found: found[0].lower(), self.title))]
         rows += [line(row, row[self._column]) for row in book.above]
-        rows += [line(each.row, marks.get(each.id, self.current(each))) for each in book.students]
+        rows += [line(each.row, marks[each.id]) for each in book.students if each.id in marks]
         return table(rows, keep_numbers=True)
 
 
@@ -162,8 +162,8 @@ class WorksheetUpload:
 
         rows = [line(self.gradebook.header)]
         for student in self.gradebook.students:
-            rows.append(line(student.row))
             if student.id in marks:
+                rows.append(line(student.row))
                 rows[-1][self._column] = marks[student.id]
         return table(rows, keep_numbers=True)
 

@@ -25,24 +25,23 @@ from levels.store.outputs import REPLACED
 from levels.store.transcript import Transcript
 
 
-def with_earlier_versions(homework: Homework, paths: Sequence[str]) -> Homework:
-    """The homework with these earlier versions, and with those that `pack` and `page` have kept."""
+def with_earlier_versions(homework: Homework, paths: Sequence[str], home: Path) -> Homework:
+    """The homework with these earlier versions, and with those that were kept beside it or in `home`."""
     named = tuple(_earlier_homework(path, homework) for path in paths)
-    return replace(homework, earlier=(*named, *_kept_versions(homework)))
+    return replace(homework, earlier=(*named, *_kept_versions(homework, home)))
 
 
-def _kept_versions(homework: Homework) -> Iterator[Homework]:
-    """The packs with its ID beside it and in the current folder: in `replaced`, or made from its folder."""
+def _kept_versions(homework: Homework, home: Path) -> Iterator[Homework]:
+    """The other packs with its ID: in `replaced`, or made from its folder."""
     if homework.path is None or homework.pack is None or homework.student:
         return
-    folders = dict.fromkeys(
-        os.path.normpath(each) for each in (os.path.join(homework.path, os.pardir), os.curdir)
-    )
+    folders = dict.fromkeys(os.path.normpath(each) for each in (os.path.join(homework.path, os.pardir), home))
     patterns = [f"{REPLACED}/*.pack", *([] if is_archive(homework.path) else [f"{homework.id}.pack"])]
     for file in (file for folder in folders for each in patterns for file in sorted(Path(folder).glob(each))):
         with suppress(LevelErrors):
             # Most are other weeks' packs, whose levels need not be loaded.
-            if pack_id(file) == homework.id and not (found := homework_of(file)).student:
+            found = homework_of(file) if pack_id(file) == homework.id else None
+            if found and not found.student and found.digest != homework.digest:
                 yield replace(found, was_found=True)
 
 

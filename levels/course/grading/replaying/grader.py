@@ -116,25 +116,26 @@ class Grader:
         self._solutions = KnownProtocols(homework)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        names = "feedback", "exact_scores", "best_only", "compares", "only"
-        options = {name: getattr(self, name) for name in names}
-        return type(self), (self.homework, self.roster, self.given, self.courses), options
+        return type(self), (self.homework, self.roster, self.given), self.options
+
+    @property
+    def options(self) -> dict[str, object]:
+        names = "courses", "feedback", "exact_scores", "best_only", "compares", "only"
+        return {name: getattr(self, name) for name in names}
 
     def grade(self, hand_in: Submission) -> Graded:
         games: list[Transcript] = []
         problems = [hand_in.problem] if hand_in.problem else []
-        for play in transcripts_in(hand_in.raw, hand_in.name) if hand_in.raw else ():
+        for play in transcripts_in(hand_in.raw, hand_in.name) if hand_in.raw and not hand_in.problem else ():
             if isinstance(play, TranscriptError):
                 problems.append(f"line {play.line}: {play.message}" if play.line else play.message)
             elif play.header.setting is None:
                 games.append(play)
-        players = [play.header.student for play in games]
-        if self.homework.student:
-            owners = Owners((self.homework.student,), "assignment")
-        else:
-            owners = owners_of(hand_in.name, self.roster, players, hand_in.submitters)
+        players = tuple(play.header.student for play in games)
+        owners = self._owners(hand_in, players)
         levels = [(play, level) for play in games if (level := self.homework.level(play.header.level))]
-        attempts = self._judge_all([each for each in levels if self.only in ("", each[1].id)], owners.ids)
+        wanted = [each for each in levels if self.only in ("", each[1].id)]
+        attempts = self._judge_all(wanted, owners.ids or owners.candidates)
         download = parse_path(hand_in.name)
         unknown = [text for text in players if text and not player_id(self.roster, text)]
         return Graded(
@@ -143,17 +144,34 @@ class Grader:
             source=owners.source,
             attempts=attempts,
             problem=problems[0] if problems else "",
-            late=download is not None and download.late,
-            time=download.time if download and download.time else hand_in.time,
+            late=download is not None and download.late and not hand_in.is_misplaced,
+            time=hand_in.changed,
             others=len(games) - len(levels),
             foreign=hand_in.foreign,
             teammates=owners.ids[1:],
-            account=owners.account,
+            account=None if hand_in.is_misplaced else owners.account,
             doubt=owners.doubt,
             unknown_player=unknown[0] if unknown and not self._unverifiable(owners.ids) else "",
             other_pack=max(map(self._other_pack, games), default=""),
             submitted=hand_in.submitted,
+            is_misplaced=hand_in.is_misplaced,
+            players=players,
+            candidates=owners.candidates,
         )
+
+    def roster_facts(self, submission: Submission, graded: Graded) -> object:
+        """All that this result has taken from the roster. While it is the same, so is the result."""
+        owners = self._owners(submission, graded.players)
+        players = [player_id(self.roster, each) for each in dict.fromkeys(graded.players)]
+        # The reason for this verdict may name any student.
+        is_rejected = any("other-student" in (each.verdict, each.overruled) for each in graded.attempts)
+        labels = [each.label for each in self.roster.students] if self.roster and is_rejected else None
+        return owners, self._unverifiable(owners.ids), players, labels
+
+    def _owners(self, submission: Submission, players: Sequence[str]) -> Owners:
+        if self.homework.student:
+            return Owners((self.homework.student,), "assignment")
+        return owners_of(submission.name, self.roster, players, submission.submitters)
 
     def _other_pack(self, play: Transcript) -> str:
         pack = self.homework.pack
@@ -321,7 +339,9 @@ class Grader:
             and replayed.whole
             and (not replayed.line or searches.explains_stars())
         ):
-            return replace(attempt, claim=searches.claim(attempt.stars))
+            claim = searches.claim(attempt.stars)
+            if claim is None or self.homework.pack is None or self.homework.pack.had_other_judge:
+                return replace(attempt, claim=claim)
         if replayed.line and not exact:
             reason = (
                 "this level was reworded, and a move no longer fits it: grade with the copy that was played"

@@ -31,7 +31,7 @@ from levels.tasks.orders import RUN, StandingOrders
 from levels.tasks.page import BlankPage
 from levels.typed.attack.rematch import with_own_attack
 from levels.typed.rulings import Ruling, final, mistake_in, read, rule, scores_if_won, tidied
-from levels.typed.saved_tries import SavedTry, saved_ruling, saved_tries, saved_weathers
+from levels.typed.saved_tries import SavedTry, claimed_wins, saved_ruling, saved_tries, saved_weathers
 from levels.typed.wins import reaches_par
 
 if TYPE_CHECKING:
@@ -204,6 +204,7 @@ class PageSearches(Searches):
         recent = _recent or RecentResults()
         self._page = page = page_of(level)
         self._starter, self._tries = tidied(page.file.page.starter), self._tries_in(moves)
+        self._may_have_won = bool(claimed_wins(page, moves))
         self._texts = {each.at: each.text for each in self._tries}
         self._search: Callable[[str], Ruling] = cache(partial(recent, _final_ruling, page, store=store))
         self._saved = cache(partial(saved_ruling, page))
@@ -242,9 +243,9 @@ class PageSearches(Searches):
         return Claim(0, saved - 1) if saved > self._passed and not stars else None
 
     def explains_stars(self) -> bool:
-        """Whether another judge can account for the file's stars. None has ever let the starter win."""
+        """Whether another judge can account for the file's stars."""
         first = next((each for each in self._tries if each.stars), None)
-        return first is not None and (first.text != self._starter or self._stars(first.at) > 0)
+        return first is not None and (self._stars(first.at) > 0 or self._may_have_won)
 
     def _recorded_stars(self, tries: Sequence[SavedTry]) -> int:
         return max((each.stars for each in tries), default=0)

@@ -326,7 +326,8 @@ def grade_all(
 def _failed_file(grader: Grader, submission: Submission, failure: _Failure) -> Graded:
     """The result if the worker failed outside any attempt. The file name can still identify the student."""
     problem = NOT_GRADED.format(failure.reason) if failure.is_timeout else failure.reason
-    return replace(grader.grade(replace(submission, raw=b"", problem=problem)), pending=failure.is_timeout)
+    graded = grader.grade(replace(submission, raw=b"", problem=problem))
+    return replace(graded, pending=failure.is_timeout, was_cut_short=True)
 
 
 def _reply_to_waiting(workers: list[_Worker], verdicts: dict[str, Any], cores: int) -> None:

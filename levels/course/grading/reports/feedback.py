@@ -1,12 +1,10 @@
 """A feedback file for each student. It names nobody else, and leaves out the lecturer's comments."""
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from hashlib import sha256
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from levels.course.assignment import file_names
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
@@ -15,12 +13,11 @@ from levels.course.grading.ownership.submissions import NOT_EXPORTED
 from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.failed_tries import LastTry
 from levels.course.grading.replaying.grader import UNCHECKED
+from levels.course.grading.reports.feedback_folder import FeedbackFolder
 from levels.course.identity import same_id
 from levels.course.moodle_zip import feedback_zip, participant_number
 from levels.course.numbers import out_of
 from levels.course.roster import Student
-from levels.format.io.errors import LevelErrors, file_error, whole_file_error, write_file
-from levels.format.io.files import reason
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
 from levels.phrases import count, join_names
@@ -39,13 +36,14 @@ def write_feedback(
     homework: Homework,
     results: Sequence[Result],
     worksheet: Mapping[str, Student],
-    places: Mapping[str, str] | None = None,
-    tries: Mapping[str, str] | None = None,
+    endings: Mapping[str, str],
+    *,
+    is_complete: bool,
 ) -> list[str]:
     """Write the files, and a zip for the students in Moodle's `worksheet`. Returns notes for the lecturer.
 
-    `places` has the end of each student's text, which depends on the rest of the class. Before it come
-    their `tries`, from `last_tries`.
+    `endings` has what follows each student's result. Unless the results are `is_complete`, a student without a
+    submission keeps the feedback of an earlier run.
     """
     texts = {
         each.student: "\n".join([*_lines(homework, each), ""]).encode() for each in results if each.student
@@ -53,17 +51,18 @@ def write_feedback(
     absent = [
         each.student
         for each in results
-        if each.total is None and all(row.verdict == "missing" for row in each.rows)
+        if not is_complete and each.total is None and all(row.verdict == "missing" for row in each.rows)
     ]
-    endings = {id: (tries or {}).get(id, "") + (places or {}).get(id, "") for id in texts}
-    own, texts = texts, {id: text + endings[id].encode() for id, text in texts.items()}
-    kept = update_folder(Path(folder), texts, absent, own)
+    own, texts = texts, {id: text + endings.get(id, "").encode() for id, text in texts.items()}
+    files = FeedbackFolder(Path(folder), outputs)
+    kept = files.update(texts, own, absent)
     texts |= kept
     notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
     if kept:
-        notes.append(
-            f"Feedback kept, because you edited it or this run has no submission: {first_few(list(kept))}"
-        )
+        why = "you edited it" if is_complete else "you edited it or this run has no submission"
+        notes.append(f"Feedback kept, because {why}: {first_few(list(kept))}")
+    if is_complete and (removed := files.remove_others(texts)):
+        notes.append(f"Feedback removed, because it is for nobody in the class: {first_few(removed)}")
     archive, claims = Path(folder, "moodle-feedback.zip"), Counter(worksheet.values())
     rows = {id: row for id, row in worksheet.items() if claims[row] == 1 and participant_number(row)}
     if rows:
@@ -74,11 +73,10 @@ def write_feedback(
         )
         if left_out := [id for id in texts if id not in rows]:
             notes.append(f"Not in that zip, because no row of the worksheet is theirs: {join_names(left_out)}")
-    elif archive.exists():
-        outputs.protect(archive, keep=True)
-        archive.unlink()
+    elif outputs.remove(archive, keep=True):
         notes.append(
-            f"{clean(str(archive))} was out of date. For a new one, pass Moodle's worksheet with --gradebook"
+            f"{clean(str(archive))} was out of date, and is removed. "
+            "For a new one, pass Moodle's worksheet with --gradebook"
         )
     return notes
 
@@ -141,69 +139,3 @@ def _lines(homework: Homework, result: Result) -> Iterator[str]:
 def _explanation(row: Mark) -> str:
     # Only the reason for a suspicion can name another student.
     return _DECISIONS[row.decision] if row.decision else row.reason.replace(f"; {UNCHECKED}", "")
-
-
-# Updates a folder of feedback files without losing the lecturer's edits or an earlier run's feedback.
-
-_CONFLICT = "was edited or is not feedback, and would be overwritten: move it, or use another --feedback folder"
-
-
-def update_folder(
-    folder: Path,
-    texts: Mapping[str, bytes],
-    absent: Collection[str],
-    results: Mapping[str, bytes] | None = None,
-) -> dict[str, bytes]:
-    """Write each student's text, whose first two lines name the homework and the student.
-
-    Returns the files that were kept instead, by ID: edited ones whose text is still current, and those of
-    students who are `absent` from this run. If an edit would be lost, raises `LevelErrors` before writing.
-    `results` are the parts of the texts that do not depend on classmates. Only they must still be current.
-    """
-    index = folder / ".checksums"
-    written = dict(line.partition(" ")[::2] for line in _read(index).decode(errors="replace").splitlines())
-    kept, pending, conflicts = {}, {}, []
-    for id, name in file_names(texts).items():
-        path = (folder / name).with_suffix(".txt")
-        old, new = _read(path), texts[id]
-        result, known = _checksum((results or texts)[id]), written.get(path.name, "").split()
-        if old in (b"", new):
-            pending[path] = new, result
-        elif id in absent and _has_earlier_work(old, new):
-            kept[id] = old
-        elif _checksum(old) in known:
-            pending[path] = new, result
-        elif result in known:
-            kept[id] = old
-        else:
-            conflicts.append(whole_file_error(str(path), _CONFLICT))
-    if conflicts:
-        raise LevelErrors(conflicts)
-    try:
-        for path, (text, result) in pending.items():
-            write_file(path, text)
-            written[path.name] = " ".join(dict.fromkeys([_checksum(text), result]))
-    finally:
-        write_file(index, "".join(f"{name} {checksum}\n" for name, checksum in written.items()).encode())
-    return kept
-
-
-def _has_earlier_work(old: bytes, new: bytes) -> bool:
-    """Whether the heading is the same but the levels differ. A total alone may come from a deleted decision."""
-    before, after = old.splitlines(), new.splitlines()
-    return before[:2] == after[:2] and before[-1] != after[-1]
-
-
-def _checksum(text: bytes) -> str:
-    return sha256(text).hexdigest()
-
-
-def _read(path: Path) -> bytes:
-    try:
-        return path.read_bytes()
-    except FileNotFoundError:
-        return b""
-    except NotADirectoryError:
-        raise file_error(str(path.parent), "is not a folder: choose another name with --feedback") from None
-    except OSError as error:
-        raise file_error(str(path), f"cannot be read: {reason(error)}") from None

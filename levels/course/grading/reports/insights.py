@@ -71,12 +71,14 @@ class Insight:
 class Insights:
     def __init__(self) -> None:
         self._levels: dict[str, _LevelStats] = {}
+        self._seen: set[tuple[str, str]] = set()
 
     def add(self, graded: Graded) -> None:
         """Count a submission's attempts, except those by other students."""
         student = same_id(graded.student) or graded.file
         for attempt in graded.attempts:
-            if attempt.counts:
+            if attempt.counts and (student, attempt.fingerprint) not in self._seen:
+                self._seen.add((student, attempt.fingerprint))
                 self._count(same_id(attempt.player) or student, attempt)
 
     def _count(self, student: str, attempt: Attempt) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from levels.course.columns import PARTICIPANT
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
-from levels.course.grading.marking.lateness import CLOCK, FLAG, NO_SUBMISSION, UNKNOWN
+from levels.course.grading.marking.lateness import CLOCK, NO_SUBMISSION
 from levels.course.grading.marking.marks import Mark, Marks
 from levels.course.grading.marking.results import Result
 from levels.course.grading.platforms.downloads import parse_path
@@ -37,10 +37,10 @@ def head_count(rows: Sequence[Mark]) -> str:
     return text + (f", {len(unreadable)} with an unreadable one" if unreadable else "")
 
 
-def class_summary(homework: Homework, rows: Sequence[Mark]) -> Iterator[str]:
+def class_summary(homework: Homework, rows: Sequence[Mark], to_review: Sequence[Mark]) -> Iterator[str]:
     """The head count, then each row to review."""
     yield f"{homework.title}: {head_count(rows)}"
-    for row in filter(needs_review, rows):
+    for row in to_review:
         yield f"  {row.student or row.file}{f', {row.level}' if row.level else ''}: {row.verdict}: {row.reason}"
 
 
@@ -51,22 +51,17 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
         if each.total is not None and (adjusted or each.status == "overridden"):
             yield f"Adjusted: {each.student}: {each.text}"
     unpenalized = [each for each in results if each.per_day and each.status == "graded" and not each.late_days]
-    for source, text in (
-        (CLOCK, "On time according to their own clock only"),
-        (FLAG, "Late by an unknown time, assumed to be within their extension"),
-        (UNKNOWN, "No late penalty, because the attempt has no time"),
-    ):
-        if students := [each.student for each in unpenalized if each.late.source == source]:
-            yield f"{text}: {first_few(students)}"
+    if students := [each.student for each in unpenalized if each.late.source == CLOCK]:
+        yield f"On time according to their own clock only: {first_few(students)}"
     if pending := [each.student or each.label for each in results if each.is_pending]:
         yield f"{count(len(pending), 'mark')} not graded yet: {join_names(pending)}. The “pending” rows say why"
-    if undated := [each for each in results if each.has_unreadable_time and each.status != "overridden"]:
-        text = f"The platform's time cannot be read for {join_names([e.student or e.label for e in undated])}"
-        where = clean(decisions) if decisions else "a --decisions FILE"
-        fix = f". Their marks are withheld until you give each a `late` row in {where}, with 0 if on time"
-        yield text + fix if undated[0].per_day else text
     if failed := [each.student for each in results if each.has_failed_oral]:
         yield f"Failed the oral check, and lost that level's points: {join_names(failed)}"
+    asked: dict[str, list[str]] = {}
+    for each in results:
+        for doubt in each.doubts:
+            asked.setdefault(doubt.problem, []).append(each.student)
+    yield from (f"Question about {first_few(students)}: {problem}" for problem, students in asked.items())
     if withheld := [each.student for each in results if any(row.decision == "undecided" for row in each.rows)]:
         fix = f"Decide their cases in {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
         yield f"{count(len(withheld), 'mark')} withheld: {join_names(withheld)}. {fix}"
@@ -81,7 +76,8 @@ def group_warning(rows: Sequence[Mark], roster: Roster) -> str:
             named = values(roster.directory.people.get(row.student, ()), "name")
             if not named or download.platform == "blackboard":
                 credited[row.student] = f"“{download.name}” to {row.student}"
-    if not credited or roster.by_id.keys() <= {row.student for row in rows if row.plays}:
+    enrolled = {each.id for each in roster.students if not each.has_left}
+    if not credited or enrolled <= {row.student for row in rows if row.plays}:
         return ""
     return (
         f"Credited only to the player, but the submitter may be a group: "
@@ -157,8 +153,8 @@ def lateness_warnings(book: Roster, enrollment: Enrollment, marks: Marks) -> Ite
 
 def outdated_worksheet_warning(enrollment: Enrollment, marks: Marks) -> str:
     """Warn if Moodle's worksheet seems older than the submissions, as the one used for `assign` is."""
-    statuses = enrollment.statuses(marks.accounts())
-    if students := [id for id in marks.totals() if NO_SUBMISSION.match(statuses.get(id, ""))]:
+    uploaded = {id: accounts for id, accounts in marks.accounts().items() if accounts}
+    if students := [id for id, status in enrollment.statuses(uploaded).items() if NO_SUBMISSION.match(status)]:
         return (
             f"The worksheet shows no submission from {first_few(students)}: download it again. "
             "An old one has no late days, and Moodle may skip its marks"

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from levels.course.assignment import assigned_level
+from levels.course.grading.class_work import GradingOptions
 from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.platforms.autograders import write_autograder
 from levels.course.grading.platforms.platform_script import classroom50, gradescope
@@ -20,7 +21,7 @@ from levels.course.roster import Roster, read_roster
 from levels.format.io.errors import LevelErrors
 from tests.levels.course.grading.plays import play, shipped
 from tests.soak import soak
-from tui.cli.commands.grade import autograder
+from tui.cli.commands.autograder import autograder
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quick_course")]
 
@@ -328,7 +329,7 @@ def test_the_lecturer_is_warned_before_publishing(tmp_path, homework):
     assert not (tmp_path / "students.json").exists()
     tmp_path /= "public"
     tmp_path.mkdir()
-    autograder("classroom50", str(tmp_path), levels=homework.path, roster=roster.file, key_file=None, out=out)
+    autograder("classroom50", str(tmp_path), GradingOptions(homework.path, roster=roster.file), out)
     for warning in ("No GitHub username for 902,", "only by its variant"):
         assert warning in out.getvalue()
     with pytest.raises(LevelErrors, match="would be published and used for grading"):

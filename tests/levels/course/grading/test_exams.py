@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from levels.course.assignment import assigned_level
+from levels.course.grading.class_work import GradingOptions
 from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.marking.marks import Mark, Marks
 from levels.course.grading.ownership.submissions import Submission
@@ -20,6 +21,7 @@ from tests.levels.course.grading.plays import changed, play, shipped
 from tests.levels.test_commands import said
 from tui.cli.commands.export import export_levels
 from tui.cli.commands.grade import grade
+from tui.cli.commands.wanted import Wanted
 
 PACK = """\
 format = 1
@@ -60,7 +62,7 @@ def test_exams_with_three_seeds_are_exported_and_graded(
     file = tmp_path / "ada.jsonl"
     code, _, err = said(export_levels, ids, str(file), student="ada")
     assert (code, err) == (0, "")
-    code, out, err = said(grade, [str(file)], as_json=True)
+    code, out, err = said(grade, [str(file)], GradingOptions(), Wanted("json"))
     assert (code, "1 mark withheld" in err) == (1, True), "the lecturer chooses the exam"
     marks = [json.loads(line) for line in out.splitlines()]
     assert {mark["level"]: (mark["points"], mark["verdict"]) for mark in marks} == {

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from io import StringIO
 
 import pytest
-from hypothesis import assume, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from levels.course.grading.ownership.owners import owners_of
@@ -77,15 +77,6 @@ def classes(draw):
     ]
 
 
-def numbers_look_like_accounts(people):
-    """Whether the roster's numbers fit more namesakes in the gradebook as accounts than as student numbers."""
-    listed = [each for each in people if each.in_roster]
-    # In `NAMES`, those with the same initials differ only in accents or order.
-    initials = {each.account: {each.first[0], each.last[0]} for each in people if each.in_gradebook}
-    fits = sum(initials.get(each.number) == {each.first[0], each.last[0]} for each in listed)
-    return fits > sum(each.in_gradebook for each in listed)
-
-
 def saved(file, rows):
     with open(file, "w", encoding="utf-8", newline="") as stream:
         csv.writer(stream).writerows(rows)
@@ -96,8 +87,6 @@ def saved(file, rows):
 @settings(max_examples=scaled(150), derandomize=True, deadline=None)
 @given(people=classes(), by_login=st.booleans(), typed=st.booleans())
 def test_every_mark_is_accounted_for(tmp_path_factory, platform, people, by_login, typed):
-    # An “id” can be a Canvas ID. The files of such a class are those of another one, whose IDs are just that.
-    assume(platform == "moodle" or by_login or typed or not numbers_look_like_accounts(people))
     file = tmp_path_factory.getbasetemp() / "generated-class.csv"
     ids = {each.account: f"user{each.account}" if by_login else str(each.number) for each in people}
     header = ("login" if by_login else "student number") if typed else "id"
@@ -121,7 +110,7 @@ def test_every_mark_is_accounted_for(tmp_path_factory, platform, people, by_logi
     upload = CanvasUpload(book, "Lab", "") if platform == "canvas" else WorksheetUpload(book, "")
     ledger = Ledger(upload, enrollment, totals, accounts)
 
-    placed = []
+    placed, imported = [], list(above)
     for person, row in zip(enrolled, expected[len(above) :], strict=True):
         if person.points is None or person.locked or not person.in_roster:
             continue
@@ -130,6 +119,7 @@ def test_every_mark_is_accounted_for(tmp_path_factory, platform, people, by_logi
         if platform == "canvas" or (person.points <= 10 and list(credited.values()).count(id) == 1):
             row[MARK] = str(person.points)
             placed.append(id)
-    assert list(csv.reader(StringIO(ledger.render()))) == expected
+            imported.append(row)
+    assert list(csv.reader(StringIO(ledger.render()))) == imported
     assert sorted(entry.student for entry in ledger.entries if entry.row) == sorted(placed)
     assert {entry.student for entry in ledger.entries if entry.reason} == totals.keys() - set(placed)

@@ -126,7 +126,7 @@ def test_a_text_is_judged_once_for_all_students_while_it_is_recent(searched):
 
 def test_a_false_claim_earns_nothing():
     (attempt,) = attempts(file([[*refuted(LIGHTS_TWICE), {"move": "end", "won": True, "stars": 3}]]))
-    assert (attempt.solved, attempt.claim.stars) == (False, 3)
+    assert (attempt.solved, attempt.verdict, attempt.claim) == (False, "edited", None)
 
 
 def test_a_win_counts_without_its_claim():

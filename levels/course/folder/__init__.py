@@ -1,0 +1,1 @@
+"""The folder of a course: its settings, and all that it remembers about each week."""
