@@ -22,8 +22,8 @@ TRIES: Final = 20
 CLASS: Final = 180
 SECONDS: Final = 300
 
-_RIGHT: Final = [text_of(name) for name in NAMES if name.startswith("treaty-right")]
-_WRONG: Final = [text_of(name) for name in NAMES if name.startswith("treaty-wrong")]
+RIGHT: Final = [text_of(name) for name in NAMES if name.startswith("treaty-right")]
+WRONG: Final = [text_of(name) for name in NAMES if name.startswith("treaty-wrong")]
 _GRADE: Final = """
 import os, resource, sys
 from tui.cli.entry import run
@@ -60,7 +60,7 @@ def figures() -> Iterator[Figure]:
         yield Figure(f"{what}, memory", memory, 1.2, "times", note)
 
 
-def _renamed(text: str, suffix: str) -> str:
+def renamed(text: str, suffix: str) -> str:
     """With other kinds of letters and one more variable, so that no two tries share a verdict."""
     text = re.sub(r"\b(?!OTHERS\b)[A-Z]{2,}\b", rf"\g<0>_{suffix}", text)
     memory = f"city, memory:\n    spare_{suffix} = 0\n"
@@ -71,8 +71,8 @@ def _grade(students: int) -> _Cost:
     with TemporaryDirectory() as name:
         (folder := Path(name, "in")).mkdir()
         for number in range(students):
-            texts = [*Random(number).choices(_WRONG, k=TRIES), _RIGHT[number % len(_RIGHT)]]
-            file = typed(f"s{number}", *(_renamed(text, f"{number}_{at}") for at, text in enumerate(texts)))
+            texts = [*Random(number).choices(WRONG, k=TRIES), RIGHT[number % len(RIGHT)]]
+            file = typed(f"s{number}", *(renamed(text, f"{number}_{at}") for at, text in enumerate(texts)))
             (folder / file.name).write_bytes(file.raw)
         env = {**os.environ, "PYTHONPATH": str(Path(__file__).parents[1]), "STRATEGIKON_HOME": name}
         began = perf_counter()
