@@ -75,6 +75,7 @@ class Student:
         identifiers: the IDs, names and groups, each with its type.
         late: whether Moodle's worksheet lists the student's submission as late.
         has_left: whether the student is only remembered from an earlier roster.
+        enrolled_later: if so, the IDs that were added since. One may be a correction of this one.
     """
 
     id: str
@@ -85,6 +86,7 @@ class Student:
     identifiers: Identity = ()
     late: bool = False
     has_left: bool = False
+    enrolled_later: frozenset[str] = frozenset()
 
     @property
     def label(self) -> str:

@@ -9,7 +9,7 @@ from typing import Annotated, Final, Literal
 from pydantic import AfterValidator, Field, PlainValidator
 
 from levels.course.instructions import checked_address, checked_page
-from levels.course.pack import Deadline, Pack, TimeZone
+from levels.course.pack import PACK_FILE, Deadline, Pack, TimeZone
 from levels.course.penalty import Penalty, read_penalty
 from levels.course.shipped_weeks import unpadded, weeks
 from levels.format.field_types import Id, Table
@@ -89,7 +89,9 @@ class Course:
 
     def due(self, id: str) -> datetime | None:
         short = unpadded(id)
-        is_other_homework = self.path(short).exists() or (self.folder / short).exists()
+        is_other_homework = (self.path(short) / PACK_FILE).exists() or (
+            self.folder / short / f"{short}.pack"
+        ).exists()
         return self.tables.due.get(id) or (None if is_other_homework else self.tables.due.get(short))
 
     def with_deadline(self, pack: Pack) -> Pack:

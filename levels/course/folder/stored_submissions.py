@@ -14,7 +14,7 @@ from levels.format.io.errors import file_error, read_file, write_file
 from levels.format.io.files import remove_quietly
 from levels.store.transcript import MAX_BYTES
 
-_ORIGINS: Final = ".origins"
+ORIGINS: Final = ".origins"
 """The subfolder with a JSON file for each stored file. It has the `Submission` without its content."""
 _ORIGIN: Final = TypeAdapter(Submission)
 _STEM_BYTES: Final = 100
@@ -59,12 +59,12 @@ class StoredSubmissions:
     def forget_deleted(self) -> None:
         """Remove the origins of the files that the lecturer has deleted. They are personal data too."""
         names = {self._origin_file(each).name for each in self.files()}
-        for file in (self.folder / _ORIGINS).glob("*.json"):
+        for file in (self.folder / ORIGINS).glob("*.json"):
             if file.name not in names:
                 remove_quietly(file)
 
     def _origin_file(self, file: Path) -> Path:
-        return self.folder / _ORIGINS / f"{file.name}.json"
+        return self.folder / ORIGINS / f"{file.name}.json"
 
     def _origin(self, file: Path) -> Submission | None:
         origin = self._origin_file(file)

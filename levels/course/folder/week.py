@@ -13,6 +13,7 @@ from pydantic import Field, PlainValidator
 
 from levels.course.clock import read_time
 from levels.course.folder.course_file import Course, LatePenalty, Name
+from levels.course.folder.stored_submissions import ORIGINS
 from levels.course.oral.sheets import EXAMINER
 from levels.course.pack import PACK_FILE, Deadline, Pack, TimeZone, open_pack
 from levels.course.penalty import Penalty
@@ -50,6 +51,9 @@ class WeekTables(Table):
     column: str = Field("", description="Saved from `--column`.")
     earlier: tuple[Name, ...] = Field((), description="Saved from `--earlier`.")
     levels: Name | None = Field(None, description="Saved from `--levels`, if the homework was not assigned.")
+    decisions: Name | None = Field(None, description="Saved from `--decisions`.")
+    stated_penalty: str = Field("", description="The late penalty that the handout states.")
+    unstored_marks: bool = Field(False, description="`marks.csv` is still that of release 1.0.0.")
     feedback: tuple[Name, ...] = Field((), description="The folders of feedback to keep current.")
     html: tuple[Name, ...] = Field((), description="The reports to keep current.")
     oral: tuple[Name, ...] = Field((), description="The folders of oral sheets to keep current.")
@@ -65,7 +69,7 @@ class Week:
         self.course, self.id = course, id
         self.folder = folder = course.folder / id
         self.pack, self.settings_file = folder / f"{id}.pack", folder / SETTINGS_FILE
-        self.gradebook, self.decisions = folder / "gradebook.csv", folder / "decisions.csv"
+        self.gradebook = folder / "gradebook.csv"
         self.submissions, self.marks = folder / "submissions", folder / "marks.csv"
         self.cache = folder / ".cache"
 
@@ -80,6 +84,11 @@ class Week:
     def settings(self) -> WeekTables:
         """Raises `LevelErrors` if the file is invalid."""
         return self._saved[1]
+
+    @property
+    def decisions(self) -> Path:
+        name = self.settings.decisions
+        return self.course.path(name) if name else self.folder / "decisions.csv"
 
     @property
     def penalty(self) -> Penalty | None:
@@ -103,12 +112,16 @@ class Week:
     def save_assigned(self, pack: Pack) -> None:
         """Record the day and the pack's own deadline, which `self.pack` may not show."""
         first = self.settings.assigned or datetime.now(UTC).date()
-        self.save(assigned=first.isoformat(), **self._own_deadline(pack))
+        own = {} if self._is_assigned(pack) else self._own_deadline(pack)
+        self.save(assigned=first.isoformat(), stated_penalty=str(self.penalty or "0%"), **own)
 
     def with_deadline(self, pack: Pack) -> Pack:
         """The current deadline counts, and not the one that `assign` has written into the pack."""
-        is_assigned = os.path.realpath(pack.file) == os.path.realpath(self.pack)
-        return pack.with_due(self.course.due(self.id) or (self.settings.due if is_assigned else pack.due))
+        own = self.settings.due if self._is_assigned(pack) else pack.due
+        return pack.with_due(self.course.due(self.id) or own)
+
+    def _is_assigned(self, pack: Pack) -> bool:
+        return os.path.realpath(pack.file) == os.path.realpath(self.pack)
 
     def _own_deadline(self, pack: Pack) -> dict[str, str]:
         # `pack` may have copied it from the course.
@@ -117,19 +130,21 @@ class Week:
 
     def _inferred(self) -> dict[str, Any]:
         """Release 1.0.0 saved no settings, so they are read from what it has left in the course's folder."""
+        found: dict[str, Any] = {
+            "unstored_marks": self.marks.exists() and not (self.submissions / ORIGINS).exists()
+        }
         with suppress(LevelErrors, OSError):
             day, pack = datetime.fromtimestamp(self.pack.stat().st_mtime, UTC).date(), open_pack(self.pack)
             near = [file for folder in (self.course.root, self.folder) for file in sorted(folder.iterdir())]
             is_shipped = self.id in (each.name for each in weeks())
-            found = {
+            found |= {
                 "assigned": day.isoformat(),
                 **({} if is_shipped or self.course.due(self.id) else self._own_deadline(pack)),
                 "feedback": [self.course.name_of(each) for each in near if _is_feedback(each, pack.title)],
                 "html": [self.course.name_of(each) for each in near if _is_report(each, pack.title)],
                 "oral": [self.course.name_of(self.folder)] if (self.folder / EXAMINER).exists() else [],
             }
-            return {key: value for key, value in found.items() if value}
-        return {}
+        return {key: value for key, value in found.items() if value}
 
 
 def _text(data: dict[str, Any]) -> bytes:

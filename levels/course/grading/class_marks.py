@@ -91,7 +91,7 @@ def mark_class(
             doubts = [*_class_doubts(work, result, team_doubts, accounts)]
             results.append(result.in_doubt([*doubts, *_vanished_cases(result, is_complete)]))
         else:
-            former.append(result)
+            former.append(replace(result, has_left=True))
     return ClassMarks(work, files, marks, results, former)
 
 

@@ -70,13 +70,15 @@ def replace_bytes(file: Path, content: bytes, mode: int | None = None) -> None:
     if before is not None and before.st_nlink > 1:
         file.write_bytes(content)
         return
+    if mode is None and before is not None:
+        mode = before.st_mode
     temporary = file.with_name(f".{file.name}.{os.getpid()}{_UNFINISHED}")
     try:
         if mode is not None:
-            temporary.touch(mode)
+            temporary.touch(0o600)
         temporary.write_bytes(content)
-        if before is not None and mode is None:
-            temporary.chmod(stat.S_IMODE(before.st_mode))
+        if mode is not None:
+            temporary.chmod(stat.S_IMODE(mode))
         os.replace(temporary, file)
     except BaseException:
         remove_quietly(temporary)

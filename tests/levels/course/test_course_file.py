@@ -62,4 +62,6 @@ def test_without_a_course_assign_says_what_it_needs(capsys):
 def test_a_week_can_be_named_without_its_zero():
     Path("course.toml").write_text('time_zone = "UTC"\n[due]\nweek-1 = 2099-01-15\n', encoding="utf-8")
     assert run(["assign", "week-1"]) == 0
+    Path("week-1").mkdir()  # For the downloads.
+    assert find_course().due("week-01").year == 2099
     assert open_pack("out/week-01/week-01.pack").due.year == 2099

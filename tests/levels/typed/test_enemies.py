@@ -277,7 +277,7 @@ def test_lines_that_never_ran_are_named_in_ranges(enemies):
 
 
 def test_running_the_starter_after_an_overturned_win_accuses_nobody(enemies, capsys):
-    pack = pack_with("", Path("week"))
+    pack = pack_with("format = 9", Path("week"))
     home = saved_try(pack.levels[0], pack)
     game = open_session(pack.levels[0], home=home)
     enemies.answer(REFUTES)

@@ -77,7 +77,18 @@ def test_a_mark_for_a_missing_submission_does_not_hide_a_later_one(decide):
 def test_waived_penalty_applies_only_to_the_old_upload(decide):
     write("zoe,late,0")
     decide({"zoe.jsonl": HELPED}, "csv")
-    assert (decide({"zoe.jsonl": HELPED, "zoe-2.jsonl": NEWER}, "csv")[0], column("total")[0]) == (0, "2")
+    later = "Lab_zoe_attempt_2027-01-20-12-00-00_x"
+    assert (decide({"zoe.jsonl": HELPED, later: NEWER}, "csv")[0], column("total")[0]) == (0, "2")
+
+
+def test_moodles_time_does_not_fall_on_a_win_that_a_later_export_repeats(decide):
+    later = won() + won(way="left", began="2027-01-15T12:00:00Z")
+    assert decide({ZOE["moodle"]: won(), ZOE["moodle"] + "2": later})[:2] == (1, [""] * 3)
+
+
+def test_a_punctual_upload_that_is_no_work_does_not_date_a_mailed_file(decide):
+    files = {ZOE["moodle"]: "%PDF", "zoe.jsonl": won(began="2027-01-16T10:00:00Z")}
+    assert decide(files, book=MOODLE.replace(" - 3 hours late", ""))[1][0] == "2.7"
 
 
 def test_correcting_canvas_late_days_does_not_affect_the_on_time_upload(decide):

@@ -112,7 +112,7 @@ def _assign(own: Pack, options: AssignOptions, week: Week | None, out: TextIO, e
     require_private("--key-file", key_file, folder)
     key = _read_or_create_key(key_file, [folder, *(week.course.folder.glob("*") if week else ())], err)
 
-    pack = week.course.with_deadline(own) if week else own
+    pack = week.with_deadline(own) if week else own
     notes = _format_notes(pack, folder, options.replace)
     current = in_assigned_format(pack, None if options.replace else folder)
     pack = current if options.replace else as_assigned(current, folder, key)
@@ -146,7 +146,7 @@ def _assign(own: Pack, options: AssignOptions, week: Week | None, out: TextIO, e
 
 
 def _pack_notes(pack: Pack, current: Pack, week: Week | None, penalty: Penalty | None) -> Iterator[str]:
-    if updated := [id for id in pack.ids if pack.level(id) is not current.level(id)]:
+    if updated := [id for id in pack.ids if pack.level(id).digest != current.level(id).digest]:
         yield (
             f"an update has changed {join_words(updated)}; everyone gets the version that was already assigned"
         )

@@ -57,7 +57,7 @@ def class_files(paths: Sequence[str], levels: str | None) -> ClassFiles:
     if levels is not None:
         found = _with_levels(found, course, levels)
         return replace(found, filing=filing) if found.course else ClassFiles(paths, levels)
-    return replace(found, week=next(iter(found.named), None) or _main_week(course, filing), filing=filing)
+    return replace(found, week=next(iter(found.named), None) or main_week(course, filing), filing=filing)
 
 
 def _with_levels(found: ClassFiles, course: Course, levels: str) -> ClassFiles:
@@ -71,7 +71,8 @@ def _with_levels(found: ClassFiles, course: Course, levels: str) -> ClassFiles:
     return replace(found, week=week, levels=None if is_assigned else levels)
 
 
-def _main_week(course: Course, filing: Filing) -> Week | None:
+def main_week(course: Course, filing: Filing) -> Week | None:
+    """The homework that most files are from. Raises `LevelErrors` if the course does not have it."""
     if not filing.main:
         return None
     if week := next((each for each in assigned_weeks(course) if each.id == filing.main), None):

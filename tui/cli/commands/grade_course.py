@@ -22,7 +22,7 @@ from levels.format.io.errors import LevelError, LevelErrors, file_error
 from levels.format.io.problems import join_words
 from levels.format.io.sanitize import clean
 from levels.phrases import count
-from tui.cli.commands.class_files import ClassFiles
+from tui.cli.commands.class_files import ClassFiles, main_week
 from tui.cli.commands.grading_run import GradingRun, Storage
 from tui.cli.commands.overwrites import require_private
 from tui.cli.commands.wanted import Wanted
@@ -50,7 +50,7 @@ class CourseGrading:
                 # Its summary comes last, where the lecturer looks.
                 weeks.pop(main.id, None)
                 weeks[main.id] = main = Week(course, main.id)
-                self._store(found, weeks, main)
+                self._store(found, weeks, main, options)
             with suppress(LevelErrors):  # Each week that needs this roster reports it.
                 remember_students(course, read_roster(course.roster))
             asked = {*self._new_files, *(each.id for each in found.named)}
@@ -76,10 +76,17 @@ class CourseGrading:
             self._say("Nothing is stored yet. To grade a download, run: strategikon grade FILE")
         return max(codes)
 
-    def _store(self, found: ClassFiles, weeks: Mapping[str, Week], main: Week) -> None:
+    def _store(self, found: ClassFiles, weeks: Mapping[str, Week], main: Week, options: GradingOptions) -> None:
+        if not (found.filing and found.paths):
+            return
         show_progress("Storing the submissions...")
+        if found.filing.main != main.id:
+            main_week(self._course, found.filing)  # The work for an unknown homework must not go into this one.
+        found.filing.refuse_strangers(read_roster(options.roster or self._course.roster))
         given = Counter[str]()
-        for id, submission in found.filing.filed(weeks.keys(), main.id) if found.filing else ():
+        for id, submission in found.filing.filed(weeks.keys(), main.id):
+            if id not in given:
+                weeks[id].save()  # What an earlier release has left can only be recognised before this.
             given[id] += 1
             new = self._new_files.setdefault(id, set())
             if StoredSubmissions(weeks[id].submissions).add(submission):
@@ -97,7 +104,9 @@ class CourseGrading:
                 self._say(f"{week.id}: an earlier version has graded it, and stored no submissions. {fix}")
             return 0
         if last is None:
-            return self._derive(week, options, Wanted()) if is_asked else 0
+            # Its first run has failed, and has said why, unless the lecturer has deleted the record.
+            is_due = is_asked or (week.marks.exists() and not week.settings.unstored_marks)
+            return self._derive(week, options, Wanted(), is_brief=not is_asked) if is_due else 0
         if last.is_current(week) and not (is_asked and (last.overrides or last.is_pending)):
             if is_asked:
                 review = f", but needs your review: run `strategikon grade {week.id}`"
@@ -118,15 +127,22 @@ class CourseGrading:
         store.forget_deleted()
         inputs, used = inputs_digest(week), overrides(week, options, targets)
         storage = Storage(
-            week, is_complete=True, is_first=last is None, new_files=self._new_files.get(week.id, ())
+            week,
+            is_complete=True,
+            is_first=week.settings.unstored_marks,
+            new_files=self._new_files.get(week.id, ()),
         )
         outcome = run.grade(store, storage)
+        if storage.is_first:
+            week.save(unstored_marks=False)
+            inputs = inputs_digest(week)
         totals = {
             each.student: _total(each) for each in outcome.results if each.student and each.status != "none"
         }
-        changes = list(_changes(last.totals if last else {}, totals))
+        changes = list(_changes(last.totals, totals) if last else ())
         notes = [*saved, *changes, *setting_notes(week, run.work, used)]
-        outcome = replace(outcome, summary=[*(() if is_brief else outcome.summary), *notes])
+        heading = [f"{run.work.homework.title}: this homework was out of date too"]
+        outcome = replace(outcome, summary=[*(heading if is_brief else outcome.summary), *notes])
         outcome.print_notes(self._err)
         LastRun(
             inputs=inputs,
@@ -167,3 +183,5 @@ def _changes(before: Mapping[str, str], now: Mapping[str, str]) -> Iterator[str]
     ]
     if changed:
         yield f"Changed since the last run: {first_few(changed)}"
+    if new := [f"{id} ({total})" for id, total in now.items() if id not in before]:
+        yield f"New since the last run: {first_few(new)}"

@@ -21,6 +21,7 @@ from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.class_replay import ClassReplay
 from levels.course.grading.replaying.workers import raise_enemy_error
 from levels.course.grading.reports.class_notes import ClassNotes
+from levels.course.grading.reports.feedback_folder import refuse_other_files
 from levels.course.grading.reports.mark_tables import MarkTables
 from levels.course.grading.reports.misconceptions import Misconceptions
 from levels.format.io.errors import LevelErrors, file_error
@@ -40,7 +41,7 @@ class Storage:
     Attributes:
         week: the week whose stored submissions are graded; None for files that are only given.
         is_complete: whether the submissions are all that there are so far.
-        is_first: whether the week's outputs, if it has any, were not derived from stored submissions.
+        is_first: whether the week has marks that were not derived from stored submissions.
         is_dry: whether the decisions file must be left as it is.
         new_files: the names of the submissions that were stored just now.
     """
@@ -133,7 +134,7 @@ class GradingRun:
         records = not (notes.cause or storage.is_dry)
         if file is not None and records:
             recorded += record_cases(file, marked.results, "" if history.knows_file else work.homework.id)
-            if file.is_new and not (storage.week and file.path == str(storage.week.decisions)):
+            if file.is_new and not (storage.week and storage.week.settings.decisions is None):
                 recorded.append(f"{clean(file.path)}: created, so no earlier decisions were applied")
         tables = {style: self._tables.table(style, marked, notes.comparison) for style in targets.styles}
 
@@ -156,7 +157,7 @@ class GradingRun:
             )
             self._out.flush()
         if records:
-            history.save(everybody, penalty=options.late_penalty is not None)
+            history.save(everybody, penalty=options.late_penalty is not None and storage.week is None)
         lines = notes.lines(recorded, has_rows=targets.printed == "text", has_upload=self._tables.has_upload)
         if storage.is_dry:
             written.append("This was a dry run: no submission and no case was stored")
@@ -169,7 +170,8 @@ class GradingRun:
     def _refuse_wrong_marks(self, marked: ClassMarks, cause: str, storage: Storage) -> None:
         work, week = self.work, storage.week
         if cause and (self._targets.feedback or self._tables.has_upload):
-            raise file_error("", f"no marks were written: {cause}")
+            other = f" (or delete the files that do not belong from {week.submissions})" if week else ""
+            raise file_error("", f"no marks were written: {cause}{other}")
         has_no_time = (each.status == "graded" and each.late.source == UNKNOWN for each in marked.results)
         if work.per_day and not work.homework.due and any(has_no_time):
             raise file_error(
@@ -221,5 +223,7 @@ def _check_targets(work: ClassWork, targets: Targets, paths: Sequence[str]) -> N
         require_outside(place, option, paths)
     for option, place in (*files, *folders, ("--decisions", options.decisions)):
         require_private(option, place)
+    for folder in targets.feedback:
+        refuse_other_files(Path(folder), work.homework.title, work.students.by_id if work.students else ())
     for folder in filter(os.path.isfile, targets.oral):
         raise file_error(folder, "is a file: give -o a folder")

@@ -63,6 +63,7 @@ def save_options(week: Week, options: GradingOptions, targets: Targets, err: Tex
         with output_files(err) as outputs:
             outputs.write(week.gradebook, read_file(options.gradebook, MAX_BYTES))
         notes.append(f"{clean(options.gradebook)} is saved as {week.gradebook}, which later runs use")
+    is_other_file = options.decisions is not None and not same_file(options.decisions, str(week.decisions))
     lists = {name: sorted(map(course.name_of, getattr(targets, name))) for name in _FOLDERS_AND_REPORTS}
     tables = {
         course.name_of(file): style
@@ -75,11 +76,12 @@ def save_options(week: Week, options: GradingOptions, targets: Targets, err: Tex
         column=filled.column,
         earlier=list(filled.earlier),
         levels=course.name_of(options.levels) if options.levels and not week.pack.exists() else before.levels,
+        decisions=course.name_of(options.decisions or "") if is_other_file else before.decisions,
         tables=tables,
         **lists,
     )
     _take_over({*tables, *(name for each in lists.values() for name in each)}, week)
-    names = ("teams", "last", "column", "earlier")
+    names = ("teams", "last", "column", "earlier", "decisions")
     if new := [f"--{name}" for name in names if getattr(before, name) != getattr(week.settings, name)]:
         notes.append(f"Saved in {week.settings_file} for later runs of this homework: {join_words(new)}")
     return notes
@@ -103,7 +105,6 @@ def overrides(week: Week, options: GradingOptions, targets: Targets) -> list[str
         "--levels": (options.levels, Path(week.levels)),
         "--roster": (options.roster, course.path(course.tables.roster)),
         "--key-file": (options.key_file, Path(course.key)),
-        "--decisions": (options.decisions, week.decisions),
     }
     used = [name for name, (given, usual) in settings.items() if given and not same_file(given, str(usual))]
     if options.late_penalty not in (None, week.penalty):
@@ -117,6 +118,8 @@ def setting_notes(week: Week, work: ClassWork, used: Sequence[str]) -> Iterator[
     if used:
         where = f"{week.course.file}, or for late_penalty in {week.settings_file}"
         yield f"For this run only: {join_words(used)}. `grade` alone goes back to the settings in {where}"
-    pack = work.homework.pack
-    if pack and week.pack.exists() and open_pack(week.pack).due != pack.due:
-        yield f"The handout of {week.id} has another deadline. To correct it, run `assign` again"
+    pack, stated = work.homework.pack, week.settings.stated_penalty
+    if pack is None or not week.pack.exists():
+        return
+    if open_pack(week.pack).due != pack.due or (pack.due and stated not in ("", str(week.penalty or "0%"))):
+        yield f"The handout of {week.id} has another deadline or penalty. To correct it, run `assign` again"

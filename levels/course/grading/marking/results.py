@@ -56,6 +56,7 @@ class Result:
 
     Attributes:
         late, times: how late the work that counts was, and each of the student's submissions.
+        has_left: whether the student has left the course.
         doubts: the open questions on which the mark depends.
         omits_late_work: whether later work is left out, because the mark is at least as high without it.
         cleared: the codes of the cases that there would be without `--earlier`.
@@ -70,6 +71,7 @@ class Result:
     due: datetime | None = None
     times: Sequence[Lateness] = ()
     doubts: Sequence[Doubt] = ()
+    has_left: bool = False
     omits_late_work: bool = False
     cleared: frozenset[str] = frozenset()
 
@@ -156,6 +158,8 @@ class Result:
     @property
     def text(self) -> str:
         """The total in words. Students read this too."""
+        if self.has_left:
+            return "no mark, because the student is no longer on the roster"
         if self.is_pending:
             return "not graded yet"
         if self.total is None:
@@ -164,7 +168,9 @@ class Result:
         if self.status == "overridden":
             parts.append("set by the lecturer")
         elif self.decisions.extension:
-            parts.append(f"with a {self.decisions.extension / timedelta(days=1):.3g}-day extension")
+            days = f"{self.decisions.extension / timedelta(days=1):.3g}"
+            is_vowel = days[0] == "8" or days.partition(".")[0] in ("11", "18")
+            parts.append(f"with {'an' if is_vowel else 'a'} {days}-day extension")
         if self.penalty:
             days = count(self.late_days, "late day")
             parts.append(f"{points_text(self.penalty)} deducted for {days}, according to {self.late.source}")
@@ -220,6 +226,9 @@ def _copies(results: Sequence[Result]) -> dict[str, dict[str, Suspect]]:
     """The students in each case of copying, by its code."""
     found: dict[str, dict[str, Suspect]] = {}
     for result in results:
+        # A confirmed copy still settles the original once the copier's own work has taken its place.
+        for code in (code for code, word in result.decisions.suspicions.items() if word == "confirmed"):
+            found.setdefault(code, {})[result.student] = Suspect((), result.decisions)
         for code in {case.code for case in result.cases if case.row.same_as}:
             rows = [case.row for case in result.cases if case.code == code]
             found.setdefault(code, {})[result.student] = Suspect(rows, result.decisions)

@@ -20,8 +20,8 @@ from levels.course.grading.marking.lateness import (
     Lateness,
     lateness,
 )
-from levels.course.grading.marking.marks import MarkEntry, Marks, Person
-from levels.course.grading.marking.time_doubts import Deadline, TimeRange, time_range
+from levels.course.grading.marking.marks import MarkEntry, Marks, Person, start_time
+from levels.course.grading.marking.time_doubts import Deadline, TimeRange, Uploads, time_range
 from levels.course.grading.platforms.downloads import parse_path
 
 
@@ -37,30 +37,37 @@ class SubmissionTimes:
     def __init__(self, marks: Marks, person: Person, own: Decisions, status: str) -> None:
         self._marks, self._person = marks, person
         self._files = {number: list(group) for number, group in groupby(person.entries, lambda e: e.number)}
-        uploads = {number for number, file in self._files.items() if _platform(file[0].graded) == "moodle"}
+        uploads = {
+            number: _last_played(file) for number, file in self._files.items() if _is_upload(file[0].graded)
+        }
+        unread = (parse_path(row.file) for _, row in (*person.files, *person.foreign))
+        has_upload = bool(uploads) or any(each and each.platform == "moodle" for each in unread)
         self.found = {
             # The worksheet knows nothing of a file that was mailed beside an upload.
-            number: self._lateness(file, status if number in uploads or not uploads else "")
+            number: self._lateness(file, status if number in uploads or not has_upload else None)
             for number, file in self._files.items()
         }
         self.decided = self.found | self._set_by_late_row(own)
         self.ranges: dict[int, TimeRange] = {}
         deadline = Deadline(marks.homework.due, own.extension)
-        for number, time in self.decided.items():
-            others = (each for other, each in self.found.items() if other != number)
-            if not (found := time_range(time, deadline, others)):
-                continue
-            if (days := own.cases.get(self._code(number), "")).isdigit():
+        # Those that only the clock dates come last, because they depend on the others.
+        for number, time in sorted(self.decided.items(), key=lambda each: each[1].source == CLOCK):
+            others = Uploads()
+            if (played := uploads.get(number)) is not None:
+                others = Uploads(min(uploads.values()) < played, max(uploads.values()) > played)
+            found = time_range(time, deadline, others)
+            if time.source == CLOCK:
+                found = self._beside_late_upload(number) or _after_late_row(time, own) or found
+            if found and (days := own.cases.get(self._code(number), "")).isdigit():
                 self.decided[number] = Lateness(timedelta(days=int(days)), LECTURER)
-            else:
+            elif found:
                 self.ranges[number] = found
 
     def doubts(self) -> list[Doubt]:
         fix = "Write late, and under “value” the days after the original deadline, or 0 if it was on time"
-        problems = {
-            self._code(number): f"{self._files[number][0].graded.file}: {each.why}. {fix}"
-            for number, each in self.ranges.items()
-        }
+        problems: dict[str, str] = {}
+        for number, each in self.ranges.items():
+            problems.setdefault(self._code(number), f"{self._files[number][0].graded.file}: {each.why}. {fix}")
         return [Doubt(*each) for each in problems.items()]
 
     def at(self, end: Literal["earliest", "latest"]) -> SubmissionTimes:
@@ -72,13 +79,25 @@ class SubmissionTimes:
         }
         return other
 
+    def _beside_late_upload(self, number: int) -> TimeRange | None:
+        """Mailing the work of a late upload must not make it punctual, but the mail may have come first."""
+        own, work = self.decided[number].delay, self._work(number)
+        later = [
+            self.ranges[other].latest if other in self.ranges else time.delay
+            for other, time in self.decided.items()
+            if time.source != CLOCK and time.delay > max(own, timedelta()) and work & self._work(other)
+        ]
+        why = "its work is also in a late submission, and only the student's clock dates this one"
+        return TimeRange(own, min(later), why) if later else None
+
     def _work(self, number: int) -> frozenset[str]:
         return fingerprints(each.attempt for each in self._files[number])
 
     def _code(self, number: int) -> str:
         return case_code(LATE, sorted(self._work(number)))
 
-    def _lateness(self, file: Sequence[MarkEntry], status: str) -> Lateness:
+    def _lateness(self, file: Sequence[MarkEntry], status: str | None) -> Lateness:
+        """`status` is None if the worksheet is not about this file."""
         marks, graded = self._marks, file[0].graded
         chosen = marks.choose(sorted(file, key=lambda each: each.attempt.began)).values()
         rows = [
@@ -86,8 +105,11 @@ class SubmissionTimes:
         ]
         counted = [row for row in rows if row.points] or rows
         if graded.is_misplaced:
-            counted, status = [replace(row, file="", late="") for row in counted], ""
-        return max(lateness(row, status, graded.submitted, marks.homework.due) for row in counted)
+            # The platform's “on time” is about another deadline.
+            counted, status = [replace(row, file="") for row in counted], ""
+        elif status is None and not graded.late:
+            counted = [replace(row, late="") for row in counted]
+        return max(lateness(row, status or "", graded.submitted, marks.homework.due) for row in counted)
 
     def _set_by_late_row(self, own: Decisions) -> dict[int, Lateness]:
         """Apply `late` to the work it was made for, except submissions that the platform dates earlier."""
@@ -95,14 +117,27 @@ class SubmissionTimes:
             return {}
         decided, known = Lateness(timedelta(days=own.late), LECTURER), own.work.get("late")
         covered = {key: time for key, time in self.found.items() if known is None or self._work(key) <= known}
-        limit = min(decided.delay, max(covered.values(), default=decided).delay)
-        return {
-            number: decided
-            for number, time in covered.items()
-            if time.delay >= limit or time.source in (CLOCK, FLAG, UNKNOWN, UNREADABLE)
-        }
+        undated = {key for key, time in self.found.items() if time.source in (CLOCK, FLAG, UNKNOWN, UNREADABLE)}
+        # If the platform dates them all, the row is about the last one.
+        limit = decided.delay if undated else min(decided.delay, max(covered.values(), default=decided).delay)
+        return {key: decided for key, time in covered.items() if key in undated or time.delay >= limit}
 
 
-def _platform(graded: Graded) -> str:
+def _after_late_row(time: Lateness, own: Decisions) -> TimeRange | None:
+    """The lecturer may have written the row for a mailed file before grading that file."""
+    if own.late is None or own.doubts:  # One question about that row is enough.
+        return None
+    earliest, latest = sorted((time.delay, timedelta(days=own.late)))
+    why = f"it has arrived since your “late” of {own.late}, which may be meant for it"
+    return TimeRange(earliest, latest, why)
+
+
+def _is_upload(graded: Graded) -> bool:
     download = None if graded.is_misplaced else parse_path(graded.file)
-    return download.platform if download else ""
+    return download is not None and download.platform == "moodle"
+
+
+def _last_played(file: Sequence[MarkEntry]) -> tuple[float, int]:
+    """Orders the exports of one student."""
+    ends = (start_time(each.attempt) + (each.attempt.seconds or 0) for each in file)
+    return max(ends), sum(each.attempt.moves for each in file)

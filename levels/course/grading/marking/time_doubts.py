@@ -1,6 +1,5 @@
 """Finds the submissions whose time is in doubt."""
 
-from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime, timedelta
 from typing import Final, NamedTuple
@@ -41,8 +40,15 @@ class TimeRange(NamedTuple):
     why: str
 
 
-def time_range(time: Lateness, deadline: Deadline, others: Iterable[Lateness]) -> TimeRange | None:
-    """None if the time is as good as known. `others` are those of the student's other submissions."""
+class Uploads(NamedTuple):
+    """Whether the student has made other uploads to Moodle before and after one of theirs."""
+
+    has_earlier: bool = False
+    has_later: bool = False
+
+
+def time_range(time: Lateness, deadline: Deadline, uploads: Uploads) -> TimeRange | None:
+    """None if the time is as good as known."""
     if time.source == FLAG:
         why = "the platform says only that it was late, and the student's clock does not say by how much"
         return TimeRange(time.delay, _ANY_TIME_LATER, why)
@@ -50,12 +56,11 @@ def time_range(time: Lateness, deadline: Deadline, others: Iterable[Lateness]) -
         return TimeRange(time.delay, _ANY_TIME_LATER, "the platform's time for it is missing or cannot be read")
     if time.source == UNKNOWN and deadline.due:
         return TimeRange(time.delay, _ANY_TIME_LATER, "neither the platform nor the file gives a time")
-    if time.source == MOODLE and (clocks := [each.reported for each in others if each.source == MOODLE]):
-        if timedelta.min < time.reported < min(time.delay, max(clocks)):
-            return TimeRange(time.reported, time.delay, "Moodle gives only the time of a later upload")
-        if later_by_own_clock(time, deadline):
-            why = "it was played after the time in Moodle's worksheet, which may be that of an earlier upload"
-            return TimeRange(time.delay, time.reported, why)
+    if time.source == MOODLE and uploads.has_later and timedelta.min < time.reported < time.delay:
+        return TimeRange(time.reported, time.delay, "Moodle gives only the time of a later upload")
+    if time.source == MOODLE and uploads.has_earlier and later_by_own_clock(time, deadline):
+        why = "it was played after the time in Moodle's worksheet, which may be that of an earlier upload"
+        return TimeRange(time.delay, time.reported, why)
     if time.source in LOCAL_TIMES and later_by_own_clock(time, deadline):
         why = "it was played after the time in its file name, so `time_zone` or the student's clock is wrong"
         return TimeRange(time.delay, time.reported, why)

@@ -100,7 +100,8 @@ def _identified(
 
 def _decide(roster: Roster, submitter: Identity, candidates: Sequence[Student], player: str) -> Owners:
     """Take the only candidate, or else the player, unless the evidence contradicts that."""
-    ids = [student.id for student in candidates]
+    # A row of the roster may have been corrected beyond recognition.
+    ids = [player if player in student.enrolled_later else student.id for student in candidates]
     if len(ids) == 1:
         return Owners((ids[0],), "file name")
     if player in ids or (

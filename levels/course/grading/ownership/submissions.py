@@ -75,8 +75,8 @@ class Submission:
         problem: why it cannot be graded, in a sentence without a full stop; "" if grading can be attempted.
         foreign: whether it is a file of another kind, such as an image that a student attached.
         submitters, submitted: who submitted it and when (in ISO format), if it comes from a Gradescope export.
-        is_misplaced: whether it came with the Canvas or Moodle download of another homework. What that says
-            about its account and its time is about that homework.
+        is_misplaced: whether it came with a Canvas or Moodle download that may be another homework's. Its
+            account there does not count, and neither does “on time”.
     """
 
     name: str

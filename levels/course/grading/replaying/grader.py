@@ -144,7 +144,7 @@ class Grader:
             source=owners.source,
             attempts=attempts,
             problem=problems[0] if problems else "",
-            late=download is not None and download.late and not hand_in.is_misplaced,
+            late=download is not None and download.late,
             time=hand_in.changed,
             others=len(games) - len(levels),
             foreign=hand_in.foreign,

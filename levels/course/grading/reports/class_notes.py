@@ -84,4 +84,4 @@ class ClassNotes:
         if left := [each.student for each in marked.former if any(row.plays for row in each.rows)]:
             yield f"No longer on the roster, so their work is kept but gets no mark: {first_few(left)}"
         if misplaced := [each.student or each.file for each in marked.files if each.is_misplaced]:
-            yield f"Uploaded to another assignment, so their own clock gives the time: {first_few(misplaced)}"
+            yield f"In a download with other homework, so dated by their own clock: {first_few(misplaced)}"

@@ -13,7 +13,7 @@ from levels.course.grading.ownership.submissions import NOT_EXPORTED
 from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.failed_tries import LastTry
 from levels.course.grading.replaying.grader import UNCHECKED
-from levels.course.grading.reports.feedback_folder import FeedbackFolder
+from levels.course.grading.reports.feedback_folder import FeedbackFolder, refuse_other_files
 from levels.course.identity import same_id
 from levels.course.moodle_zip import feedback_zip, participant_number
 from levels.course.numbers import out_of
@@ -54,6 +54,7 @@ def write_feedback(
         if not is_complete and each.total is None and all(row.verdict == "missing" for row in each.rows)
     ]
     own, texts = texts, {id: text + endings.get(id, "").encode() for id, text in texts.items()}
+    refuse_other_files(Path(folder), homework.title, texts)
     files = FeedbackFolder(Path(folder), outputs)
     kept = files.update(texts, own, absent)
     texts |= kept

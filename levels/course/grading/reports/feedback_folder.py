@@ -10,6 +10,7 @@ from levels.format.io.errors import LevelErrors, file_error, whole_file_error, w
 from levels.format.io.files import reason
 from levels.store.outputs import Outputs
 
+_INDEX: Final = ".checksums"
 _FOREIGN: Final = "is not feedback, and would be overwritten: move it, or use another --feedback folder"
 
 
@@ -17,9 +18,7 @@ class FeedbackFolder:
     """Its index has two checksums for each file: that of its text, and that of the student's own result."""
 
     def __init__(self, folder: Path, outputs: Outputs) -> None:
-        self._folder, self._outputs, self._index = folder, outputs, folder / ".checksums"
-        lines = _read(self._index).decode(errors="replace").splitlines()
-        self._written = {name: rest.split() for name, _, rest in (line.partition(" ") for line in lines)}
+        self._folder, self._outputs, self._written = folder, outputs, _read_index(folder)
 
     def update(
         self, texts: Mapping[str, bytes], results: Mapping[str, bytes], absent: Collection[str]
@@ -30,21 +29,17 @@ class FeedbackFolder:
         instead, by ID: edited ones whose result is still current, and those of students who are `absent` from
         this run. Any other edited file is first copied. Raises `LevelErrors`.
         """
-        kept, pending, foreign = {}, {}, []
+        kept, pending = {}, {}
         for id, name in file_names(texts).items():
             path = (self._folder / name).with_suffix(".txt")
-            old, new, known = _read(path), texts[id], self._written.get(path.name)
+            old, new, known = _read(path), texts[id], self._written.get(path.name, ())
             is_edited = old not in (b"", new) and not self._is_ours(path.name, old)
-            if old not in (b"", new) and id in absent and _has_earlier_work(old, new):
-                kept[id] = old
-            elif is_edited and known is None:
-                foreign.append(whole_file_error(str(path), _FOREIGN))
-            elif is_edited and _checksum(results[id]) in (known or ()):
+            if (old not in (b"", new) and id in absent and _has_earlier_work(old, new)) or (
+                is_edited and _checksum(results[id]) in known
+            ):
                 kept[id] = old
             else:
                 pending[path] = id, old, is_edited
-        if foreign:
-            raise LevelErrors(foreign)
         # If this run is killed, the next must still know each text for ours.
         for path, (id, _, _) in pending.items():
             self._written.setdefault(path.name, []).append(f"+{_checksum(texts[id])}")
@@ -74,7 +69,21 @@ class FeedbackFolder:
 
     def _save_index(self) -> None:
         lines = (f"{name} {' '.join(checksums)}\n" for name, checksums in self._written.items())
-        write_file(self._index, "".join(lines).encode())
+        write_file(self._folder / _INDEX, "".join(lines).encode())
+
+
+def refuse_other_files(folder: Path, title: str, students: Collection[str]) -> None:
+    """Raise `LevelErrors` if a student's feedback for this homework would replace a file of another kind."""
+    written = _read_index(folder)
+    paths = ((folder / name).with_suffix(".txt") for name in file_names(students).values())
+    unknown = (each for each in paths if each.name not in written and _read(each))
+    if others := [each for each in unknown if not _read(each).startswith(title.encode())]:
+        raise LevelErrors(whole_file_error(str(each), _FOREIGN) for each in others)
+
+
+def _read_index(folder: Path) -> dict[str, list[str]]:
+    lines = _read(folder / _INDEX).decode(errors="replace").splitlines()
+    return {name: rest.split() for name, _, rest in (line.partition(" ") for line in lines)}
 
 
 def _has_earlier_work(old: bytes, new: bytes) -> bool:

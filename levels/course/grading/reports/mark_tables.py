@@ -12,7 +12,7 @@ from levels.course.grading.platforms.ledger import Ledger
 from levels.course.grading.platforms.uploads import CanvasUpload, Upload, moodle_upload
 from levels.course.grading.reports.formats import formatted
 from levels.course.grading.reports.summary import ledger_summary, lock_warnings
-from levels.format.io.errors import file_error
+from levels.format.io.errors import LevelErrors, file_error
 
 
 @dataclass(frozen=True)
@@ -62,10 +62,14 @@ def _upload(work: ClassWork, style: Style) -> Upload:
         raise file_error("", message)
     if style == "moodle":
         return moodle_upload(book, options.column)
-    if options.week and not options.gradebook and book.kind != "canvas":
-        fix = "export Canvas's gradebook (Grades, Export, Export Entire Gradebook), and save it there"
-        raise file_error(str(options.week.gradebook), f"there is no such file: {fix}")
-    return CanvasUpload(book, work.homework.title, options.column)
+    try:
+        return CanvasUpload(book, work.homework.title, options.column)
+    except LevelErrors:
+        if options.week is None or options.gradebook:
+            raise
+    # The roster cannot stand in for it.
+    fix = "export Canvas's gradebook (Grades, Export, Export Entire Gradebook), and save it there"
+    raise file_error(str(options.week.gradebook), f"there is no such file: {fix}")
 
 
 def _common_maximum(results: Sequence[Result]) -> float:

@@ -63,7 +63,7 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
             asked.setdefault(doubt.problem, []).append(each.student)
     yield from (f"Question about {first_few(students)}: {problem}" for problem, students in asked.items())
     if withheld := [each.student for each in results if any(row.decision == "undecided" for row in each.rows)]:
-        fix = f"Decide their cases in {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
+        fix = f"Fill in the open rows of {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
         yield f"{count(len(withheld), 'mark')} withheld: {join_names(withheld)}. {fix}"
 
 
@@ -191,7 +191,8 @@ class Diagnosis:
         """The likely mistake, given whether `--roster` and `--key-file` were used; "" if there is none."""
         if 2 * self._packs.total() > self._files:
             pack = max(sorted(self._packs), key=self._packs.__getitem__)
-            return f"most submissions are from the pack {pack}: pass that pack with --levels"
+            fix = "pass that pack with --levels, or run this in the folder of its course"
+            return f"most submissions are from the pack {pack}: {fix}"
         fix = "is --roster the list" if roster else "--roster is missing: pass the list"
         fix += f" that you made the assignments from{'?' if roster else ''}"
         if 2 * len(self._unknown_players) > self._files:

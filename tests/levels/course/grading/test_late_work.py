@@ -149,7 +149,9 @@ def test_a_lateness_decision_covers_only_its_own_submission(work, first, second,
     new = submission(work, second, dict.fromkeys(LEVELS, 3), "b", source)
     own = Decisions(late=late, work={"late": frozenset([old.attempts[0].fingerprint])})
     expected = max(1 - late / 4, 6 - days_on_the_calendar(work, moment(work, second)) / 4)
-    assert result(work, [old, new], own, per_day=0.25).total == expected
+    # The row may be meant for a file that only the clock dates, so the lecturer is asked if that matters.
+    is_asked = source == "clock" and expected != 6 - late / 4
+    assert result(work, [old, new], own, per_day=0.25).total == (None if is_asked else expected)
 
 
 def test_a_late_first_exam_attempt_does_not_make_the_second_count():

@@ -34,6 +34,29 @@ def test_a_deleted_output_is_no_longer_written(desk):
     assert ("feedback" in desk.read("out/lab/settings.toml"), desk.files("feedback/*")) == (False, {})
 
 
+def test_a_refused_feedback_folder_is_not_saved(desk):
+    desk.write("notes/ada.txt", "private")
+    desk.run("grade", desk.uploads("lab", "ada"), "--feedback", "notes", code=2)
+    desk.run("grade", code=0)
+    assert (desk.totals(), desk.read("notes/ada.txt")) == ({"ada": "10"}, "private")
+
+
+def test_the_record_of_the_last_run_is_safe_to_delete(desk):
+    desk.run("grade", desk.uploads("lab", "ada", "bob"), code=0)
+    for name in ("out/lab/.last-run.json", *desk.files("out/lab/submissions/marshbob*")):
+        (desk.root / name).unlink()
+    desk.run("grade", code=0)
+    assert desk.totals() == {"ada": "10"}
+
+
+def test_another_decisions_file_is_saved_for_later_runs(desk):
+    desk.write("mine.csv", "student,decision,value\nada,mark,3\n")
+    desk.run("grade", desk.uploads("lab", "ada"), "--decisions", "mine.csv", code=0)
+    desk.write("mine.csv", desk.read("mine.csv").replace("mark,3", "mark,4"))
+    desk.run("grade", code=0)
+    assert desk.totals() == {"ada": "4"}
+
+
 def test_an_edited_output_is_kept_as_a_copy_and_the_run_says_so(desk):
     desk.run("grade", desk.uploads("lab", "ada"), *OUTPUTS, code=0)
     for name in ("out/lab/marks.csv", "report.html", "feedback/ada.txt"):
@@ -133,6 +156,10 @@ def test_the_handout_states_the_penalty_the_points_and_the_id(desk):
     assert "these stages share 16 points" in text
     assert "**YOUR-ID** is your student ID: the e-mail address that the course has for you" in text
     assert "ada" not in text.lower()
+    desk.write_settings('"5%"')
+    assert "handout of week-01 has another deadline or penalty" in desk.run("grade", "week-01").err
+    assert "an update has changed" not in desk.run("assign", "week-01").err
+    assert "handout" not in desk.run("grade", "week-01").err
 
 
 @pytest.mark.parametrize("marks", [(), ("site.json", "index.html"), ("autograder.py", "game.zip")])

@@ -36,6 +36,29 @@ def test_a_late_upload_that_cannot_change_the_mark_is_not_asked_about(canvas):
     assert canvas.totals() == {"bob": "10"}
 
 
+@pytest.mark.parametrize("is_row_first", [False, True])
+def test_a_late_row_for_a_mailed_file_leaves_the_punctual_upload_alone(canvas, is_row_first):
+    canvas.run("grade", canvas.download("in.zip", {canvas_name("cleo"): canvas.work("lab", "cleo", "helped")}))
+    canvas.add_decision("lab", "cleo,late,3")
+    mailed = canvas.write("cleo.jsonl", canvas.work("lab", "cleo"))
+    if is_row_first:
+        canvas.run("grade")
+        canvas.run("grade", mailed, code=1)
+        canvas.decide("lab", "cleo", "late", "3")
+    canvas.run("grade", mailed, code=0)
+    assert canvas.totals() == {"cleo": "8"}
+
+
+@pytest.mark.parametrize("is_the_same", [True, False])
+def test_mailing_the_work_of_a_late_upload_does_not_erase_its_penalty(canvas, is_the_same):
+    work = canvas.work("lab", "bob")
+    canvas.run("grade", canvas.download("in.zip", {canvas_name("bob", True): work}), code=1)
+    canvas.decide("lab", "bob", "late", "2")
+    mailed = canvas.write("bob.jsonl", work if is_the_same else work + canvas.work("lab", "bob", "left"))
+    canvas.run("grade", mailed, code=int(not is_the_same))
+    assert canvas.totals() == ({"bob": "8"} if is_the_same else {})
+
+
 def test_an_extension_does_not_answer_how_late_an_upload_was(canvas):
     canvas.write("out/lab/decisions.csv", "student,decision,value\nbob,extension,1\n")
     canvas.run(

@@ -77,6 +77,8 @@ def test_a_copy_is_found_in_a_later_download_and_stays_found(canvas):
     canvas.decide("lab", "bob", "confirmed")
     canvas.run("grade", code=0)
     assert canvas.totals() == {"ada": "10", "bob": "0"}
+    canvas.run("grade", canvas.write("bob.jsonl", canvas.work("lab", "bob", played=-2)), code=0)
+    assert canvas.totals() == {"ada": "10", "bob": "9"}
 
 
 def test_a_download_with_two_weeks_grades_both(canvas):
@@ -86,6 +88,24 @@ def test_a_download_with_two_weeks_grades_both(canvas):
     files[canvas_name("cleo")] = canvas.work("lab", "cleo", played=-1)
     canvas.run("grade", canvas.download("lies.zip", files), code=0)
     assert (canvas.totals("lies"), canvas.totals("lab")) == ({"ada": "10", "bob": "10"}, {"cleo": "8"})
+
+
+def test_in_an_evenly_mixed_download_no_file_is_taken_as_punctual(canvas):
+    canvas.assign("lies")
+    files = {
+        canvas_name("ada", True): canvas.work("lies", "ada"),
+        canvas_name("bob"): canvas.work("lab", "bob", played=-1),
+    }
+    canvas.run("grade", canvas.download("late.zip", files), code=1)
+    assert (canvas.totals("lies"), canvas.totals("lab")) == ({}, {"bob": "8"})
+
+
+def test_a_download_of_another_homework_or_class_is_not_stored(desk):
+    said = desk.run("grade", desk.uploads("lies", "ada", "bob"), "--levels", "out/lab/lab.pack", code=2)
+    assert "the submissions are for lies" in said.err
+    others = desk.download("other.zip", {f"s{at}.jsonl": desk.work("lab", f"s{at}") for at in range(5)})
+    assert "nothing was stored" in desk.run("grade", others, code=2).err
+    assert desk.files("out/*/submissions/*") == {}
 
 
 def test_a_dry_run_stores_nothing_and_ignores_what_is_stored(desk):
@@ -138,6 +158,7 @@ def test_a_student_who_has_left_blocks_nothing_and_loses_nothing(canvas):
     assert "No longer on the roster, so their work is kept" in canvas.run("grade", code=0).err
     assert (canvas.totals(), canvas.files("out/lab/submissions/*")) == ({"ada": "10"}, stored)
     assert sorted(canvas.files("feedback/*.txt")) == ["feedback/ada.txt", "feedback/bob.txt"]
+    assert "Total: no mark, because the student is no longer on the roster" in canvas.read("feedback/bob.txt")
     canvas.add_decision("lab", "celo,extension,2")
     assert "there is no student “celo”" in canvas.run("grade", code=2).err
 
@@ -149,6 +170,23 @@ def test_a_confirmed_copy_stays_confirmed_when_its_author_leaves(desk):
     desk.enrol("bob", "cleo")
     desk.run("grade", code=0)
     assert desk.totals() == {"bob": "0"}
+
+
+def test_a_namesake_who_has_left_is_still_somebody_else(desk):
+    desk.write("students.csv", "id,name\nk1,Kim Lee\nk2,Kim Lee\n")
+    files = {"leekim_1_9_x": desk.work("lab", "k1"), "leekim_2_9_x": desk.work("lab", "k2", "helped")}
+    desk.run("grade", desk.download("in.zip", files), code=0)
+    desk.add_decision("lab", "k1,extension,1")
+    desk.write("students.csv", "id,name\nk2,Kim Lee\n")
+    desk.run("grade", code=0)
+    assert desk.totals() == {"k2": "8"}
+
+
+def test_a_corrected_row_does_not_leave_a_former_student_who_takes_the_work(desk):
+    desk.write("students.csv", "id,name\nbbo,Rob Marsh\n")
+    desk.assign("lab").write("students.csv", "id,name\nrm7,Robert Marsh\n")
+    desk.run("grade", desk.download("in.zip", {"marshrob_1_9_x": desk.work("lab", "rm7")}), code=0)
+    assert desk.totals() == {"rm7": "10"}
 
 
 def test_a_corrected_id_is_no_former_student(desk):
