@@ -26,7 +26,9 @@ from levels.format.validate import tables_of
 
 Style = Literal["text", "csv", "json", "canvas", "moodle"]
 SETTINGS_FILE: Final = "settings.toml"
-_HEADING: Final = "# The settings of this homework. assign and grade write them, and you may edit them.\n"
+_HEADING: Final = (
+    "# The settings of this homework. You may edit them, but assign and grade do not keep comments.\n"
+)
 
 
 def _date(value: object) -> date:

@@ -51,6 +51,10 @@ def class_files(paths: Sequence[str], levels: str | None) -> ClassFiles:
     found = ClassFiles([path for path in paths if not weeks[path]], None, course)
     found = replace(found, named=[each for each in weeks.values() if each])
     for path in found.paths:
+        if not os.path.exists(path) and week_or_path(path) != path:
+            raise file_error(
+                path, f"this week is not assigned yet: run `strategikon assign {clean(path)}` first"
+            )
         if course.folder.resolve().is_relative_to(Path(path).resolve()):
             raise file_error(path, "this folder holds the course itself: give the downloads, or nothing at all")
     filing = Filing(found.paths)

@@ -1,7 +1,7 @@
 """`grade` in a course: stores the submissions under their weeks, and derives whatever is out of date."""
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TextIO
@@ -57,7 +57,7 @@ class CourseGrading:
             for week in weeks.values():
                 try:
                     if week is main:
-                        codes.append(self._derive(week, options, wanted))
+                        codes.append(self._derive(week, options, wanted, found.paths))
                     elif week.id in asked:
                         codes.append(self._derive(week, GradingOptions(seconds=options.seconds), Wanted()))
                     else:
@@ -119,10 +119,18 @@ class CourseGrading:
             return 0
         return self._derive(week, options, Wanted(), is_brief=not is_asked)
 
-    def _derive(self, week: Week, options: GradingOptions, wanted: Wanted, *, is_brief: bool = False) -> int:
+    def _derive(
+        self,
+        week: Week,
+        options: GradingOptions,
+        wanted: Wanted,
+        paths: Sequence[str] = (),
+        *,
+        is_brief: bool = False,
+    ) -> int:
         """Write all of a week's outputs. A brief run only says what it has written, and which marks changed."""
         last, store, targets = last_run(week), StoredSubmissions(week.submissions), week_targets(week, wanted)
-        run = GradingRun(class_work(options.for_week(week)), targets, [str(store.folder)], self._out, self._err)
+        run = GradingRun(class_work(options.for_week(week)), targets, paths, self._out, self._err)
         saved = save_options(week, options, targets, self._err)
         store.forget_deleted()
         inputs, used = inputs_digest(week), overrides(week, options, targets)
@@ -136,9 +144,7 @@ class CourseGrading:
         if storage.is_first:
             week.save(unstored_marks=False)
             inputs = inputs_digest(week)
-        totals = {
-            each.student: _total(each) for each in outcome.results if each.student and each.status != "none"
-        }
+        totals = _totals(outcome.results)
         changes = list(_changes(last.totals, totals) if last else ())
         notes = [*saved, *changes, *setting_notes(week, run.work, used)]
         heading = [f"{run.work.homework.title}: this homework was out of date too"]
@@ -172,8 +178,9 @@ def _only_week(weeks: Collection[Week], options: GradingOptions, wanted: Wanted)
     raise file_error("", f"specify the submissions, or the ID of a homework{example}")
 
 
-def _total(result: Result) -> str:
-    return "withheld" if result.total is None else points_text(result.total)
+def _totals(results: Sequence[Result]) -> dict[str, str]:
+    marked = (each for each in results if each.student and each.status != "none")
+    return {each.student: "withheld" if each.total is None else points_text(each.total) for each in marked}
 
 
 def _changes(before: Mapping[str, str], now: Mapping[str, str]) -> Iterator[str]:

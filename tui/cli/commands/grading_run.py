@@ -79,13 +79,15 @@ class Outcome:
 
 
 class GradingRun:
-    """Checks the targets at once, before anybody has waited. `paths` are where the submissions are."""
+    """Checks the targets at once, before anybody has waited. `paths` are the files and folders given."""
 
     def __init__(
         self, work: ClassWork, targets: Targets, paths: Sequence[str], out: TextIO, err: TextIO
     ) -> None:
         _check_targets(work, targets, paths)
         self.work, self._targets, self._paths, self._out, self._err = work, targets, paths, out, err
+        self._total = 0
+        """The number of submissions, for the progress bar."""
         self._skipped = ""
         """Why the optional table cannot be written."""
         try:
@@ -100,6 +102,8 @@ class GradingRun:
     def grade(self, submissions: Iterable[Submission], storage: Storage) -> Outcome:
         """Raises `LevelErrors`."""
         work, targets = self.work, self._targets
+        if self._err.isatty():
+            self._total = count_submissions([storage.week.submissions] if storage.week else self._paths)
         plain = ClassReplay(work, submissions, storage.week.cache if storage.week else None)
         if targets.asked_sheets and storage.week is None:
             sheets = OralSheets(work, targets.asked_sheets)
@@ -117,8 +121,7 @@ class GradingRun:
         return outcome
 
     def _replayed(self, results: Iterable[tuple[int, Graded]]) -> list[Graded]:
-        total = count_submissions(self._paths) if self._err.isatty() else 0
-        return with_owners(self.work, with_progress(results, total, "submissions"))
+        return with_owners(self.work, with_progress(results, self._total, "submissions"))
 
     def _write(self, files: Sequence[Graded], mistakes: Misconceptions, storage: Storage) -> Outcome:
         work, targets, options = self.work, self._targets, self.work.options
@@ -219,9 +222,10 @@ def _check_targets(work: ClassWork, targets: Targets, paths: Sequence[str]) -> N
     for at, (option, path) in enumerate(files):
         protect_files(path, option, (*inputs, *(other for _, other in files[at + 1 :])))
     folders = [*(("--feedback", each) for each in targets.feedback), *(("-o", each) for each in targets.oral)]
-    for option, place in (*folders, ("--decisions", options.decisions), *(files if options.week else ())):
+    for option, place in (*folders, ("--decisions", options.decisions)):
         require_outside(place, option, paths)
     for option, place in (*files, *folders, ("--decisions", options.decisions)):
+        require_outside(place, option, [str(options.week.submissions)] if options.week else [])
         require_private(option, place)
     for folder in targets.feedback:
         refuse_other_files(Path(folder), work.homework.title, work.students.by_id if work.students else ())

@@ -37,6 +37,10 @@ def test_a_deleted_output_is_no_longer_written(desk):
 def test_a_refused_feedback_folder_is_not_saved(desk):
     desk.write("notes/ada.txt", "private")
     desk.run("grade", desk.uploads("lab", "ada"), "--feedback", "notes", code=2)
+    desk.write("mail/ada.jsonl", desk.work("lab", "ada"))
+    for folder in ("mail/feedback", "out/lab/submissions/feedback"):
+        assert "would be graded as a submission" in desk.run("grade", "mail", "--feedback", folder, code=2).err
+    assert "not assigned yet" in desk.run("grade", "week-05", code=2).err
     desk.run("grade", code=0)
     assert (desk.totals(), desk.read("notes/ada.txt")) == ({"ada": "10"}, "private")
 

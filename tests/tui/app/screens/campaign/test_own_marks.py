@@ -186,7 +186,7 @@ def test_an_old_attack_is_exported_however_many_attempts_follow(course, monkeypa
     assert course.grade()["points"] == 9
 
 
-@pytest.mark.parametrize(("penalty", "total"), [(1, 9), (8, 5)])
+@pytest.mark.parametrize(("penalty", "total"), [(1, 9), ("8 points", 5)])
 def test_a_late_part_counts_only_if_it_outweighs_its_penalty(course, penalty, total):
     act(course, SHORT, RESTART, HINT, FIX)
     file = dated(course, "ada.jsonl", "2020-01-01", "2020-01-02")
