@@ -127,7 +127,8 @@ def _after_late_row(time: Lateness, own: Decisions) -> TimeRange | None:
     """The lecturer may have written the row for a mailed file before grading that file."""
     if own.late is None or own.doubts:  # One question about that row is enough.
         return None
-    earliest, latest = sorted((time.delay, timedelta(days=own.late)))
+    # The middle of that late day is in it even if the clocks have changed.
+    earliest, latest = sorted((time.delay, timedelta(days=own.late - 0.5)))
     why = f"it has arrived since your “late” of {own.late}, which may be meant for it"
     return TimeRange(earliest, latest, why)
 
