@@ -78,10 +78,16 @@ def week_4(request):
 
 
 def accepted_solutions():
-    """Ada wins with the pages' own solutions, which is now a case. The options that accept that."""
-    with open("decisions.csv", "a", encoding="utf-8") as file:
-        file.write("all,accepted,,,,,case-solution\n" if file.tell() else ACCEPT_SOLUTIONS)
+    """Students win with the pages' own solutions. Before 1.0.0 that was no case, so these options accept it."""
+    if not has_open_case():
+        with open("decisions.csv", "a", encoding="utf-8") as file:
+            file.write("all,accepted,,,,,case-solution\n" if file.tell() else ACCEPT_SOLUTIONS)
     return "--decisions", "decisions.csv"
+
+
+def has_open_case():
+    """Whether the release has withheld a mark, and so has exited with 1."""
+    return ",withheld," in Path("marks.csv").read_text(encoding="utf-8")
 
 
 def marks(path):
@@ -133,7 +139,7 @@ def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     feedback.unlink()
     options = [*accepted_solutions(), "--late-penalty", "10%", "--feedback", "feedback"]
     command = ["grade", "submissions", "--levels", levels, *COURSE[2:], *options, "--format", "csv"]
-    assert run([*command, "-o", "new.csv"]) == 0
+    assert run([*command, "-o", "new.csv"]) == has_open_case()
     assert marks("new.csv") == marks("marks.csv")
     assert total in feedback.read_text(encoding="utf-8").splitlines()
 
@@ -157,7 +163,7 @@ def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, w
         "--feedback",
         "feedback",
     ]
-    assert run([*command, "--format", "csv", "-o", "new.csv"]) == 0
+    assert run([*command, "--format", "csv", "-o", "new.csv"]) == has_open_case()
     assert (marks("new.csv"), totals()) == (marks("marks.csv"), before)
     assert Path("new.csv").read_text(encoding="utf-8").count("tested, not proved") == 2
 
@@ -199,7 +205,7 @@ def test_attacks_by_hand_and_the_main_path_get_the_same_marks(homework, week_4, 
         "--format",
         "csv",
     ]
-    assert run([*command, "-o", "new.csv"]) == 0
+    assert run([*command, "-o", "new.csv"]) == has_open_case()
     assert marks("new.csv") == marks("marks.csv")
 
 
