@@ -51,7 +51,7 @@ def figures() -> Iterator[Figure]:
                 marks = (folder / "out" / WEEK / "marks.csv").read_text("utf-8").splitlines()
                 assert (len(marks), marks[2 + len(outputs)].endswith(",1.5")) == (size + 2, True)
                 what = f"regrade {size:,}{', with feedback and report' if outputs else ' after one decision'}"
-                note = f"{again / first:.2f} times the first run, which takes {first:.0f} s"
+                note = f"{again / first:.3f} times the first run, which takes {first:.0f} s"
                 yield Figure(what, again, SECONDS * factor, "s", note)
             yield Figure(f"find that {size:,} are up to date", _run(folder, "grade"), SECONDS, "s")
 
