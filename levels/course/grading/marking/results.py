@@ -257,7 +257,7 @@ def _best(marks: Marks, person: Person, own: Decisions, times: SubmissionTimes, 
         # A late attack or fix may cost more than it adds.
         uncombined = copy(marks)
         uncombined.combines = False
-        other = _Submissions(uncombined, person, own, times, per_day).best()
+        other = _Submissions(uncombined, person, own, times.under(uncombined), per_day).best()
         return max(result, other, key=lambda each: each.total or 0)
     return result
 

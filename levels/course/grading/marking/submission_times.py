@@ -35,7 +35,8 @@ class SubmissionTimes:
     """
 
     def __init__(self, marks: Marks, person: Person, own: Decisions, status: str) -> None:
-        self._marks, self._person = marks, person
+        self._marks, self._person, self._own, self._status = marks, person, own, status
+        self._end: Literal["earliest", "latest"] | None = None
         self._files = {number: list(group) for number, group in groupby(person.entries, lambda e: e.number)}
         uploads = {
             number: _last_played(file) for number, file in self._files.items() if _is_upload(file[0].graded)
@@ -73,11 +74,17 @@ class SubmissionTimes:
     def at(self, end: Literal["earliest", "latest"]) -> SubmissionTimes:
         """The times if all that are in doubt lie at this end of their range."""
         other = copy(self)
+        other._end = end
         other.decided = self.decided | {
             number: self.decided[number]._replace(delay=each.earliest if end == "earliest" else each.latest)
             for number, each in self.ranges.items()
         }
         return other
+
+    def under(self, marks: Marks) -> SubmissionTimes:
+        """The same for another choice of attempts, since the clock dates a file by those that count."""
+        other = SubmissionTimes(marks, self._person, self._own, self._status)
+        return other.at(self._end) if self._end else other
 
     def _beside_late_upload(self, number: int) -> TimeRange | None:
         """Mailing the work of a late upload must not make it punctual, but the mail may have come first."""
