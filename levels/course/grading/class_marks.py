@@ -7,12 +7,13 @@ from typing import Final
 
 from levels.course.grading.class_work import ClassWork
 from levels.course.grading.graded import Attempt, Graded, Suspicion
+from levels.course.grading.marking.best_results import results_of
 from levels.course.grading.marking.decided_work import Known, applied_to
 from levels.course.grading.marking.decisions import read_decisions
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.marking.doubts import NAMESAKE, Doubt
 from levels.course.grading.marking.marks import Mark, Marks
-from levels.course.grading.marking.results import Result, results_of
+from levels.course.grading.marking.results import Result
 from levels.course.grading.ownership.teams import shared_with_groups, with_namesakes_apart
 from levels.course.grading.replaying.assigned_variants import with_other_exams_flagged
 from levels.course.identity import Identifier

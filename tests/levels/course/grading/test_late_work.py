@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework
+from levels.course.grading.marking.best_results import results_of
 from levels.course.grading.marking.decisions import Decisions, _extension
 from levels.course.grading.marking.marks import Marks
-from levels.course.grading.marking.results import results_of
 from levels.course.pack import Pack, PackTables
 from tests.levels.course.grading.plays import shipped
 from tests.soak import scaled
