@@ -173,7 +173,10 @@ class Draft:
                 copy = self._copy_if_lost(found, content)
                 if os.name != "nt":  # Windows does not replace a file that is open.
                     replaced = _ReplacedFile(self.path, found, copy)
-        replace_bytes(self.path, content)
+        if found is not None and self.path.exists() and self.path.stat().st_nlink > 1:
+            self.path.write_bytes(content)  # The player edits it under its other name too.
+        else:
+            replace_bytes(self.path, content)
         self._content = self._written = content
         with suppress(OSError):
             # A file with hard links was written in place.

@@ -58,20 +58,16 @@ def replace_text(file: Path, text: str) -> None:
 def replace_bytes(file: Path, content: bytes, mode: int | None = None) -> None:
     """Write a file atomically: readers see either the old content or the new one.
 
-    Permissions are preserved unless `mode` gives them, and symbolic links are followed. A file with several
-    hard links is written in place, because replacing it would break the links.
+    Permissions are preserved unless `mode` gives them, and symbolic links are followed. Other hard links,
+    such as those of a backup, keep the old content.
 
     Raises:
         OSError: the file cannot be written. The old one is unchanged.
     """
     file = Path(os.path.realpath(file))
     file.parent.mkdir(parents=True, exist_ok=True)
-    before = file.stat() if file.exists() else None
-    if before is not None and before.st_nlink > 1:
-        file.write_bytes(content)
-        return
-    if mode is None and before is not None:
-        mode = before.st_mode
+    if mode is None and file.exists():
+        mode = file.stat().st_mode
     temporary = file.with_name(f".{file.name}.{os.getpid()}{_UNFINISHED}")
     try:
         if mode is not None:

@@ -1,4 +1,4 @@
-"""Replacing a file preserves symlinks, permissions and hard links."""
+"""Replacing a file preserves symlinks and permissions."""
 
 import os
 import stat
@@ -27,12 +27,12 @@ def test_symlinks_are_followed_and_permissions_preserved(tmp_path: Path) -> None
 
 
 @unix
-def test_hard_links_are_preserved(tmp_path: Path) -> None:
+def test_a_backup_made_of_hard_links_keeps_the_old_content(tmp_path: Path) -> None:
     one, other = tmp_path / "one.toml", tmp_path / "other.toml"
     one.write_text("old", encoding="utf-8")
     os.link(one, other)
     replace_text(one, "new")
-    assert other.read_text(encoding="utf-8") == "new"
+    assert (one.read_text(encoding="utf-8"), other.read_text(encoding="utf-8")) == ("new", "old")
 
 
 def test_an_open_file_is_read_from_the_start_up_to_the_limit(tmp_path: Path) -> None:
