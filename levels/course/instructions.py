@@ -142,9 +142,8 @@ def own_id_in(roster: Roster) -> str:
     """How the students on this roster know their ID. It quotes none of them."""
     if roster.id_column in _IDS:
         return _IDS[roster.id_column]
-    if all(each.id.isdigit() for each in roster.students) and roster.kind == "table":
-        return _IDS["number"]
-    own = _LISTED_ID
+    are_numbers = all(each.id.isdigit() for each in roster.students) and roster.kind == "table"
+    own = _LISTED_ID.replace("user name", "student number") if are_numbers else _LISTED_ID
     if all(each.email for each in roster.students):
         return f"{own}. If in doubt, use {_IDS['email']}"
     return f"{own}. If in doubt, use your full name" if all(each.name for each in roster.students) else own

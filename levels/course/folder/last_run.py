@@ -90,7 +90,7 @@ def outputs_digest(week: Week) -> str:
 
 
 def _stamps(paths: Iterable[Path]) -> str:
-    return sha256(ascii([list(_stamp(each)) for each in paths]).encode()).hexdigest()
+    return sha256(ascii([list(_stamp(each.resolve())) for each in paths]).encode()).hexdigest()
 
 
 def _stamp(path: Path) -> Iterator[object]:

@@ -45,10 +45,10 @@ class StoredSubmissions:
     def __iter__(self) -> Iterator[Submission]:
         """In the order of their stored names. Raises `LevelErrors`."""
         origins = {file: origin for file in self.files() if (origin := self._origin(file))}
-        readable = {each.own_name for each in origins.values() if not each.problem}
+        readable = {(each.own_name, each.submitters) for each in origins.values() if not each.problem}
         for file, origin in origins.items():
             # A file that was damaged in one download may be whole in another.
-            if file.stat().st_size or origin.own_name not in readable:
+            if file.stat().st_size or (origin.own_name, origin.submitters) not in readable:
                 yield replace(origin, raw=read_file(str(file), MAX_BYTES))
         if self.folder.is_dir():
             yield from loose_submissions(self.folder, origins.keys())

@@ -5,7 +5,7 @@ from copy import copy
 from dataclasses import replace
 from datetime import timedelta
 from itertools import groupby
-from typing import Literal
+from typing import Final, Literal
 
 from levels.course.grading.graded import Graded
 from levels.course.grading.marking.decided_work import fingerprints
@@ -23,6 +23,9 @@ from levels.course.grading.marking.lateness import (
 from levels.course.grading.marking.marks import MarkEntry, Marks, Person, start_time
 from levels.course.grading.marking.time_doubts import Deadline, TimeRange, Uploads, time_range
 from levels.course.grading.platforms.downloads import parse_path
+
+_UNDATED: Final = (CLOCK, FLAG, UNKNOWN, UNREADABLE)
+"""The sources of a time that the platform has not given."""
 
 
 class SubmissionTimes:
@@ -59,7 +62,8 @@ class SubmissionTimes:
             found = time_range(time, deadline, others)
             if time.source == CLOCK:
                 found = self._beside_late_upload(number) or _after_late_row(time, own) or found
-            if found and (days := own.cases.get(self._code(number), "")).isdigit():
+            # An answer outlasts its question, until the platform gives a time.
+            if (found or time.source in _UNDATED) and (days := own.cases.get(self._code(number), "")).isdigit():
                 self.decided[number] = Lateness(timedelta(days=int(days)), LECTURER)
             elif found:
                 self.ranges[number] = found
@@ -124,7 +128,7 @@ class SubmissionTimes:
             return {}
         decided, known = Lateness(timedelta(days=own.late), LECTURER), own.work.get("late")
         covered = {key: time for key, time in self.found.items() if known is None or self._work(key) <= known}
-        undated = {key for key, time in self.found.items() if time.source in (CLOCK, FLAG, UNKNOWN, UNREADABLE)}
+        undated = {key for key, time in self.found.items() if time.source in _UNDATED}
         # If the platform dates them all, the row is about the last one.
         limit = decided.delay if undated else min(decided.delay, max(covered.values(), default=decided).delay)
         return {key: decided for key, time in covered.items() if key in undated or time.delay >= limit}

@@ -59,6 +59,17 @@ def test_mailing_the_work_of_a_late_upload_does_not_erase_its_penalty(canvas, is
     assert canvas.totals() == ({"bob": "8"} if is_the_same else {})
 
 
+def test_an_answer_still_counts_when_the_upload_that_raised_the_question_is_deleted(canvas):
+    work = canvas.work("lab", "bob")
+    canvas.run("grade", canvas.download("in.zip", {canvas_name("bob", True): work}), code=1)
+    canvas.decide("lab", "bob", "late", "2")
+    canvas.run("grade", canvas.write("bob.jsonl", work), code=0)
+    (upload,) = canvas.root.glob("out/lab/submissions/*LATE*")
+    upload.unlink()
+    canvas.run("grade")
+    assert canvas.totals() == {"bob": "8"}
+
+
 def test_an_extension_does_not_answer_how_late_an_upload_was(canvas):
     canvas.write("out/lab/decisions.csv", "student,decision,value\nbob,extension,1\n")
     canvas.run(

@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from levels.course.folder.stored_submissions import StoredSubmissions
+from levels.course.grading.ownership.submissions import Submission
 from tests.tui.cli.course.desk import Desk, canvas_name, day
 
 pytestmark = pytest.mark.slow
@@ -37,6 +39,23 @@ def test_a_file_is_stored_unchanged_and_once_and_counts_until_it_is_deleted(desk
         {},
         {},
     )
+
+
+def test_a_changed_file_is_noticed_in_a_linked_folder(desk):
+    (desk.root / "elsewhere").mkdir()
+    (desk.root / "out/lab/submissions").symlink_to(desk.root / "elsewhere")
+    desk.run("grade", desk.uploads("lab", "ada"), code=0)
+    (stored,) = desk.root.glob("elsewhere/*.jsonl")
+    stored.write_text(desk.work("lab", "ada", "helped"), encoding="utf-8")
+    desk.run("grade")
+    assert desk.totals() == {"ada": "8"}
+
+
+def test_an_empty_file_is_not_hidden_by_a_classmates_file_of_the_same_name(tmp_path):
+    stored = StoredSubmissions(tmp_path)
+    for name, raw, problem in (("ada", b"work", ""), ("bob", b"", "it is damaged")):
+        stored.add(Submission(f"{name}/lab.jsonl", raw, problem=problem, submitters=((("name", name),),)))
+    assert len(list(stored)) == 2
 
 
 def test_a_wrong_file_stops_needing_review_once_the_right_one_is_there(desk):
