@@ -14,7 +14,6 @@ def figures() -> Iterator[Figure]:
     if sys.platform == "win32":
         yield Figure(what, None, 60, "s", "Windows does not report the CPU time of child processes")
         return
-    # Leave out earlier/, which holds old versions of the levels for replaying saved games.
     chapters = sorted(Path(__file__).parents[1].glob("levels/campaign/[0-9]*"))
     before = os.times()
     subprocess.run(

@@ -1,4 +1,4 @@
-"""Old versions of the campaign's levels, from `levels/campaign/earlier/`.
+"""Old versions of the campaign's levels, from `levels/archive/earlier/`.
 
 These files never change, and they have the bets and briefings that teachers' levels can still use.
 """

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from levels.format.level import Level
 
 FOLDER: Final = Path(__file__).parents[1] / "campaign"
+ARCHIVE: Final = FOLDER.with_name("archive")
 
 FIRST_LESSON: Final[tuple[str, ...]] = ("one-last-letter", "three-worlds", "the-voting-urn", "third-round")
 """The IDs of the levels of the first lesson. The main path begins with them."""
@@ -297,8 +298,9 @@ def _shipped_chapters(folder: "Traversable") -> Iterator[Chapter]:
             title, slides, summary = (
                 clean(tables[name], lines=True).strip() for name in ("title", "slides", "summary")
             )
-            retired = tuple((inner / f"{old}.toml", new) for old, new in tables.get("retired", {}).items())
-            sources = tuple(each for each in in_order(inner, tables["order"]) if each not in dict(retired))
+            replaced = tables.get("retired", {})
+            retired = tuple((ARCHIVE / "retired" / f"{old}.toml", new) for old, new in replaced.items())
+            sources = in_order(inner, tables["order"])
             curious = frozenset(tables.get("curious", ()))
             closing = Closing.of(tables["closing"]) if "closing" in tables else None
             yield Chapter(

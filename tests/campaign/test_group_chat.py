@@ -15,7 +15,7 @@ from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in, random_orders
 from tests.soak import exhaustive
 
-FILE = files("levels") / "campaign/08-the-messenger-service/group-chat.toml"
+FILE = files("levels") / "archive/retired/group-chat.toml"
 HORSE, BRIDGE, REPLY, PIANO, HAT, BUCKET = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 

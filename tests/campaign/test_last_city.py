@@ -13,7 +13,7 @@ from engine.language.setup import HandlerId, Line
 from levels.cards.edits import edits
 from levels.cards.explain.diagnosis import diagnose, facts_of, steps_of
 from levels.cards.explain.victory import victory_runs
-from levels.format.campaign import FOLDER
+from levels.format.campaign import ARCHIVE, FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 
@@ -23,7 +23,7 @@ CHAPTER = FOLDER / "08-the-messenger-service"
 FIRST_HALF = CHAPTER / "one-man-one-vote.toml"
 NIGHTS = _, QUORUM, INK, NAMES, CAESAR = nights_of(load(FIRST_HALF))
 LOST_ORDER, LOST_VOTE, FAINT, EXAM = nights_of(load(CHAPTER / "last-city.toml"))
-SIEGE = nights_of(load(CHAPTER / "the-siege.toml"))[2]
+SIEGE = nights_of(load(ARCHIVE / "retired" / "the-siege.toml"))[2]
 ORDERS = ("ATTACK", "RETREAT")
 
 

@@ -14,7 +14,7 @@ from tests.tui.app.screens.hands import Keys
 from tests.tui.app.screens.player import player
 from tui.view.board.cards.entries import LETTERS
 
-FILE = files("levels") / "campaign/04-the-silent-general/night-watch.toml"
+FILE = files("levels") / "archive/retired/night-watch.toml"
 CALM, ARCHER, EXPERT, FOG, WINTER, FUNERAL = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 

@@ -14,7 +14,7 @@ from levels.cards.tricks import tricks
 from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in
 
-FILE = files("levels") / "campaign/07-eight-fallacies/open-sesame.toml"
+FILE = files("levels") / "archive/retired/open-sesame.toml"
 PASSWORD, COPYIST, NAP, BACK_GATE, EXPERT = nights_in(source_of(FILE.read_bytes(), FILE.name))
 
 

@@ -194,7 +194,7 @@ def test_one_arrow_also_stalls_the_committee_as_the_last_lesson_admits():
 @pytest.mark.soak
 def test_the_committee_never_splits_in_fog_with_an_archer():
     """The captains are alike, so one input with a minority stands for all."""
-    text = (Path(levels.__file__).parent / "campaign/04-the-silent-general/watchtowers.toml").read_text("utf-8")
+    text = (Path(levels.__file__).parent / "archive/retired/watchtowers.toml").read_text("utf-8")
     for old, new in {
         'LAST_BALLOT = "9"': 'LAST_BALLOT = "2"',
         'goals = ["circle"]': 'goals = ["split"]',

@@ -24,7 +24,7 @@ RELEASED = [tuple(line.split("\t")) for line in FORMS.read_text(encoding="utf-8"
 @pytest.mark.parametrize(("id", "digest"), RELEASED, ids=lambda text: text[:20])
 def test_every_released_version_is_still_available(id: str, digest: str) -> None:
     form = played_version(shipped().level(id), digest)
-    assert form is not None, f"copy the file of that release to levels/campaign/earlier/{id}.{digest[:16]}.toml"
+    assert form is not None, f"copy the file of that release to levels/archive/earlier/{id}.{digest[:16]}.toml"
     assert (form.id, form.play_digest) == (id, digest)
 
 

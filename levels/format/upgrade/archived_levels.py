@@ -1,6 +1,6 @@
 """Finds the earlier version of a level that a saved game was played on.
 
-`campaign/earlier/` is for saved games and packs that do not fit the current version. It holds:
+`archive/earlier/` is for saved games and packs that do not fit the current version. It holds:
 
 - `digests.toml`: the first release saved games with the digest of the whole level file. This table maps
   these digests to play digests.
@@ -30,7 +30,7 @@ from levels.format.play_digest import identity, play_digest_of, with_wording
 from levels.format.play_id import fits
 from levels.format.upgrade.formats import PackFormat
 
-FOLDER: Final = campaign.FOLDER / "earlier"
+FOLDER: Final = campaign.ARCHIVE / "earlier"
 DIGESTS_FILE: Final = "digests.toml"
 RELEASED_FILE: Final = "released.toml"
 _DIGITS: Final = 16

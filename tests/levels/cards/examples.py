@@ -12,10 +12,10 @@ from levels.format.orders.stages import nights_of
 from levels.format.upgrade.archived_levels import FOLDER
 
 TEXTS = {
-    "paymaster": (files("levels") / "campaign/08-the-messenger-service/paymaster.toml").read_text("utf-8"),
-    "urn": (files("levels") / "campaign/03-notes-and-votes/urn.toml").read_text("utf-8"),
-    "half-the-army": (files("levels") / "campaign/05-seals/half-the-army.toml").read_text("utf-8"),
-    "granary": (files("levels") / "campaign/08-the-messenger-service/granary.toml").read_text("utf-8"),
+    "paymaster": (files("levels") / "archive/retired/paymaster.toml").read_text("utf-8"),
+    "urn": (files("levels") / "archive/retired/urn.toml").read_text("utf-8"),
+    "half-the-army": (files("levels") / "archive/retired/half-the-army.toml").read_text("utf-8"),
+    "granary": (files("levels") / "archive/retired/granary.toml").read_text("utf-8"),
     # As released in format 1, whose nights list their `enemies`.
     "old-paymaster": next(FOLDER.glob("paymaster.*.toml")).read_text("utf-8"),
 }
