@@ -1,4 +1,4 @@
-"""Finds the winners of a night, and those among them that fall where its solution holds."""
+"""Finds the winners of a night, and those among them that fail against an enemy that its solution survives."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -85,8 +85,8 @@ STATES: Final = 1_000_000
 
 
 @dataclass(frozen=True)
-class Fallen:
-    """A winner that falls. Without any one of its lines, it would not win, or is not known to fall.
+class BrokenWinner:
+    """A winner that a stronger enemy breaks. Without any one line, it would not win, or is not known to break.
 
     `variants` counts the winners that shrink to it, including itself.
     """
@@ -97,7 +97,7 @@ class Fallen:
 
 
 @dataclass(frozen=True)
-class Siege:
+class EnemyResult:
     """What one stronger enemy did to a night's winners.
 
     Attributes:
@@ -109,7 +109,7 @@ class Siege:
     enemy: str
     solution: Literal["holds", "falls", "undecided"]
     goals: tuple[str, ...] = ()
-    fallen: tuple[Fallen, ...] = ()
+    broken: tuple[BrokenWinner, ...] = ()
     undecided: int = 0
 
 
@@ -123,7 +123,7 @@ class Audit:
         wins, undecided: how many of those win, and how many reached a limit.
         distinct: a winner for each way to behave against tonight's enemy, shortest first.
         minimal: those of them in which no line can be deleted.
-        falling: how many of the `wins` fall to some stronger enemy.
+        broken: how many of the `wins` some stronger enemy breaks.
     """
 
     night: Night
@@ -135,8 +135,8 @@ class Audit:
     undecided: int
     distinct: tuple[Handlers, ...]
     minimal: tuple[Handlers, ...]
-    falling: int
-    sieges: tuple[Siege, ...]
+    broken: int
+    enemies: tuple[EnemyResult, ...]
 
     @property
     def is_exhaustive(self) -> bool:
@@ -154,14 +154,14 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     Half of the `states` go into finding winners, and the stronger enemies share the rest.
     """
     enemies = list(stronger_enemies(night, nights))
-    essence = partial(sliced, [night.setups[0], *(setups[0] for _, setups in enemies)])
+    slice_orders = partial(sliced, [night.setups[0], *(setups[0] for _, setups in enemies)])
     solved, budget = Trial(night.open, night.solution, night.verdict), Budget(states // 2)
     tonight = Judge(night.open, night.setups, budget, solved.result.states)
     tonight.learn(solved)
 
     def wins(orders: Handlers) -> bool | None:
         # A closed block is not sliced, because trials compare only the open ones.
-        kept = essence(orders)
+        kept = slice_orders(orders)
         return tonight.holds(orders | {block: kept[block] for block in night.open})
 
     sizes = [count(night, lines) for lines in range(longest(night) + 1)]
@@ -180,12 +180,14 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     distinct = sorted({_shortest(night, tonight, each): None for each in tonight.searched}, key=night.length)
     results |= dict.fromkeys(distinct, True)
     winners = sorted((each for each, holds in results.items() if holds), key=night.length)
-    left, sieges, falling = states // 2 + max(0, budget.states), [], set[Handlers]()
+    left, outcomes, broken = states // 2 + max(0, budget.states), [], set[Handlers]()
     budget.states = states // 10  # For shrinking.
     minimal = [each for each in distinct if not any(map(wins, one_line_shorter(night, each)))]
     for at, (name, setups) in enumerate(enemies):
         own = Budget(allowed := left // (len(enemies) - at))
-        sieges.append(_besiege(night, name, setups, own, [*minimal, *distinct, *winners], wins, falling))
+        outcomes.append(
+            _attack_winners(night, name, setups, own, [*minimal, *distinct, *winners], wins, broken)
+        )
         left -= allowed - max(0, own.states)
     return Audit(
         night=night,
@@ -197,8 +199,8 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
         undecided=sum(each is None for each in results.values()),
         distinct=tuple(distinct),
         minimal=tuple(minimal),
-        falling=len(falling),
-        sieges=tuple(sieges),
+        broken=len(broken),
+        enemies=tuple(outcomes),
     )
 
 
@@ -213,36 +215,36 @@ def _shrunk(night: Night, orders: Handlers, is_alike: Callable[[Handlers], objec
     return orders
 
 
-def _besiege(
+def _attack_winners(
     night: Night,
     name: str,
     setups: Sequence[Setup],
     budget: Budget,
     winners: Sequence[Handlers],
     wins: Callable[[Handlers], bool | None],
-    falling: set[Handlers],
-) -> Siege:
-    """Attack the winners on the goals that the solution meets, and add those that fall to `falling`."""
+    broken: set[Handlers],
+) -> EnemyResult:
+    """Attack the winners on the goals that the solution meets, and add those that fail to `broken`."""
     setups = _with_readable_goals(setups, night.solution)
     while setups[0].goals:
         solved = search(night.open, setups, night.solution, budget.states, budget)
         if solved.result.holds:
             break
         if not (solved.result.attack or solved.result.error):
-            return Siege(name, "undecided")
+            return EnemyResult(name, "undecided")
         failure = solved.result.attack and solved.result.attack.failure
         if not (failure and any(each.id == failure.goal for each in setups[0].goals)):
-            return Siege(name, "falls")
+            return EnemyResult(name, "falls")
         setups = without_goal(setups, failure.goal)
     else:
-        return Siege(name, "falls")
+        return EnemyResult(name, "falls")
     enemy = Judge(night.open, setups, budget, solved.result.states)
     enemy.learn(solved)
     results = {each: enemy.holds(each) for each in winners}
-    falling.update(own := [each for each, holds in results.items() if holds is False])
+    broken.update(own := [each for each, holds in results.items() if holds is False])
     undecided = sum(each is None for each in results.values())
     goals = tuple(each.id for each in setups[0].goals)
-    return Siege(name, "holds", goals, tuple(_grouped(night, enemy, own, wins)), undecided)
+    return EnemyResult(name, "holds", goals, tuple(_grouped(night, enemy, own, wins)), undecided)
 
 
 def _with_readable_goals(setups: Sequence[Setup], orders: Handlers) -> Sequence[Setup]:
@@ -258,13 +260,13 @@ def _with_readable_goals(setups: Sequence[Setup], orders: Handlers) -> Sequence[
 
 
 def _grouped(
-    night: Night, enemy: Judge, fallen: Sequence[Handlers], wins: Callable[[Handlers], bool | None]
-) -> Iterator[Fallen]:
-    """Shrink each winner that falls. Of those that differ only in the order of their lines, one is shown."""
+    night: Night, enemy: Judge, broken: Sequence[Handlers], wins: Callable[[Handlers], bool | None]
+) -> Iterator[BrokenWinner]:
+    """Shrink each broken winner. Of those that differ only in the order of their lines, one is shown."""
     groups: dict[object, list[Handlers]] = {}
-    for orders in fallen:
+    for orders in broken:
         core = _shrunk(night, orders, lambda each: wins(each) and enemy.holds(each) is False)
         groups.setdefault(tuple(tuple(sorted(core[block])) for block in night.open), []).append(core)
     for first, *others in groups.values():
         if attack := enemy.attack_on(first):
-            yield Fallen(first, attack, 1 + len(others))
+            yield BrokenWinner(first, attack, 1 + len(others))

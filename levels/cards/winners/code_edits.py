@@ -43,7 +43,7 @@ class CodeEdits(NamedTuple):
 def code_edits(level: Level, found: Audit, states: int) -> CodeEdits:
     """Judge each edit that compiles. They share the `states`."""
     programs, winners, undecided = list(_programs(level, found.night)), list[EditedWinner](), 0
-    goals = {each.enemy: each.goals for each in found.sieges if each.solution == "holds"}
+    goals = {each.enemy: each.goals for each in found.enemies if each.solution == "holds"}
     share = states // 2 // max(1, len(goals))
 
     def search(setups: Sequence[Setup], program: Program) -> Verdict:

@@ -9,11 +9,11 @@ from typing import NamedTuple
 import pytest
 
 from levels.cards.winners.audit import audit, is_built
+from levels.cards.winners.listing import lines_of
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.paths import BOTH_PATHS
 from tests.soak import times_scale
-from tui.cli.commands.winners import lines_of
 
 TRIES, STATES = 2_000, 100_000
 """The budget of a night. The largest nights leave most of their winners undecided within it."""
@@ -75,10 +75,10 @@ def test_every_winner_that_falls_has_been_reviewed(id, number):
     nights = nights_of(shipped().level(id))
     found = audit(night := nights[number - 1], nights, times_scale(TRIES), times_scale(STATES))
     assert found.wins
-    fallen = [
-        (siege.enemy, lines_of(night, each.orders), each.attack.failure.goal)
-        for siege in found.sieges
-        for each in siege.fallen
+    broken = [
+        (result.enemy, lines_of(night, each.orders), each.attack.failure.goal)
+        for result in found.enemies
+        for each in result.broken
     ]
     reviews = REVIEWED.get((id, number), ())
-    assert [each for each in fallen if not any(review.covers(*each[1:]) for review in reviews)] == []
+    assert [each for each in broken if not any(review.covers(*each[1:]) for review in reviews)] == []

@@ -10,13 +10,13 @@ import pytest
 from engine.language.setup import HandlerId
 from levels.cards.winners import audit as candidates
 from levels.cards.winners.audit import audit
+from levels.cards.winners.listing import lines_of
 from levels.format.campaign import file_of
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import supper
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.packed_files import read_level_source
-from tui.cli.commands.winners import lines_of
 
 pytestmark = pytest.mark.slow
 
@@ -92,7 +92,7 @@ def test_without_a_budget_nothing_is_said_to_hold():
     nights = nights_in(KNOCK)
     found = audit(nights[0], nights, states=0)
     assert found.undecided
-    assert [each.solution for each in found.sieges] == ["undecided"]
+    assert [each.solution for each in found.enemies] == ["undecided"]
 
 
 @pytest.mark.soak
@@ -100,8 +100,8 @@ def test_it_finds_the_wrong_elections_that_win_one_consul():
     nights = nights_in("one-consul")
     night = replace(nights[2], open=(HandlerId("senator", "ELECT"),), wrong={})
     found = audit(night, nights, tries=800, states=1_200_000)
-    fallen = [lines_of(night, each.orders) for siege in found.sieges for each in siege.fallen]
-    voters = [each["senator.ELECT"] for each in fallen]
+    broken = [lines_of(night, each.orders) for result in found.enemies for each in result.broken]
+    voters = [each["senator.ELECT"] for each in broken]
     assert any("join: older" in each for each in voters), "goes back to an older term"
     assert any(each[-1] == "join: mine or newer" for each in voters), "forgets her vote"
     assert any(each[0] == "once: for another" for each in voters), "refuses a newer term"

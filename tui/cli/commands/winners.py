@@ -3,15 +3,14 @@
 from collections.abc import Iterator
 from typing import Any, Final, TextIO
 
-from engine.language.setup import Handlers
 from engine.util.grammar import quantity
 from levels.cards.explain.diagnosis import explain
-from levels.cards.winners.audit import CANDIDATES, STATES, Audit, Siege, audit, is_built
+from levels.cards.winners.audit import CANDIDATES, STATES, Audit, EnemyResult, audit, is_built
 from levels.cards.winners.code_edits import CodeEdits, code_edits
+from levels.cards.winners.listing import in_one_line, lines_of
 from levels.format.campaign import file_of
 from levels.format.io.sanitize import clean
 from levels.format.load import is_scenario, level_in
-from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
 from tui.cli.commands.output import print_json
 from tui.cli.commands.packed_files import is_pack_file, read_level_source
@@ -36,22 +35,11 @@ def print_winners(file: str, style: str, states: int | None, out: TextIO) -> Non
                 {"file": file, "id": level.id, **_record(found), "code_edits": _edits_record(edits)}, out
             )
         elif style == "github":
-            enemies = [e.enemy for e in found.sieges if e.fallen] + [e.enemy for e in edits.winners if e.enemy]
+            enemies = [e.enemy for e in found.enemies if e.broken] + [e.enemy for e in edits.winners if e.enemy]
             for enemy in dict.fromkeys(enemies):
                 print(f"::warning file={file}::night {night.number}: winners fall to {enemy}", file=out)
         else:
             print("", *map(clean, (*_report(found), *_edits_report(edits))), sep="\n", file=out)
-
-
-def lines_of(night: Night, orders: Handlers) -> dict[str, list[str]]:
-    """The open blocks, as a level file writes them."""
-    return {
-        str(block): [
-            f"{card}: {label}" if (label := night.cards[card].settings[setting]) else card
-            for card, setting in orders[block]
-        ]
-        for block in night.open
-    }
 
 
 def _record(found: Audit) -> dict[str, Any]:
@@ -64,25 +52,25 @@ def _record(found: Audit) -> dict[str, Any]:
         "exhaustive": found.is_exhaustive,
         "wins": found.wins,
         "undecided": found.undecided,
-        "falling": found.falling,
+        "falling": found.broken,
         "distinct": [lines_of(night, each) for each in found.distinct],
         "minimal": [lines_of(night, each) for each in found.minimal],
         "enemies": [
             {
-                "enemy": siege.enemy,
-                "solution": siege.solution,
-                "goals": siege.goals,
-                "undecided": siege.undecided,
+                "enemy": result.enemy,
+                "solution": result.solution,
+                "goals": result.goals,
+                "undecided": result.undecided,
                 "fallen": [
                     {
                         "orders": lines_of(night, each.orders),
                         "variants": each.variants,
                         "cause": explain(night, each.attack).text,
                     }
-                    for each in siege.fallen
+                    for each in result.broken
                 ],
             }
-            for siege in found.sieges
+            for result in found.enemies
         ],
     }
 
@@ -96,16 +84,16 @@ def _report(found: Audit) -> Iterator[str]:
     else:
         yield f"  Tried a sample of {found.tried:,} of the {size}, including all of up to {found.all_up_to}."
     counts = f"{found.wins:,} ({len(found.distinct):,} distinct)"
-    yield f"  Winners: {counts}. Of those, {found.falling:,} fall. Undecided arrangements: {found.undecided:,}."
+    yield f"  Winners: {counts}. Of those, {found.broken:,} fall. Undecided arrangements: {found.undecided:,}."
     yield "  Winners that need all of their lines:"
-    yield from (f"    {_in_one_line(night, each)}" for each in found.minimal[:_SHOWN])
+    yield from (f"    {in_one_line(night, each)}" for each in found.minimal[:_SHOWN])
     if more := found.minimal[_SHOWN:]:
         yield f"    and {len(more)} more, which --json lists"
-    for siege in found.sieges:
-        yield f"  Against {siege.enemy}: {_outcome(siege)}."
-        for each in siege.fallen:
+    for result in found.enemies:
+        yield f"  Against {result.enemy}: {_outcome(result)}."
+        for each in result.broken:
             variants = f" (and {quantity(each.variants - 1, 'variant')})" if each.variants > 1 else ""
-            yield f"    {_in_one_line(night, each.orders)}{variants}"
+            yield f"    {in_one_line(night, each.orders)}{variants}"
             yield f"      {explain(night, each.attack).text}"
 
 
@@ -118,24 +106,20 @@ def _edits_record(edits: CodeEdits) -> dict[str, Any]:
 
 
 def _edits_report(edits: CodeEdits) -> Iterator[str]:
-    fallen = [each for each in edits.winners if each.enemy]
-    counts = f"{len(edits.winners)} win, and {len(fallen)} of those fall. Undecided: {edits.undecided}"
+    broken = [each for each in edits.winners if each.enemy]
+    counts = f"{len(edits.winners)} win, and {len(broken)} of those fall. Undecided: {edits.undecided}"
     yield f"  Of {quantity(edits.tried, 'single edit')} of the solution's code, {counts}."
-    for each in fallen:
+    for each in broken:
         yield f"    “{each.edit.new}” for “{each.edit.old}” falls to {each.enemy}."
         yield f"      {each.cause}"
 
 
-def _outcome(siege: Siege) -> str:
-    if siege.solution == "falls":
+def _outcome(result: EnemyResult) -> str:
+    if result.solution == "falls":
         return "the solution falls too"
-    if siege.solution == "undecided":
+    if result.solution == "undecided":
         return "undecided, even for the solution"
-    fall, goals = sum(each.variants for each in siege.fallen), ", ".join(siege.goals)
-    if not (fall or siege.undecided):
+    broken, goals = sum(each.variants for each in result.broken), ", ".join(result.goals)
+    if not (broken or result.undecided):
         return f"every winner holds (goals: {goals})"
-    return f"{fall:,} falling, {siege.undecided:,} undecided (goals: {goals})"
-
-
-def _in_one_line(night: Night, orders: Handlers) -> str:
-    return "; ".join(f"{block} = [{', '.join(lines)}]" for block, lines in lines_of(night, orders).items())
+    return f"{broken:,} falling, {result.undecided:,} undecided (goals: {goals})"
