@@ -13,7 +13,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play test check browser soak lint bench mutants snapshots pictures docs clean ready
+.PHONY: play test check browser soak audit lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -44,6 +44,11 @@ soak: STAMP = test
 soak: ready
 	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" $(if $(LEVEL),--level=$(LEVEL)) -n $(JOBS) \
 	  --timeout $$((14400 * $(or $(SCALE),1))) $(ARGS)
+
+# Runs the audits of the shipped levels that are due. LEVEL="id ..." selects levels.
+audit: STAMP = play
+audit: ready
+	$(BIN)/strategikon check --audit tests/campaign/audits $(or $(LEVEL),levels/campaign)
 
 ENEMY := engine/simulator/js
 DENO := DENO_NO_UPDATE_CHECK=1 $(BIN)/deno

@@ -315,6 +315,7 @@ class Setup:
         links: each process of a typed protocol that cannot write to everybody -> those that it can write to.
         replays: whether a traitor can resend any message that he has received, even one without `SEALS`.
         drops_bad_lies: whether a traitor's message has no effect at all if its handler raises an error.
+        work_factor: multiplies the operations that cards may take, for an audit's larger searches.
     """
 
     cast: Mapping[str, str]
@@ -349,6 +350,7 @@ class Setup:
     links: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     drops_bad_lies: bool = False
     replays: bool = False
+    work_factor: int = 1
 
     def __post_init__(self) -> None:
         """Drops the restrictions that belong to another fault model.

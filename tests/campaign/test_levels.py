@@ -22,7 +22,7 @@ from tests.engine.checker.live.test_protocols import assert_plays_as_told
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
-from tests.soak import exhaustive, soak, soak_except
+from tests.soak import soak, soak_except
 from tui.view.certification import certify
 from tui.view.debugger.results import narrator_of
 from tui.view.pages.campaign.cards import main_ids, main_path
@@ -223,13 +223,6 @@ def test_every_level_passes_certification(id: str) -> None:
 @pytest.mark.parametrize("id", [id for id in QUICK_NIGHTS if id not in SLOW_TO_CERTIFY])
 def test_the_first_nights_pass_certification(id: str) -> None:
     assert_is_certified(quick_part(id))
-
-
-@pytest.mark.parametrize(
-    "id", [soak("payday"), *(exhaustive(id, id) for id in shipped().ids if level(id).has_nights)]
-)
-def test_no_two_edits_make_a_solution_shorter(id: str) -> None:
-    assert certify(level(id)).findings == ()
 
 
 @pytest.mark.parametrize(

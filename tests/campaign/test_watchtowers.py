@@ -17,7 +17,6 @@ from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from tests.campaign.lazy_player import lazy_wins
 from tests.soak import soak
 from tui.view.stages.scenes.orders.run import NightRun
 
@@ -105,11 +104,6 @@ def test_the_orders_are_not_replaced_while_the_player_writes():
     assert list(WINTER.given) == [HandlerId("captain", "dawn")]
     assert not any(block.event == "dawn" for block in WINTER.headings)
     assert set(FOG.hand) <= set(ARCHER.hand) <= set(ARROWS.hand) <= set(WINTER.hand)
-
-
-@pytest.mark.soak
-def test_no_single_edit_wins_a_night():
-    assert not lazy_wins(LEVEL)
 
 
 def can_split(alive, knowing, arrows, rounds):

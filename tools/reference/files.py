@@ -10,6 +10,7 @@ from typing import Any
 from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
 from engine.util.grammar import upper
+from levels.certification.audits.settings import NightSettings
 from levels.course.folder.course_file import CourseTables
 from levels.course.folder.week import WeekTables
 from levels.course.pack import PackTables
@@ -54,6 +55,7 @@ def models() -> dict[str, type[Table]]:
         PackTables,
         CourseTables,
         WeekTables,
+        NightSettings,
     ]
     pending += [task.tables for task in task_forms().values()]
     while pending:

@@ -402,6 +402,11 @@ def solve(files: tuple[str, ...], **options: Any) -> int:
 @json_flag(help="Print one JSON object per level and per error.")
 @flag("--fix", help="Fill in pars, claim numbers and missing reference solutions.")
 @flag("--winners", help="In a level of cards, find the orders that win, and attack them with stronger enemies.")
+@path_option(
+    "--audit",
+    metavar="DIR",
+    help="Instead of the usual checks, run the slow audits that are due, and record each pass in DIR.",
+)
 @seconds_option(
     default=300.0, help="CPU time limit per stage; a stage that exceeds it is reported as undecided. [300]"
 )
@@ -415,6 +420,8 @@ def check(paths: tuple[str, ...], style: str, as_json: bool, **options: Any) -> 
     """
     from tui.cli.commands.check import check_paths
 
+    if options["audit"] and (options["fix"] or options["winners"]):
+        raise click.UsageError("--audit cannot be combined with --fix or --winners")
     note_retired(*paths)
     return check_paths(paths, style="json" if as_json else style, **options, out=sys.stdout, err=sys.stderr)
 

@@ -63,7 +63,8 @@ class CardMachine(Machine):
 
     def __init__(self, setup: Setup, handlers: Handlers) -> None:
         self.setup, self.handlers = setup, handlers
-        self.meter = Meter(MAX_TOTAL_WORK * (ASYNCHRONOUS_FACTOR if setup.faults.asynchronous else 1))
+        factor = setup.work_factor * (ASYNCHRONOUS_FACTOR if setup.faults.asynchronous else 1)
+        self.meter = Meter(MAX_TOTAL_WORK * factor)
         self.names, self.role_ids = tuple(setup.cast), tuple(setup.cast.values())
         self.processes, self.rounds = len(self.names), setup.rounds
         self._roles = [setup.roles[role] for role in self.role_ids]

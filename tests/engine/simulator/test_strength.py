@@ -1,7 +1,6 @@
 """The enemy refutes what the exact search refutes, and more."""
 
 from contextlib import nullcontext
-from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -9,19 +8,17 @@ import pytest
 from engine.checker.search.verdict_data import to_data
 from engine.judge.driver import Options, check
 from engine.oracle.question import DEFAULT_LIMITS
-from levels.format.campaign import page_topics, shipped
 from levels.format.load import load
 from levels.format.page.page import page_of
 from levels.typed.rulings import rule, tidied
 from tests import shared_replies
-from tests.engine.simulator.mutants import mutants
 from tests.engine.simulator.simulated import weathers_of
 from tests.levels.typed.doorbell import COUNTS_RINGS, doorbell
 from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins, with_workers
-from tests.soak import exhaustive, soak, soak_except, times_scale
+from tests.soak import soak, soak_except
 from tui.view.debugger.results import narrator_of
 
 pytestmark = pytest.mark.slow
@@ -41,18 +38,6 @@ def test_a_sample_gets_the_verdict_in_its_name(name):
     if not ruling.verdict.holds:
         assert_is_real(ruling.verdict.attack)
         assert_is_true(narrator_of(ruling))
-
-
-@pytest.mark.parametrize("id", [exhaustive(id, id) for id in page_topics()])
-def test_the_exact_search_refutes_no_mutant_of_a_solution_that_wins(id):
-    page, refuted, missed = page_of(shipped().level(id)), 0, []
-    for text, change in islice(mutants(page, page.solutions), times_scale(30)):
-        if not verdict_on(page, text, full_proof=False).holds:
-            refuted += 1
-        elif verdict_on(page, text, exact=True).attack:
-            missed.append(change)
-    assert refuted
-    assert missed == []
 
 
 def closing_after(guard):

@@ -66,6 +66,7 @@ def check_paths(
     states: int | None = None,
     needs_solution: bool = True,
     winners: bool = False,
+    audit: str | None = None,
     out: TextIO,
     err: TextIO,
 ) -> int:
@@ -73,6 +74,7 @@ def check_paths(
 
     Without `needs_solution`, a level may leave out its solution, as a copy for students does, and
     guessing is not measured. With `winners`, a correct level of cards also gets a report on its winners.
+    With `audit`, a level gets only the audits that this folder has no pass for.
     """
     files = _expand_paths(paths)
     check_one = partial(
@@ -83,6 +85,7 @@ def check_paths(
         states=states,
         needs_solution=needs_solution,
         winners=winners,
+        audit=audit,
     )
     if len(files) < MIN_PARALLEL_FILES:
         return max([_print_output(check_one(file), out, err) for file in counted(files, "files")], default=0)
@@ -112,11 +115,15 @@ def _check(
     states: int | None,
     needs_solution: bool,
     winners: bool,
+    audit: str | None,
 ) -> tuple[int, str, str]:
     """Check one file, possibly in a worker process. Return the exit code, stdout and stderr."""
     out, err = StringIO(), StringIO()
     try:
-        code = _check_file(file, style, fix, Limits(seconds, states), needs_solution, out, err)
+        if audit:
+            code = _audit_file(file, Path(audit), style, out, err)
+        else:
+            code = _check_file(file, style, fix, Limits(seconds, states), needs_solution, out, err)
         if winners and code == 0:
             # Imported late: most levels need no interpreter.
             from tui.cli.commands.winners import print_winners
@@ -134,6 +141,26 @@ def _check(
         _print_error(style, whole_file_error(file, message), out, err)
         code = 2
     return code, out.getvalue(), err.getvalue()
+
+
+def _audit_file(file: str, folder: Path, style: str, out: TextIO, err: TextIO) -> int:
+    """Run a level's audits. Courses, packs and scenarios have none."""
+    # Imported late: most levels need no interpreter.
+    from tui.cli.commands.audits import run_audits
+
+    if os.path.basename(file) == COURSE_FILE or is_pack_file(file):
+        return 0
+    code = 0
+    try:
+        if not is_scenario(source := read_level_source(file_of(file))):
+            for problem in run_audits(file, level_in(source), folder, style, out):
+                _print_error(style, problem, out, err)
+                code = 1
+    except LevelErrors as errors:
+        for error in errors.errors:
+            _print_error(style, error, out, err)
+        return 2
+    return code
 
 
 def _check_file(
