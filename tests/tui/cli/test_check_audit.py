@@ -67,8 +67,8 @@ def test_a_pass_is_recorded_and_survives_a_rewording(audit):
     ],
 )
 def test_a_change_to_the_enemy_a_card_a_goal_or_the_solution_makes_the_audits_due(audit, old, new):
-    audit(SOUND)
-    assert audit(SOUND.replace(old, new))[0]["passed"] == FIRST_NIGHT
+    assert audit(SOUND)[0]["passed"] == FIRST_NIGHT
+    assert audit(SOUND.replace(old, new))[0]["recorded"] == []
 
 
 def test_a_new_checker_makes_the_audits_due(audit, monkeypatch):
