@@ -36,7 +36,6 @@ BACK_REFERENCES = (
     ("engine.model.slots", "engine.model.transitions"),
     ("levels.format.*", "levels.format.level"),
     ("levels.game.position", "levels.game.game"),
-    ("tui.view.presenters.base", "tui.view.*"),
 )
 """The only imports that may close a cycle, as (importer, imported). They must be under `TYPE_CHECKING`."""
 

@@ -1,41 +1,19 @@
 """Valency: the decisions that are reachable now and after each option of the next choice (FLP 1985).
 
 A configuration is *bivalent* if both decisions can still be reached from it, by some schedule, crashes and
-coins. An asynchronous protocol is searched exhaustively, up to the search limits, unless it has a solver with
-`known_valences`.
+coins. An asynchronous protocol is searched exhaustively, up to the search limits, unless it has a
+`ValencySolver`.
 """
 
 from contextlib import suppress
-from dataclasses import dataclass
 from typing import Any
 
 from engine.model.configuration import Configuration
 from engine.model.transitions import Model
-from engine.oracle.ask import solvers
 from engine.oracle.explore import MAX_WEIGHT
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
-
-
-@dataclass(frozen=True, slots=True)
-class Valences:
-    """The decisions that a surviving process can still reach.
-
-    Attributes:
-        now: the decisions that have been made or can still be made; None if unknown.
-        each: the same after each option of the pending choice, in order; () if nothing is pending.
-        states: the number of new configurations visited, for information only.
-        until: the scenario's round limit, if it has one; later decisions are not counted.
-    """
-
-    now: frozenset[Any] | None
-    each: tuple[frozenset[Any] | None, ...]
-    states: int = 0
-    until: int | None = None
-
-    @property
-    def bivalent(self) -> bool:
-        """Whether it is certain that more than one decision is still possible."""
-        return self.now is not None and len(self.now) > 1
+from engine.oracle.solver import Valences
+from engine.plugins import valency_solver
 
 
 def valences(model: Model, configuration: Configuration, limits: SearchLimits = DEFAULT_LIMITS) -> Valences:
@@ -44,16 +22,16 @@ def valences(model: Model, configuration: Configuration, limits: SearchLimits = 
     Every part is exact, or None if the search was stopped first. With a fair coin, a decision counts as
     possible if it is made for some outcome of the coins.
     """
-    for solver in solvers(model.machine, "known_valences"):
+    if solver := valency_solver(model.machine):
         with suppress(Unanswerable):
-            found: Valences = solver(model, configuration)
-            return found
+            return solver.known_valences(model, configuration)
     return _searched(model, configuration, limits)
 
 
 def needs_no_search(model: Model) -> bool:
     """Whether `valences` answers for this model without a search."""
-    return any(known(model) for known in solvers(model.machine, "needs_no_search"))
+    solver = valency_solver(model.machine)
+    return solver is not None and solver.needs_no_search(model)
 
 
 def _searched(model: Model, configuration: Configuration, limits: SearchLimits) -> Valences:

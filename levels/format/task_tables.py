@@ -1,19 +1,13 @@
-"""`[task]`: finds the kinds of tasks, which define their own tables and checks.
-
-Each kind is a module of its own in `levels/tasks`, named after the kind and imported when a level first uses
-it. A new kind needs no change here.
-"""
+"""`[task]`: each kind of task defines its own tables and checks."""
 
 import json
 from collections.abc import Iterator, Mapping
-from functools import cache
-from importlib import import_module
-from pkgutil import iter_modules
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Protocol
 
 from pydantic import GetJsonSchemaHandler, PlainValidator, ValidationError
 from pydantic_core import CoreSchema
 
+from levels import registry
 from levels.format.field_types import Table
 from levels.format.io.problems import Problem, report
 from levels.format.parameter_values import not_one_of
@@ -21,9 +15,6 @@ from levels.format.validate import problems_of
 
 if TYPE_CHECKING:
     from levels.format.level import StageTables
-
-
-PACKAGE = "levels.tasks"
 
 
 class TaskTables(Table):
@@ -51,13 +42,12 @@ class TaskForm(Protocol):
 
 
 def kinds() -> tuple[str, ...]:
-    return tuple(plugins(PACKAGE))
+    return tuple(registry.table.TASKS)
 
 
 def task_form(kind: str) -> type[TaskForm]:
     """The task class of a kind. Raises `KeyError` if it is unknown."""
-    found: type[TaskForm] = import_module(plugins(PACKAGE)[kind]).TASK
-    return found
+    return registry.table.task(kind)
 
 
 def task_forms() -> dict[str, type[TaskForm]]:
@@ -92,17 +82,3 @@ class _Schema:
 
 
 TaskField = Annotated[TaskTables, PlainValidator(_tables), _Schema()]
-
-
-# Finds the modules that level files name: tasks, judges and arguments.
-
-
-def plugins(package: str) -> Mapping[str, str]:
-    """Each name that a level file can use for a module of this package, and the module's full name."""
-    return _found(package, *import_module(package).__path__)
-
-
-@cache
-def _found(package: str, *folders: str) -> Mapping[str, str]:
-    names = (module.name for module in iter_modules(folders) if not module.ispkg)
-    return {name: f"{package}.{name}" for name in sorted(names)}

@@ -12,7 +12,7 @@ from levels.stage.tree import TimelineStep
 
 if TYPE_CHECKING:
     from engine.model.cluster.moment import Moment
-    from engine.oracle.possible_decisions import Valences
+    from engine.oracle.solver import Valences
 
 
 MoveKind = Literal[

@@ -1,8 +1,8 @@
 """The interface of tasks: what the player does in a stage instead of playing a protocol run.
 
-Filling in a table or writing a rule is a task. Its rules are a module in `levels/tasks`, and its view is the
-module of the same name in `tui/view/stages/tasks`. A task is a transition relation like a protocol run, so
-moves, undo, transcripts, replay and grading work for both.
+Filling in a table or writing a rule is a task. `levels/plugins.py` lists the tasks, and `tui/view/plugins.py`
+their views. A task is a transition relation like a protocol run, so moves, undo, transcripts, replay and
+grading work for both.
 """
 
 import json
@@ -157,9 +157,10 @@ class Rejection(str):
 
 
 class Task[C](Transitions[C]):
-    """A task of the player. Each module in `levels/tasks` names its subclass `TASK`.
+    """A task of the player.
 
     Attributes:
+        kind: its name in `[task]`.
         tables: the model of its `[task]` table.
         roles: the roles in `[player]` that can have this task.
         results: the results that a `[goal]` can name.
@@ -185,6 +186,7 @@ class Task[C](Transitions[C]):
         takes_turns: whether a try takes several dispatches, and has failed only when it has ended.
     """
 
+    kind: ClassVar[str]
     tables: ClassVar[type[TaskTables]]
     roles: ClassVar[tuple[str, ...]]
     results: ClassVar[tuple[str, ...]]

@@ -1,5 +1,1 @@
-"""The tasks of the player, one module each. The name of the module is the `kind` in `[task]`.
-
-Each module defines `TASK`, a subclass of `levels.stage.task.Task`. New modules are found automatically,
-except those that start with an underscore, which hold parts of a task.
-"""
+"""The tasks of the player. Each module has a subclass of `Task`, which `levels/plugins.py` lists."""

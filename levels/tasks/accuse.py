@@ -61,6 +61,7 @@ class AccuseState:
 class Accuse(Task[AccuseState]):
     """Mark each of the other generals, given the letters of a finished run."""
 
+    kind = "accuse"
     tables = AccuseTask
     roles = ("general",)
     results = ("safe",)
@@ -215,6 +216,3 @@ class Accuse(Task[AccuseState]):
     def hint_error(self, turns: Turns, run: Run[AccuseState], hint: Hint) -> str:
         right = hint.place < 0 or MARKS[self.right[hint.place]] == hint.label
         return "" if hint.text and right else "contradicts the letters"
-
-
-TASK = Accuse

@@ -64,6 +64,7 @@ class Phase:
 class Ballots(Task[Picks]):
     """Schedule a real run of Ben-Or's protocol, one phase at a time."""
 
+    kind = "ballots"
     tables = _BallotsTables
     roles = (_PLAYER,)
     results = ("cycle", *ORDERS)
@@ -217,6 +218,3 @@ class Ballots(Task[Picks]):
                     changes.append(Change(p, label, f"The late note to {self.names[p]}: {label}."))
                 return move_hint(changes, "These notes are right, so send them.")
         return Hint(3, "The goal cannot be reached from here.")
-
-
-TASK = Ballots

@@ -48,6 +48,7 @@ class BlameTask(TaskTables):
 class Blame(Task[Picks]):
     """Choose the traitors' letters in a run of oral messages with one relay round."""
 
+    kind = "blame"
     tables = BlameTask
     roles = ("traitor",)
     results = ("blame",)
@@ -234,9 +235,6 @@ class Blame(Task[Picks]):
         if not labels:
             raise ValueError("the reference ends before the goal is reached")
         return dict(enumerate(labels))
-
-
-TASK = Blame
 
 
 def lies_told(run: Run[Picks]) -> int:

@@ -67,6 +67,7 @@ class CasesState:
 class Cases(Task[CasesState]):
     """Point at the reason in `length` cases in a row."""
 
+    kind = "cases"
     tables = CasesTask
     roles = (PLAYER,)
     results = ("cases",)
@@ -259,5 +260,3 @@ def _choices(targets: tuple[str, ...], several: bool) -> tuple[Choice, ...]:
 
 
 _GO_ON: Final = (_choice(Subject("spinner", text=Cases.step), (NEXT,)),)
-
-TASK = Cases

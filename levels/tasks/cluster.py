@@ -104,6 +104,7 @@ def _parse(text: str, names: Sequence[str]) -> Poke | int | None:
 class Cluster(Task[State]):
     """Choose one of a few pokes in each turn."""
 
+    kind = "cluster"
     tables = ClusterTables
     takes_turns = True
     roles = (PLAYER,)
@@ -286,6 +287,3 @@ class Cluster(Task[State]):
         if tier == 2:
             return Hint(2, format_sentence(f"One solution ends with “{moves[-1]}”"))
         return Hint(3, f"Play “{moves[0]}”.", place=0, label=moves[0])
-
-
-TASK = Cluster

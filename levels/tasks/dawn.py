@@ -76,6 +76,7 @@ class Dawn(Task[DawnState]):
     `dealt` is the finished run with the letters; `DawnTask` describes the other arguments.
     """
 
+    kind = "dawn"
     tables = DawnTask
     roles = ("general",)
     results = ("worlds", "safe")
@@ -290,9 +291,6 @@ class Dawn(Task[DawnState]):
         if done >= len(decides):
             raise ValueError("the reference ends before the goal is reached")
         return {0: decides[done]}
-
-
-TASK = Dawn
 
 
 def _safe_hint(dawn: Dawn, tier: Tier) -> Hint:

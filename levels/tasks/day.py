@@ -243,6 +243,7 @@ class DayState:
 class FaultInjectionTask(Task[DayState]):
     """Choose the faults of one day."""
 
+    kind = "day"
     tables = DayTask
     takes_turns = True
     roles = ("scheduler",)
@@ -455,9 +456,6 @@ class FaultInjectionTask(Task[DayState]):
                 now = replace(now, mishaps=(*now.mishaps, fault))
                 steps.append(reference_step(fault))
         return [f"steps = [{', '.join(steps)}]"]
-
-
-TASK = FaultInjectionTask
 
 
 # The hints of a day, which lead to the next fault of its smallest solution.

@@ -49,6 +49,7 @@ class ExamState:
 class Exam(Task[ExamState]):
     """Answer the questions of an exam in order."""
 
+    kind = "exam"
     tables: ClassVar[type[TaskTables]] = ExamTask
     roles = (STUDENT,)
     results = ("answers",)
@@ -160,6 +161,3 @@ class Exam(Task[ExamState]):
     def reference_answers(self, reference: Reference, done: int, run: Run[ExamState]) -> Mapping[int, str]:
         """The correct answers. An exam needs no reference solution."""
         return {place: ask.right for place, ask in enumerate(self.questions[done].asks)}
-
-
-TASK = Exam

@@ -72,6 +72,7 @@ class Outcome:
 class Handover(Task[Picks]):
     """Choose who gets the votes too late, and whose report is too late for the new leader."""
 
+    kind = "handover"
     tables = HandoverTables
     roles = (PLAYER,)
     results = ()
@@ -204,6 +205,3 @@ class Handover(Task[Picks]):
             [Change(place, fate, f"Let {self.title(place)} arrive {fate}.") for place, fate in fates.items()],
             "That is enough: change the leader.",
         )
-
-
-TASK = Handover

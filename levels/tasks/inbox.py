@@ -53,6 +53,7 @@ class InboxState:
 class Inbox(Task[InboxState]):
     """One decision and one accusation, submitted together in a single attempt."""
 
+    kind = "inbox"
     tables = InboxTask
     roles = ("general",)
     results = ("answers",)
@@ -244,6 +245,3 @@ def _describe(world: PossibleWorld, task: Inbox) -> str:
     if 0 in world.traitors:
         return f"{lied} and {world.duty(task.general).why}"
     return f"{lied} and a loyal C ordered {shown(world.order)}"
-
-
-TASK = Inbox

@@ -141,6 +141,7 @@ class LawTask(TaskTables):
 class LawDesign(Task[LawState]):
     """Alternately write a law that survives all worlds so far and find a world that breaks it."""
 
+    kind = "law"
     tables = LawTask
     roles = ("lawgiver",)
     results = ("laws",)
@@ -281,9 +282,6 @@ class LawDesign(Task[LawState]):
             strike = f"law = {json.dumps(law)}, traitor = {NAMES.index(traitor)}, words = {json.dumps(words)}"
             lines.append(f"  {{ {strike} }},")
         return [*lines, "]"]
-
-
-TASK = LawDesign
 
 
 def law_labels(run: Run[LawState], world: LawWorld) -> dict[int, str]:

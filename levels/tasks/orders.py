@@ -100,6 +100,7 @@ class OrdersState:
 
 
 class StandingOrders(Task[OrdersState]):
+    kind = "orders"
     tables = NightTask
     roles = ("commander",)
     results = ("orders",)
@@ -556,6 +557,3 @@ def _run_hint(tier: Tier, text: str) -> Hint:
 
 def label_of(action: Action) -> str:
     return action.label if action else RUN
-
-
-TASK = StandingOrders

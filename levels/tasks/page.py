@@ -69,6 +69,7 @@ class PageState:
 
 
 class BlankPage(Task[PageState]):
+    kind = "page"
     tables = PageTask
     roles = ("commander",)
     results = ("orders",)
@@ -188,6 +189,3 @@ class BlankPage(Task[PageState]):
     def reference_texts(self) -> tuple[str, ...]:
         target = self.page.target
         return *([attack_text(target.solution)] if target else ()), *self.page.solutions
-
-
-TASK = BlankPage

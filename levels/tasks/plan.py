@@ -73,6 +73,7 @@ class PlanState:
 class Plan(Task[PlanState]):
     """Set the knobs of a stage so that its judge accepts the plan."""
 
+    kind = "plan"
     tables = PlanTask
     roles = ("architect", "briber", "lawgiver", "scheduler")
     results = ("plan",)
@@ -412,9 +413,6 @@ class Plan(Task[PlanState]):
     def reference_lines(self, chosen: Sequence[tuple[str, str]]) -> list[str]:
         # The last choice submits the plan.
         return super().reference_lines(chosen[:-1])
-
-
-TASK = Plan
 
 
 # Where the knobs of a plan start, and how their options combine into a `Setting`.

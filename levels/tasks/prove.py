@@ -54,6 +54,7 @@ class ProveState:
 class Prove(Task[ProveState]):
     """The signed letters of today and earlier days, from which the player chooses two."""
 
+    kind = "prove"
     tables = ProveTask
     roles = ("general",)
     results = ("safe",)
@@ -195,6 +196,3 @@ class Prove(Task[ProveState]):
     def hint_error(self, turns: Turns, run: Run[ProveState], hint: Hint) -> str:
         right = hint.place < 0 or TICKS[self.right[hint.place]] == hint.label
         return "" if hint.text and right else "names the wrong letter"
-
-
-TASK = Prove

@@ -58,6 +58,7 @@ class RaceTask(TaskTables):
 class MiningRace(Task[RaceState]):
     """Play the attacker in a race whose blocks are predetermined."""
 
+    kind = "race"
     tables = RaceTask
     takes_turns = True
     roles = ("traitor",)
@@ -171,6 +172,3 @@ class MiningRace(Task[RaceState]):
 
     def reference_lines(self, chosen: Sequence[tuple[str, str]]) -> list[str]:
         return super().reference_lines([(kind, label) for kind, label in chosen if label != LEAVE])
-
-
-TASK = MiningRace

@@ -48,6 +48,7 @@ class ChainState:
 class Receipts(Task[ChainState]):
     """Each question has one right answer, which comes from runs of the protocol. Letter 0 is the order."""
 
+    kind = "receipts"
     tables = _ReceiptsTables
     roles = (_PLAYER,)
     results = ("receipts", "contradiction")
@@ -173,6 +174,3 @@ class Receipts(Task[ChainState]):
             return Hint(tier, "A general knows only what he wants, and which letters have reached him.")
         label = self.batch(run.now)[0].labels[self._right(run.now)]
         return Hint(3, f"Your answer: {label}.", place=0, label=label)
-
-
-TASK = Receipts

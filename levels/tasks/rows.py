@@ -66,6 +66,7 @@ class RowsTask(TaskTables):
 class RowExchange(Task[RowsState]):
     """Three questions about `dealt`, a finished run in which the player is the lieutenant `general`."""
 
+    kind = "rows"
     tables = RowsTask
     roles = ("general",)
     results = ("table",)
@@ -299,6 +300,3 @@ class RowExchange(Task[RowsState]):
 
     def hint_ladder(self, now: RowsState, authored: object) -> tuple[Tier, ...]:
         return 2, 3
-
-
-TASK = RowExchange

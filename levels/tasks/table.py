@@ -82,6 +82,7 @@ class Table(Task[TableState]):
     except his own, depending on `fill`. `TableTask` describes the other arguments.
     """
 
+    kind = "table"
     tables = TableTask
     roles = ("scribe",)
     results = ("table",)
@@ -285,9 +286,6 @@ class Table(Task[TableState]):
     def reference_lines(self, chosen: Sequence[tuple[str, str]]) -> list[str]:
         cells = [label for kind, label in chosen if kind == "cell"]
         return [f"cells = {json.dumps(cells, ensure_ascii=False)}"]
-
-
-TASK = Table
 
 
 def table_hint(

@@ -30,6 +30,7 @@ class TodayTask(TaskTables):
 class Today(Exam):
     """Answer one question, with one attempt."""
 
+    kind = "today"
     tables = TodayTask
     step = "the answer"
     refuses: ClassVar[Mapping[MoveKind, str]] = {
@@ -80,6 +81,3 @@ class Today(Exam):
         if len(marks) == 1:
             return Judgement(True, "your answer is right" if marks[0] else "your answer is wrong")
         return Judgement(True, f"{sum(marks)} of {len(marks)} are right")
-
-
-TASK = Today

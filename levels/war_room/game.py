@@ -13,8 +13,9 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.agent import attack_measure
 from engine.oracle.ask import ask
-from engine.oracle.possible_decisions import Valences, valences
+from engine.oracle.possible_decisions import valences
 from engine.oracle.question import Answer, Question, SearchLimits
+from engine.oracle.solver import Valences
 from engine.protocols import PROTOCOLS
 from levels.format.build_model import build
 from levels.format.cast import CastEntry

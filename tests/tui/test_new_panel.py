@@ -1,7 +1,6 @@
-"""A new panel needs only one new file: it is drawn, responds to keys and mouse, and works in plain mode."""
+"""A panel that is added to every board is drawn, responds to keys and mouse, and works in plain mode."""
 
 import io
-from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
@@ -10,6 +9,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
+from tests.tui.added import dial
 from tests.tui.app.screens.player import player
 from tui.plain import Ended, PlainGame
 from tui.view.stages.panels import optional
@@ -18,12 +18,8 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)
-def added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """The folder of optional panels has one more file."""
-    folder = Path(__file__).with_name("added")
-    monkeypatch.setattr(optional, "__path__", [*optional.__path__, str(folder)])
-    yield
-    monkeypatch.undo()
+def added(monkeypatch):
+    monkeypatch.setattr(optional, "MODULES", (dial, *optional.MODULES))
 
 
 async def test_new_panel_is_drawn_and_responds_to_keys_and_mouse(unpainted: None, tmp_path: Path) -> None:

@@ -10,6 +10,7 @@ from typing import Any
 from engine.model.protocol_spec import Parameter, Protocol
 from engine.protocols import PROTOCOLS
 from engine.util.grammar import upper
+from levels import plugins
 from levels.certification.audits.settings import NightSettings
 from levels.course.folder.course_file import CourseTables
 from levels.course.folder.week import WeekTables
@@ -23,7 +24,7 @@ from levels.format.orders.tables import OrdersFile
 from levels.format.page.tables import PageFile
 from levels.format.parameter_values import MAX_ROWS
 from levels.format.scenario_file import read_scenario
-from levels.format.task_tables import plugins, task_forms
+from levels.format.task_tables import task_forms
 from levels.game.moves import Move
 from levels.war_room.bugs import BUGS
 from tools.reference.markdown import Printed, grid, names, paragraphs
@@ -118,7 +119,7 @@ def _type(field: Schema) -> str:
 def tasks() -> str:
     parts = []
     for kind, task in task_forms().items():
-        job = _summary(plugins("levels.tasks")[kind]).partition(": ")[2]
+        job = _summary(task.__module__).partition(": ")[2]
         results = f" Results to `make`: {names(task.results)}." if task.results else ""
         keys = grid(HEADS, (row for _, row in _rows(task.tables.model_json_schema())))
         parts += [f"### {kind}", f"{upper(' '.join(job.split()))} Roles: {names(task.roles)}.{results}", keys]
@@ -126,19 +127,19 @@ def tasks() -> str:
 
 
 def judges() -> str:
-    return _modules("judge", "levels.tasks.judges")
+    return _modules("judge", {name: plugins.judge(name) for name in plugins.JUDGES})
 
 
 def arguments() -> str:
-    return _modules("play", "levels.tasks.arguments")
+    return _modules("play", {name: plugins.argument(name) for name in plugins.ARGUMENTS})
 
 
 def _summary(module: str) -> str:
     return summary(ROOT / f"{module.replace('.', '/')}.py")
 
 
-def _modules(key: str, package: str) -> str:
-    rows = ((f"`{name}`", _summary(module)) for name, module in plugins(package).items())
+def _modules(key: str, classes: Mapping[str, type]) -> str:
+    rows = ((f"`{name}`", _summary(kind.__module__)) for name, kind in classes.items())
     return grid((f"`{key}`", "meaning"), rows)
 
 

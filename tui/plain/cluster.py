@@ -15,9 +15,8 @@ from levels.war_room import cluster, open_war_room
 from levels.war_room.bugs import CORRECT, bugs_of, find_bug
 from tui.plain.console import Console, Ended, Rank
 from tui.view.board.model import Panel
-from tui.view.cluster import details_of
 from tui.view.cluster.board import IN_WORDS, LIES, story_of
-from tui.view.cluster.details import Details
+from tui.view.cluster.details import Details, details_of
 from tui.view.cluster.panels import inspector
 from tui.view.game_board import board_of
 from tui.view.stages.panels.as_text import panel_lines

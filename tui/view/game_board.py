@@ -1,7 +1,7 @@
 """Builds the board that the player sees in a game. Some panels run a search, so build it in the worker."""
 
 from dataclasses import replace
-from functools import cache, partial, singledispatch
+from functools import cache, partial
 from typing import Final
 
 from levels.game.position import Position, Step
@@ -23,7 +23,6 @@ from tui.view.stages.panels.as_text import describe
 from tui.view.stages.panels.assemble import LazyBoard
 
 
-@singledispatch
 def board_of(source: Position | Step | Session) -> Board:
     """The board of a position, a step, or a session's current step. Cached per position."""
     step = (
@@ -38,7 +37,6 @@ def board_of(source: Position | Step | Session) -> Board:
     return board
 
 
-@singledispatch
 def bet_panel(source: Position | Session) -> Panel | None:
     shows = source.level and source.level.bet and source.level.bet.shows
     if shows == "rules":

@@ -1,6 +1,5 @@
 """The parts of a debrief that come from the final board."""
 
-from functools import singledispatch
 from typing import NamedTuple
 
 from engine.util.cached import cache_by_identity
@@ -23,7 +22,6 @@ def review_of(debrief: Debrief) -> Review:
     return review_snapshot(debrief.snapshot)
 
 
-@singledispatch
 @cache_by_identity()
 def review_snapshot(snapshot: Snapshot) -> Review:
     """The review for the last snapshot of a game. The war room, which has no goal, shows no worlds."""

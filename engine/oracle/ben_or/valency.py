@@ -10,8 +10,8 @@ from engine.model.orders import ORDERS
 from engine.model.transitions import Model
 from engine.oracle.ben_or.phase_graph import BOTH, Rules, Valence, graph
 from engine.oracle.ben_or.position import Board, Event, InTransit, rules_of
-from engine.oracle.possible_decisions import Valences
 from engine.oracle.question import Unanswerable
+from engine.oracle.solver import Valences
 from engine.protocols.asynchronous.ben_or import MAX_ROUNDS, BenOr
 
 _NOTHING: Final[Valence] = frozenset()

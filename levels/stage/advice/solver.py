@@ -8,8 +8,9 @@ from typing import Any, Final
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.ask import ask, solvers
+from engine.oracle.ask import ask
 from engine.oracle.question import DEFAULT_LIMITS, MAX_STATES, Answer, Explanation, Question, SearchLimits
+from engine.plugins import chance_solver
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import hidden_answers
 from levels.stage.solution import Solution, amount, line_of
@@ -39,14 +40,14 @@ def with_probability(asked: Question, answer: Answer, limits: SearchLimits) -> A
     """The answer, with the probability of success if the result depends on chance and that can be computed."""
     if answer.because.rule != "chance":
         return answer
-    found = (best_play(asked, limits) for best_play in solvers(asked.model.machine, "best_play"))
-    return replace(answer, because=next(filter(None, found), answer.because))
+    solver = chance_solver(asked.model.machine)
+    return replace(answer, because=(solver and solver.best_play(asked, limits)) or answer.because)
 
 
 def secret_bound(asked: Question) -> Explanation | None:
     """What can be said about a goal without giving away a secret random choice, if anything."""
-    found = (bound(asked) for bound in solvers(asked.model.machine, "secret_key_bound"))
-    return next(filter(None, found), None)
+    solver = chance_solver(asked.model.machine)
+    return solver.secret_key_bound(asked) if solver else None
 
 
 def has_known_attack(asked: Question) -> bool:

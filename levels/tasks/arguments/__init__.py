@@ -1,15 +1,13 @@
 """Arguments: the reasoning behind a result, as a series of cases in which the player points at the reason.
 
-Each module here names its subclass of `Argument` `ARGUMENT`, and is named after `play` in a level file. Its
-picture is the module of the same name in `tui/view/stages/tasks/arguments`. The task `cases` plays them.
+Each module has a subclass of `Argument`, which `levels/plugins.py` lists. The task `cases` plays them.
 """
 
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
-from importlib import import_module
 from typing import ClassVar
 
-from levels.format import task_tables
+from levels import registry
 from levels.format.level import Stage, StageTables
 
 Marks = frozenset[int]
@@ -49,6 +47,7 @@ class Argument(ABC):
     """Deals the cases for one stage. They depend on nothing but the stage, so that saved games replay.
 
     Attributes:
+        name: the value of `play` in a level file.
         role, goal, rule: the player's part ("the defender"), the goal in the header, and the rule on screen.
         traitor: whether that part is a traitor's.
         hints: the first two hints. The third gives the answer.
@@ -57,6 +56,7 @@ class Argument(ABC):
         proves: whether it shows that the stage's goal is impossible, so that a `[claim]` can use it.
     """
 
+    name: ClassVar[str]
     role: str
     traitor = False
     goal: str
@@ -80,10 +80,9 @@ class Argument(ABC):
 
 
 def arguments() -> tuple[str, ...]:
-    return tuple(task_tables.plugins(__name__))
+    return tuple(registry.table.ARGUMENTS)
 
 
 def argument_class(name: str) -> type[Argument]:
     """The argument with this name. Raises `KeyError` if there is none."""
-    found: type[Argument] = import_module(task_tables.plugins(__name__)[name]).ARGUMENT
-    return found
+    return registry.table.argument(name)

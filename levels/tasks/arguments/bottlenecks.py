@@ -48,6 +48,7 @@ class Valley(Case):
 
 
 class Bottlenecks(Argument):
+    name = "bottlenecks"
     role = "Caesar"
     goal = "Place the recruit, and lose no letter"
     rule = (
@@ -117,6 +118,3 @@ class Bottlenecks(Argument):
             sizes = tuple(end - start for start, end in pairwise(ends))
             if 2 * ends[median] < total < 2 * ends[median + 1] and sizes[median] < max(sizes) <= MAX_TENTS:
                 return sizes
-
-
-ARGUMENT = Bottlenecks

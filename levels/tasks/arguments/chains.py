@@ -41,6 +41,7 @@ class LongChain(Case):
 
 
 class Chains(Argument):
+    name = "chains"
     role = "the city"
     goal = "Make one army march alone"
     rule = "Each letter is sent only if the one before it arrives. You may capture one."
@@ -72,6 +73,3 @@ class Chains(Argument):
             letters=letters,
             awaited=(last - 1, last) if last % 2 else (last, last - 1),
         )
-
-
-ARGUMENT = Chains

@@ -57,6 +57,7 @@ class Night(Case):
 
 
 class Defaults(Argument):
+    name = "defaults"
     role = "the spy"
     goal = "Mark everyone who is worth bribing"
     rule = (
@@ -120,6 +121,3 @@ def _lesson(names: tuple[str, ...], answer: Marks, order: Order) -> str:
         )
     liar = max(answer)
     return f"{names[0]} can split them, because their ties differ. {names[liar]} can fool {names[3 - liar]}."
-
-
-ARGUMENT = Defaults

@@ -55,6 +55,7 @@ class Contract(Case):
 
 
 class Delays(Argument):
+    name = "delays"
     role = "the watcher"
     goal = "Find the shortest safe wait"
     rule = "Your wait is safe if a working tower always answers by then. If no wait is safe, say so."
@@ -98,6 +99,3 @@ class Delays(Argument):
             hours=hours,
             loose=loose,
         )
-
-
-ARGUMENT = Delays

@@ -75,6 +75,7 @@ class FlightRecord(Case):
 
 
 class Diagnosis(Argument):
+    name = "diagnosis"
     role = "the mechanic"
     goal = "Mark every part that could be the broken one"
     rule = (
@@ -171,6 +172,3 @@ def _closest(flights: tuple[Flight, ...], broken: int, steering: tuple[Order, ..
         return Flight(flight.told, tuple(own))
 
     return min(map(freed, flights), key=lambda flight: (differences(flight.steering), differences(flight.told)))
-
-
-ARGUMENT = Diagnosis

@@ -49,6 +49,7 @@ class WrongEvening(Case):
 
 
 class Evenings(Argument):
+    name = "evenings"
     role = "the rule maker"
     goal = "Repair the wrong evening"
     rule = "Nobody may march alone. Each general acts the same on evenings that look the same to him."
@@ -96,6 +97,3 @@ class Evenings(Argument):
             rule=rule,
             evening=evening,
         )
-
-
-ARGUMENT = Evenings

@@ -38,6 +38,7 @@ class Forgery(Case):
 
 
 class Forgeries(Argument):
+    name = "forgeries"
     role = "the defender"
     goal = "Show why each trick fails"
     rule = "A letter needs Caesar's seal, unbroken, and today's date. The seal covers order and date."
@@ -101,6 +102,3 @@ class Forgeries(Argument):
             letter=letter,
             broken=broken,
         )
-
-
-ARGUMENT = Forgeries

@@ -68,6 +68,7 @@ class Calls(Case):
 
 
 class Idempotency(Argument):
+    name = "idempotency"
     role = "the auditor"
     goal = "Mark every account that ends up wrong"
     rule = (
@@ -127,6 +128,3 @@ class Idempotency(Argument):
 
 def _deal(requests: list[str], random: Random, skip: int, size: int) -> list[str]:
     return list(islice(cycle(random.sample(requests, len(requests))), skip, skip + size))
-
-
-ARGUMENT = Idempotency

@@ -98,6 +98,7 @@ class Armies(Case):
 
 
 class Mixtures(Argument):
+    name = "mixtures"
     role = "the administrator"
     goal = "Let no army be split"
     rule = (
@@ -137,6 +138,3 @@ class Mixtures(Argument):
             lesson=f"{_NAMES[updated]} has one rule now, and {_NAMES[enlarged]}'s odd vote cannot be tied.",
             armies=tuple(armies),
         )
-
-
-ARGUMENT = Mixtures

@@ -89,6 +89,7 @@ class Night(Case):
 
 
 class Nights(Argument):
+    name = "nights"
     goal = "Say which decision is safe"
     proves = False
 
@@ -195,6 +196,3 @@ class Nights(Argument):
                 if told and yours == list(zip((0, self._other), letters, strict=False)):
                     yield Story(traitor, told[0], duty(run, self._you).order)
                     break
-
-
-ARGUMENT = Nights

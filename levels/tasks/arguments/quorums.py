@@ -95,6 +95,7 @@ class _Army:
 
 
 class Quorums(Argument):
+    name = "quorums"
     role = "the defender"
     goal = "Show that a second value never wins"
     rule = "A loyal member votes for one request per entry. A traitor can tell each member anything."
@@ -262,6 +263,3 @@ def _new_leader(army: _Army) -> Inboxes:
         results=tuple(value if p in witnesses else "" for p in range(len(names))),
         outcome=f"One proof is enough: {second} must propose {value} again",
     )
-
-
-ARGUMENT = Quorums

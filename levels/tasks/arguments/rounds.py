@@ -82,6 +82,7 @@ class Attack(Case):
 
 
 class RoundsArgument(Argument):
+    name = "rounds"
     role = "the defender"
 
     def __init__(self, stage: Stage) -> None:
@@ -306,6 +307,3 @@ class _Kings:
             tuple(() if p in traitors else (ruled[p].order,) for p in everybody),
             tuple((state.order, state.support) for state in counted),
         )
-
-
-ARGUMENT = RoundsArgument

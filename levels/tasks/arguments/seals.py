@@ -64,6 +64,7 @@ class LastLetter(Case):
 
 
 class Seals(Argument):
+    name = "seals"
     role = "the defender"
     goal = "Show why a last-minute letter fails"
     hints = (
@@ -190,6 +191,3 @@ class Seals(Argument):
             reason=reason,
             decisions=tuple(order if p in self._loyal else "" for p, order in enumerate(run.now.decisions)),
         )
-
-
-ARGUMENT = Seals

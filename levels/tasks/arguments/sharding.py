@@ -76,6 +76,7 @@ class Muster(Case):
 
 
 class Sharding(Argument):
+    name = "sharding"
     role = "the treasurer"
     goal = "Form two safe armies within the budget"
     rule = (
@@ -128,6 +129,3 @@ class Sharding(Argument):
             villages=villages,
             budget=budget,
         )
-
-
-ARGUMENT = Sharding

@@ -85,6 +85,7 @@ class Letters(Case):
 
 
 class Splicing(Argument):
+    name = "splicing"
     role = "the spy"
     goal = "Forge an order from three strips"
     rule = (
@@ -130,6 +131,3 @@ class Splicing(Argument):
             letters=tuple(letters),
             wanted=wanted,
         )
-
-
-ARGUMENT = Splicing

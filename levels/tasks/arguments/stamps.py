@@ -81,6 +81,7 @@ class Diary(Case):
 
 
 class Stamps(Argument):
+    name = "stamps"
     role = "the traitor"
     traitor = True
     goal = "Spoil an attack with a replay"
@@ -123,6 +124,3 @@ def _pairs(letters: tuple[Letter, ...], stamp: Callable[[Moment], str], first: O
         for early, late in combinations(letters, 2)
         if early.order == first != late.order and stamp(early.moment) == stamp(late.moment)
     ]
-
-
-ARGUMENT = Stamps

@@ -34,6 +34,7 @@ class Timeout(Case):
 
 
 class Timeouts(Argument):
+    name = "timeouts"
     role = "the tower"
     goal = "Make the watcher wrong"
     rule = "The watcher is wrong if he gives up on a working tower, or waits all night for a crashed one."
@@ -68,6 +69,3 @@ class Timeouts(Argument):
             lesson=lesson,
             wait=wait,
         )
-
-
-ARGUMENT = Timeouts

@@ -83,6 +83,7 @@ class Plan(Case):
 
 
 class Votes(Argument):
+    name = "votes"
     role = "the defender"
     goal = "Find the flaw in this attack"
     rule = "Traitors write anything. A loyal lieutenant passes on what he was told: the top letter in his tent."
@@ -258,6 +259,3 @@ def _plan(
         real=tuple(real.values()),
         victim=victim,
     )
-
-
-ARGUMENT = Votes

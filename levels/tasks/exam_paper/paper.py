@@ -2,11 +2,25 @@
 
 from collections.abc import Callable, Mapping
 from functools import lru_cache
-from importlib import import_module
 from typing import Final
 
 from levels.format.exam_file import PATH_EXAMS
 from levels.tasks.exam_paper.question import Question, SeededRandom, rotated
+from levels.tasks.exam_paper.questions import (
+    path,
+    the_account,
+    the_address,
+    the_fall,
+    the_fallacy,
+    the_false_row,
+    the_least_army,
+    the_letter,
+    the_office,
+    the_readers,
+    the_suspects,
+    the_tally,
+    the_words,
+)
 
 GROUPS: Final = (
     (2, ("the_letter", "the_fall", "the_fallacy")),
@@ -14,26 +28,32 @@ GROUPS: Final = (
     (4, ("the_account", "the_office", "the_readers", "the_address")),
 )
 """(questions per exam, generators) for three topics: unreliable networks, Byzantine generals, middleware."""
-
-
-def _path_generators() -> Mapping[str, Callable[[SeededRandom], Question]]:
-    return dict(import_module("levels.tasks.exam_paper.questions.path").GENERATORS)
+_GENERATORS: Final[Mapping[str, Callable[[SeededRandom], Question]]] = {
+    **path.GENERATORS,
+    "the_account": the_account.question,
+    "the_address": the_address.question,
+    "the_fall": the_fall.question,
+    "the_fallacy": the_fallacy.question,
+    "the_false_row": the_false_row.question,
+    "the_least_army": the_least_army.question,
+    "the_letter": the_letter.question,
+    "the_office": the_office.question,
+    "the_readers": the_readers.question,
+    "the_suspects": the_suspects.question,
+    "the_tally": the_tally.question,
+    "the_words": the_words.question,
+}
 
 
 def generators(seed: int) -> tuple[str, ...]:
     if seed in PATH_EXAMS:
-        return tuple(_path_generators())
+        return tuple(path.GENERATORS)
     draw = SeededRandom(f"exam/{seed}")
     return tuple(name for count, group in GROUPS for name in sorted(draw.sample(group, count), key=group.index))
 
 
 def make_question(generator: str, seed: int) -> Question:
-    make = (
-        _path_generators().get(generator)
-        or import_module(f"levels.tasks.exam_paper.questions.{generator}").question
-    )
-    question = make(SeededRandom(f"{generator}/{seed}"))
-    assert isinstance(question, Question)
+    question = _GENERATORS[generator](SeededRandom(f"{generator}/{seed}"))
     return rotated(question, SeededRandom(f"{generator}/{seed}/options"))
 
 

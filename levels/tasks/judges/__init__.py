@@ -1,14 +1,13 @@
-"""The judges of plans, one per module. Each module defines `JUDGE`, a subclass of `Judge`."""
+"""The judges of plans. Each module has a subclass of `Judge`, which `levels/plugins.py` lists."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping
 from dataclasses import KW_ONLY, dataclass, field
-from importlib import import_module
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.format import task_tables
+from levels import registry
 from levels.format.level import Stage
 from levels.format.plan_tables import Knob, PlanTask
 from levels.phrases import upper
@@ -136,10 +135,9 @@ class Judge(ABC):
 
 
 def judges() -> tuple[str, ...]:
-    return tuple(task_tables.plugins(__name__))
+    return tuple(registry.table.JUDGES)
 
 
 def judge_class(name: str) -> type[Judge]:
     """The judge class with this name. Raises `KeyError` if there is none."""
-    found: type[Judge] = import_module(task_tables.plugins(__name__)[name]).JUDGE
-    return found
+    return registry.table.judge(name)

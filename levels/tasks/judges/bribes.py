@@ -60,6 +60,3 @@ class Bribes(Judge):
         attack = replace(found.attack, run=with_display_names(self.stage, found.attack.run))
         why = describe_attack(attack) if found.because.rule == "attack" else found.because.text
         return Outcome(True, why, run=attack.run)
-
-
-JUDGE = Bribes

@@ -73,6 +73,3 @@ def _describe_rules(when: dict[str, int], evening: int) -> str:
     if not new or not old:
         return "the camps use different rules"
     return f"a tie means {NEW.upper()} to {join_names(new)} but {OLD.upper()} to {join_names(old)}"
-
-
-JUDGE = Changeover

@@ -69,6 +69,3 @@ class Gates(Judge):
         holds = chances.lost < probability(enemy, "risk")
         why = f"Nobody gets through on {float(chances.lost) * 100:.3g}% of evenings."
         return Outcome(holds, why, details=Forecast(chances))
-
-
-JUDGE = Gates

@@ -121,6 +121,3 @@ def _describe_view(run: Run[Configuration], general: int) -> str:
         return f"holding letter{'s' if len(letters) > 1 else ''} {join_names(letters)}"
     wish = run.protocol.inputs[general]
     return {RETREAT: "not planning to attack", ATTACK: "with no answer"}.get(wish, "holding nothing")
-
-
-JUDGE = Letters

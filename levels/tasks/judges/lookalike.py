@@ -106,9 +106,6 @@ class LookalikeJudge(Judge):
         return Outcome(False, difference(name, seen(fixed, victim), seen(own, victim)), run=own, deed="failed")
 
 
-JUDGE = LookalikeJudge
-
-
 def seen(run: Run[Any], victim: int) -> list[str]:
     """What a lieutenant gets from each general who can write to him."""
     words = {

@@ -76,6 +76,3 @@ class Lookups(Oracle):
         assert isinstance(plan.machine, Naming)
         traffic = Traffic(run, plan.machine)
         return Outcome(verdict == "holds", f"{traffic.summary}.", details=traffic)
-
-
-JUDGE = Lookups

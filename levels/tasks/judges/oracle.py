@@ -147,6 +147,3 @@ def _captured_letters(run: Run[Any]) -> str:
     return join_names(
         [f"{amount(count, 'letters')} from {model.name(p)}" for p, count in sorted(taken.items())]
     )
-
-
-JUDGE = Oracle

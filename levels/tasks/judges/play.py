@@ -50,6 +50,3 @@ class Play(Judge):
         voters = (each for each in enumerate(run.now.states) if isinstance(each[1], Acceptor))
         votes = {model.name(p): state.accepted for p, state in voters if state.accepted[0]}
         return Outcome(broken is None, why, details=Acceptors(accepted, votes))
-
-
-JUDGE = Play

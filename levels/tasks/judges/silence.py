@@ -123,6 +123,3 @@ def _cause(silence: Silence, actions: list[str]) -> str:
         )
     first, order = ("L2", note) if told == NOTHING else ("L1", told)
     return f"C writes {shown(order)} to {first} only and runs away: L1 {actions[0]}s, but L2 {actions[1]}s."
-
-
-JUDGE = SilenceJudge

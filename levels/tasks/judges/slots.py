@@ -93,6 +93,3 @@ def without_radio(setting: Setting) -> Hour:
         for slot in range(1, machine.slots + 1)
     )
     return Hour(tuple(machine.planes), slots, circling(now))
-
-
-JUDGE = Slots

@@ -134,6 +134,3 @@ class StoryJudge(Judge):
             )
             verdicts.append(assess(plan, Adversary(seats=army.traitors, orders=(army.value("order"),))).verdict)
         return [verdict != "holds" for verdict in verdicts]
-
-
-JUDGE = StoryJudge

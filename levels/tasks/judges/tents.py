@@ -89,6 +89,3 @@ class TentJudge(Judge):
             return Outcome(True, "Three big generals, and you can bribe any one of them.", deed="did it")
         worlds = self.worlds(setting)
         return Outcome(True, next(worlds.failures()), run=worlds.runs[worlds.broken()[0]], deed="did it")
-
-
-JUDGE = TentJudge

@@ -53,6 +53,3 @@ class Thefts(Judge):
                 f"{thefts[shop].works:.0%} of the time, which outweighs the blocks that he wastes."
             )
         return Outcome(not paying, why, details=BestThefts(thefts))
-
-
-JUDGE = Thefts

@@ -58,6 +58,3 @@ def bill_for(scenario: Mapping[str, Any], world: Mapping[str, Any], price: Mappi
     built = {name: value for name, value in keys.items() if name in protocol.built}
     used = bill(Plan.of(protocol.id, **built))
     return sum(cost * used[name] for name, cost in price.items())
-
-
-JUDGE = Tolls

@@ -69,6 +69,3 @@ def rider_hour(setting: Setting) -> int:
     timeout, latest = int(setting.labels[0]), latest_hour(setting)
     safe = latest is not None and latest <= timeout
     return 0 if timeout >= HOURS or safe else timeout + 1
-
-
-JUDGE = Watch

@@ -65,6 +65,3 @@ def _decisions(run: Run[Any]) -> str:
         f"{join_names([model.name(p) for p in those])} {machine.decision_text(value, len(those) > 1)}"
         for value, those in sides.items()
     )
-
-
-JUDGE = RoutesJudge

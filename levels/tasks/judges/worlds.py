@@ -36,6 +36,3 @@ class WorldsJudge(Judge):
             why = f"Each lieutenant does as he must in world 1 or 3, and world 2 looks the same to him. {why}"
         run = worlds.runs[broken[0]] if broken else None
         return Outcome(not broken, why, run=run, deed="lost the army" if broken else "")
-
-
-JUDGE = WorldsJudge

@@ -1,17 +1,17 @@
-"""A new task with a new role needs two files, rules and view, and no registration."""
+"""A new task with a new role needs two files, rules and view, and an entry in each layer's table."""
 
 import io
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-import levels.tasks
-import tui.view.stages.tasks
+import levels.plugins
+import tui.view.plugins
 from levels.format.io.errors import LevelErrors
 from levels.format.level_schema import schema
 from levels.format.load import loads
 from levels.game.session import LevelSession
+from tests.levels.tasks.added import quorum, quorum_view
 from tui.cli.commands.check import check_paths
 from tui.view.certification import certify
 from tui.view.game_board import board_of
@@ -46,12 +46,13 @@ won = "They meet."
 
 
 @pytest.fixture(autouse=True)
-def added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """Add the example to the packages of rules and views."""
-    for package, folder in ((levels.tasks, "added"), (tui.view.stages.tasks, "added_views")):
-        monkeypatch.setattr(package, "__path__", [*package.__path__, str(Path(__file__).with_name(folder))])
-    yield
-    monkeypatch.undo()
+def added(monkeypatch):
+    task, view = levels.plugins.task, tui.view.plugins.task_view
+    monkeypatch.setattr(levels.plugins, "TASKS", (*levels.plugins.TASKS, "quorum"))
+    monkeypatch.setattr(levels.plugins, "task", lambda kind: quorum.Quorum if kind == "quorum" else task(kind))
+    monkeypatch.setattr(
+        tui.view.plugins, "task_view", lambda kind: quorum_view.VIEW if kind == "quorum" else view(kind)
+    )
 
 
 def test_its_level_passes_certification() -> None:

@@ -14,8 +14,8 @@ from levels.stage.snapshot import Snapshot
 from levels.war_room.bugs import planted_bug
 from tui.view.board.model import Board, Header, Panel
 from tui.view.board.scene import Scene, scene_of
-from tui.view.cluster import details_of, panels
-from tui.view.cluster.details import Details, Look
+from tui.view.cluster import panels
+from tui.view.cluster.details import Details, Look, details_of
 from tui.view.cluster.picture import Node, Picture
 from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.exhibit import Exhibit

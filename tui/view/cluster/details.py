@@ -17,9 +17,9 @@ from engine.model.transitions import Model
 from engine.util.grammar import join_names, upper
 from levels.phrases import count, format_sentence, orders_in, shown
 from levels.war_room.bugs import bug_as_cause, planted_bug
+from tui.view import registry
 from tui.view.draw.lines import InkLine, Span, Tone
-from tui.view.presenters import presenter_of
-from tui.view.presenters.base import UNSAID
+from tui.view.presenters.base import UNSAID, presenter_of
 
 _COLOURS: Final = ("network", "gold", "loyal", "plain")
 
@@ -350,3 +350,8 @@ def _worded(key: str, value: Any, names: Sequence[str]) -> object:
     if key == "entries":
         return _Names([*value], shortened)
     return _Names([*map(str, value)]) if isinstance(value, tuple) else value
+
+
+def details_of(model: Model, moment: Moment) -> Details:
+    kind: type[Details] = registry.table.cluster_details(model.machine.id) or Details
+    return kind(model, moment)

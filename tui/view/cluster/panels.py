@@ -16,7 +16,7 @@ from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.grid import Cell, GridRow, StateTable
 from tui.view.draw.lines import Drawing, Line, Tone
 from tui.view.draw.rows import Rows
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 
 INSPECT: Final = "inspect"
 

@@ -1,23 +1,17 @@
-"""What a view may ask about a protocol, with answers that fit any.
-
-Views of every kind import this module, so it imports none of them. Days are optional code, so their types are
-only named here.
-"""
+"""What a view may ask about a protocol, with answers that fit any."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
+from engine.model.machine import Machine
 from engine.model.orders import ORDERS
 from engine.model.run import Run
-
-if TYPE_CHECKING:
-    from tui.view.accounts.base import Account
-    from tui.view.board.scene import Scene
-    from tui.view.cluster.details import Details
-    from tui.view.planned_letter import PlannedLetter
-    from tui.view.stages.panels.moves.gate import LetterBundle
-    from tui.view.stages.panels.visibility import Visibility
+from tui.view import registry
+from tui.view.accounts.base import Account
+from tui.view.board.scene import Scene
+from tui.view.planned_letter import LetterBundle, PlannedLetter
+from tui.view.stages.panels.visibility import Visibility
 
 NOTHING = frozenset(("", "-", "none", "nobody"))
 """The values of a fact that is not worth showing."""
@@ -33,25 +27,22 @@ class Presenter:
     """Puts one protocol into words. For None or an empty answer, a view uses the machine's display hooks.
 
     Attributes:
-        details: describes a moment of the running cluster.
         account: describes what each tent of the ring holds.
         columns: a fact's name -> its heading, and its clause in a sentence, with {} for the value.
         roles: a fact's name -> how it reads as the role of a process in the cluster, with {} for the value.
         idle_timers: whether a process's timers have no effect once it has decided.
         compared: the protocols whose message counts a level charts; () for no charts.
-        signed, two_generals: whether boards use their wording for signed orders, or for the two generals.
+        signed: whether boards use their wording for signed orders.
     """
 
     machine: Any
 
-    details: ClassVar["type[Details] | None"] = None
-    account: ClassVar["type[Account] | None"] = None
+    account: ClassVar[type[Account] | None] = None
     columns: ClassVar[Mapping[str, tuple[str, str]]] = {}
     roles: ClassVar[Mapping[str, str]] = {}
     idle_timers: ClassVar[bool] = False
     compared: ClassVar[tuple[str, ...]] = ()
     signed: ClassVar[bool] = False
-    two_generals: ClassVar[bool] = False
 
     # The State panel.
 
@@ -88,19 +79,19 @@ class Presenter:
         """What a process does in a `Step` of a day, if its messages do not show it."""
         return ""
 
-    def clock(self, sight: "Visibility") -> str:
+    def clock(self, sight: Visibility) -> str:
         """The time of a run in rounds, if the protocol has a larger unit."""
         return ""
 
-    def cause(self, sight: "Visibility") -> tuple[str, set[tuple[int, int, int]]]:
+    def cause(self, sight: Visibility) -> tuple[str, set[tuple[int, int, int]]]:
         """Why a run missed the goal, and the round, sender and receiver of the messages to mark."""
         return "", set()
 
-    def chart(self, sight: "Visibility") -> "Scene | None":
+    def chart(self, sight: Visibility) -> Scene | None:
         """The board of a run in rounds, if the protocol has its own."""
         return None
 
-    def day_scene(self, task: Any, day: Any, drawn: Any, revealed: bool) -> "Scene | None":
+    def day_scene(self, task: Any, day: Any, drawn: Any, revealed: bool) -> Scene | None:
         """A scene to replace the `drawn` one, given the `FaultInjectionTask` and its `FaultSchedule`."""
         return None
 
@@ -110,11 +101,11 @@ class Presenter:
 
     # Two processes with a gate between them.
 
-    def bundles(self, sight: "Visibility") -> "tuple[LetterBundle, ...]":
+    def bundles(self, sight: Visibility) -> tuple[LetterBundle, ...]:
         """The letters that two generals have agreed on in advance."""
         return ()
 
-    def planned_letters(self, run: Run[Any] | None) -> "Sequence[PlannedLetter]":
+    def planned_letters(self, run: Run[Any] | None) -> Sequence[PlannedLetter]:
         """Each copy of those letters, and what has become of it in a run."""
         return ()
 
@@ -122,13 +113,18 @@ class Presenter:
         """What each side needs before it acts."""
         return ()
 
-    def terms(self, sight: "Visibility", bundles: "Sequence[LetterBundle]") -> str:
+    def terms(self, sight: Visibility, bundles: Sequence[LetterBundle]) -> str:
         """Which of the letters each side needs."""
         return ""
 
-    def ending(self, sight: "Visibility") -> str:
+    def ending(self, sight: Visibility) -> str:
         """What happened, if the decisions do not say it."""
         return ""
+
+
+def presenter_of(machine: Machine) -> Presenter:
+    kind: type[Presenter] = registry.table.presenter(machine.id) or Presenter
+    return kind(machine)
 
 
 def order_counts(orders: Sequence[Any], spoken: bool) -> str:

@@ -10,15 +10,13 @@ from engine.model.run import Run
 from engine.protocols.two_generals.messengers import BundleMessage
 from engine.util.grammar import quantity
 from levels.phrases import join_names, number_word, plural, quoted
-from tui.view.planned_letter import PlannedLetter
+from tui.view.planned_letter import LetterBundle, PlannedLetter
 from tui.view.presenters.base import Presenter
-from tui.view.stages.panels.moves.gate import LetterBundle, is_chain
+from tui.view.stages.panels.moves.gate import is_chain
 from tui.view.stages.panels.visibility import Visibility
 
 
 class MessengersPresenter(Presenter):
-    two_generals = True
-
     def bundles(self, sight: Visibility) -> tuple[LetterBundle, ...]:
         sent = [entry for entry in sight.run.journal if entry.kind == "sent"]
         found, first = [], 1

@@ -346,7 +346,6 @@ def _proposal(p: int, order: str, answers: list[Promise], majority: int) -> Iter
 
 class PaxosPresenter(Presenter):
     idle_timers = True
-    details = PaxosDetails
     columns = {
         "ballot": ("ballot", "is on ballot {}"),
         "phase": ("phase", "is in the {} phase"),

@@ -206,7 +206,6 @@ class PbftNarrator(Narrator):
 
 
 class PbftPresenter(Presenter):
-    details = PbftDetails
     columns = {
         "view": ("view", "is in view {}"),
         "prepared": ("prepared", "has prepared {}"),

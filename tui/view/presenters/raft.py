@@ -438,7 +438,6 @@ class RaftNarrator(Narrator):
 
 
 class RaftPresenter(Presenter):
-    details = RaftDetails
     columns = {
         "log": ("log", "has logged {}"),
         "role": ("role", "is a {}"),

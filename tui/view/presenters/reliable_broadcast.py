@@ -141,7 +141,6 @@ def _leading(votes: tuple[tuple[int, str], ...]) -> tuple[str, list[int]]:
 
 class BroadcastPresenter(Presenter):
     roles = {"ready for": "ready"}
-    details = BroadcastDetails
     account = Broadcast
     columns = {
         "heard": ("was told", "was told {}"),

@@ -8,7 +8,6 @@ from engine.language.setup import Payload
 from engine.model.journal import Entry
 from tui.view.cluster.details import Details, Look
 from tui.view.draw.lines import InkLine, Span
-from tui.view.presenters.base import Presenter
 
 
 @dataclass(frozen=True)
@@ -81,7 +80,3 @@ class OrdersDetails(Details):
         name = self.model.name(entry.process)
         stories = {BELL: f"A round ends for {name}.", WAKE: f"{name} begins."}
         return stories.get(entry.payload, f"{name}'s timer runs out.")
-
-
-class OrdersPresenter(Presenter):
-    details = OrdersDetails

@@ -16,7 +16,6 @@ from levels.explain.long_values import changed_entry
 from levels.explain.story import as_call
 from tui.view.cluster.details import NEWS, STORY_LENGTH, WRITES, Write
 from tui.view.draw.lines import Span
-from tui.view.presenters.base import Presenter
 from tui.view.presenters.standing_orders import OrdersDetails
 
 _CELL: Final = 44
@@ -207,7 +206,3 @@ class ProtocolDetails(OrdersDetails):
                 yield f"{place} = {shortened(text, _LETTER)}"
             else:
                 yield f"{name} = {abbreviated(value, _CELL)}"
-
-
-class ProtocolPresenter(Presenter):
-    details = ProtocolDetails

@@ -12,7 +12,7 @@ from levels.phrases import decision_text, format_sentence, join_names, number_wo
 from levels.stage.snapshot import Snapshot
 from tui.view.accounts.base import Account, Facts
 from tui.view.accounts.votes import Votes
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import Visibility, VisibleMessage, decisions_of
 
 

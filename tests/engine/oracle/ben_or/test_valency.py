@@ -19,8 +19,9 @@ from engine.model.timing.asynchronous import Asynchronous, Crash
 from engine.model.transitions import Faults
 from engine.oracle.ben_or.phase_graph import Graph, Rules
 from engine.oracle.ben_or.position import Event, InTransit, apply_events
-from engine.oracle.possible_decisions import Valences, valences
+from engine.oracle.possible_decisions import valences
 from engine.oracle.question import SearchLimits
+from engine.oracle.solver import Valences
 from engine.protocols import machine
 from engine.protocols.asynchronous.ben_or import UNSURE, BenOr, Coin, Vote, ben_or
 from tests.engine.oracle.raw_valency import Node, configuration, graph_from, node_of, valences_in

@@ -20,7 +20,7 @@ from levels.phrases import number_word
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.tasks.cases import Cases
-from levels.tasks.cluster import TASK as CLUSTER
+from levels.tasks.cluster import Cluster
 from levels.tasks.day import FaultInjectionTask
 from tests.levels.lecture.hall.test_evidence import GENERAL, drawn, words
 from tests.levels.lecture.hall.test_show import PACK, WITH_VOTE, slides
@@ -192,7 +192,7 @@ def can_win(playing: PlayableStage, run: Run[Any]) -> bool:
     """Enumerate the moves of a cluster, which has few. Ask the oracle about anything else."""
     if run.over:
         return bool(playing.judge(run).reached)
-    if isinstance(playing.model, CLUSTER):
+    if isinstance(playing.model, Cluster):
         (choice,) = playing.batch(run)
         return any(can_win(playing, playing.dispatch(run, {0: each.label})) for each in choice.options)
     return solve(playing, run).verdict != "impossible"

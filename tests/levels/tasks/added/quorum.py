@@ -29,6 +29,7 @@ class QuorumTables(TaskTables):
 class Quorum(Task[Picks]):
     """Write w copies and read r copies. Each copy costs a step."""
 
+    kind = "quorum"
     tables = QuorumTables
     roles = ("archivist",)
     results = ("overlap",)
@@ -68,6 +69,3 @@ class Quorum(Task[Picks]):
 
     def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> Hint:
         return Hint(tier, f"The two numbers must come to more than {self.copies}.")
-
-
-TASK = Quorum

@@ -6,9 +6,8 @@ from dataclasses import replace
 from engine.model.cluster.clock import poke
 from engine.model.cluster.moment import ImpossiblePoke
 from tests.engine.model.cluster.clocks import random_script
-from tui.view.cluster import details_of
 from tui.view.cluster.board import story_of
-from tui.view.cluster.details import NEWS, Claim
+from tui.view.cluster.details import NEWS, Claim, details_of
 from tui.view.draw.lines import wrap
 
 

@@ -1,6 +1,5 @@
 """How a protocol's presenter is found, and what it makes of the machine's facts."""
 
-import pkgutil
 import subprocess
 import sys
 from pathlib import Path
@@ -12,12 +11,10 @@ from engine.model.run import Run
 from engine.protocols import PROTOCOLS
 from levels.war_room import Sandbox, example
 from tests.engine.protocols.added.first_reply import FirstReply
-from tui.view import presenters as protocols
 from tui.view.cluster.details import Claim
 from tui.view.draw.grid import Cell, Grid, GridRow, StateTable
 from tui.view.draw.signs import meanings
-from tui.view.presenters import presenter_of
-from tui.view.presenters.base import Presenter
+from tui.view.presenters.base import Presenter, presenter_of
 from tui.view.presenters.flood_set import FloodSetPresenter
 from tui.view.presenters.raft import Says
 
@@ -34,15 +31,7 @@ def configurations(id, seeds=3):
             yield run.now
 
 
-def test_every_module_presents_a_protocol():
-    used = {type(presenter_of(model_of(id).machine)).__module__.rpartition(".")[2] for id in PROTOCOLS}
-    assert {each.name for each in pkgutil.iter_modules(protocols.__path__)} == used | {
-        "standing_orders",
-        "typed_protocol",
-    }
-
-
-def test_a_protocol_without_a_module_gets_the_presenter_of_its_base_class():
+def test_a_protocol_can_share_a_presenter_or_have_none():
     assert type(presenter_of(model_of("early-deciding").machine)) is FloodSetPresenter
     assert type(presenter_of(FirstReply.__new__(FirstReply))) is Presenter
 

@@ -12,7 +12,7 @@ from levels.war_room.ready_made import situation
 from tests.engine.model.cluster.clocks import clock_for
 from tests.soak import soak, times_scale
 from tests.tui.view.presenters.runs import calm_steps, check_run, random_run, recent_steps
-from tui.view.cluster import details_of
+from tui.view.cluster.details import details_of
 from tui.view.presenters.raft import Says
 
 

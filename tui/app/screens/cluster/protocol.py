@@ -18,8 +18,8 @@ from tui.app.screens.pages.asking import choose_pins, pins_of
 from tui.app.screens.pages.storm import save_film
 from tui.app.widgets.board import OWN_PANELS
 from tui.view.board.model import Board
-from tui.view.cluster import details_of
 from tui.view.cluster.board import cluster_on, story_of
+from tui.view.cluster.details import details_of
 from tui.view.debugger.board.board import ProtocolBoard
 from tui.view.debugger.board.columns import legend
 from tui.view.debugger.board.live import BoardPicture, clock_board

@@ -28,8 +28,8 @@ from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView
 from tui.view.board.model import Board, Panel
-from tui.view.cluster import details_of
 from tui.view.cluster.board import BUTTONS, HELP, LIES, cluster_on
+from tui.view.cluster.details import details_of
 from tui.view.cluster.panels import INSPECT, inspector
 from tui.view.draw.body import Prose
 from tui.view.draw.lines import Tone

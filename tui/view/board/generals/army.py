@@ -28,7 +28,7 @@ from tui.view.board_queries import cycle_direction
 from tui.view.draft import Dial
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import Visibility
 
 PROTOCOLS: Final = ("oral-messages", "signed-messages")

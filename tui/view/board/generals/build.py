@@ -9,13 +9,14 @@ from engine.model.transitions import Model
 from levels.game.answers import Answers, answers_of
 from levels.game.position import Position
 from levels.stage.snapshot import Snapshot
+from levels.stage.task import Task
 from tui.view.board.description import Table, TableRow
 from tui.view.board.model import Board
 from tui.view.board.scene import Scene
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.goal import thinking
 from tui.view.stages.panels.visibility import Visibility, run_visibility
-from tui.view.stages.tasks import task_view, views_of
+from tui.view.stages.tasks import task_view
 
 _LARGEST_ARMY: Final = 13
 """The most generals whose letters fit into columns."""
@@ -26,17 +27,11 @@ _COVERED: Final = ("field", "dispatches", "decision", "inbox", "seat", "plan", "
 def build(snapshot: Snapshot, board: Board, position: Position | None = None) -> Scene | None:
     """None if only the board's panels can show the stage. Without a `position`, nothing can be changed."""
     snapshot, model = replace(snapshot, batch=()) if snapshot.over else snapshot, snapshot.model
-    if snapshot.task:
-        view = next(views_of(model, f"{__package__}.tasks"), None)
-        table = position.level.board if position and position.level else None
-        scene: Scene | None = (
-            vars(view)["build"](snapshot, model, bool(table and table.overview)) if view else None
-        )
-        return (
-            _finished(scene, position, snapshot.thought)
-            if scene
-            else task_view(model).build_scene(snapshot, model)
-        )
+    if isinstance(model, Task):
+        view, table = task_view(model), position.level.board if position and position.level else None
+        if scene := view.build_bands(snapshot, model, bool(table and table.overview)):
+            return _finished(scene, position, snapshot.thought)
+        return view.build_scene(snapshot, model)
     if not isinstance(model, Model):
         return None
     if scene := _of_run(position, run_visibility(snapshot, model)):

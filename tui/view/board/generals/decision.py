@@ -14,7 +14,7 @@ from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, ShownRun, Table
 from tui.view.board.generals import army, letters, votes
 from tui.view.board.scene import Scene
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import Visibility, full_visibility
 from tui.view.verdicts.headline import Dawning
 

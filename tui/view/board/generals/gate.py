@@ -25,8 +25,7 @@ from tui.view.board.generals import army
 from tui.view.board.generals.letters import place_of
 from tui.view.board.scene import Scene
 from tui.view.draw.lines import Place
-from tui.view.presenters import presenter_of
-from tui.view.presenters.base import Presenter
+from tui.view.presenters.base import Presenter, presenter_of
 from tui.view.stages.panels.letter_keys import letters as letter_keys
 from tui.view.stages.panels.visibility import run_visibility
 from tui.view.verdicts.gate import outcome

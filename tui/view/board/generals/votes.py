@@ -8,7 +8,7 @@ from engine.model.orders import ORDERS, Ballot
 from levels.phrases import shown
 from tui.view.board.description import MISSING, UNKNOWN, Cell, Table, TableRow
 from tui.view.board.generals.army import PROTOCOLS
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import Visibility
 from tui.view.verdicts.headline import account_of
 

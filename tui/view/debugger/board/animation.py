@@ -15,8 +15,8 @@ from levels.explain.story import StoryStep
 from levels.format.page.page import Page
 from levels.typed.live import AttackClock, Film, storm_film
 from levels.typed.rulings import Ruling
-from tui.view.cluster import details_of
 from tui.view.cluster.board import story_of
+from tui.view.cluster.details import details_of
 from tui.view.debugger.board.board import Parts, ProtocolBoard
 from tui.view.debugger.board.debugger import BEGINNING, Debugger, failure_caption, recording_of
 from tui.view.debugger.board.frame import Pins, without_timers

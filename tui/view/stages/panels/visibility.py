@@ -12,7 +12,6 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from levels.phrases import order_of
 from levels.stage.snapshot import Snapshot
-from tui.view.presenters import presenter_of
 
 State = Literal["draft", "gate", "sent", "captured", "silent"]
 MAX_CACHED: Final = 2
@@ -138,7 +137,7 @@ class Visibility:
 
     @property
     def is_two_generals(self) -> bool:
-        return presenter_of(self.model.machine).two_generals
+        return self.model.machine.id == "messengers"
 
     def kind(self, process: int) -> Literal["loyal", "traitor", "unknown", "crashed"]:
         """A general's loyalty, as far as the player may know it."""

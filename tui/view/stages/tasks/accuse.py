@@ -20,6 +20,7 @@ from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.panels.moves import decision
 from tui.view.stages.panels.visibility import dealt_run_visibility
 from tui.view.stages.scenes.decide.camps import Animated, Camp, Label, Map, legend, nameplate, testimony
+from tui.view.stages.tasks import TaskView
 
 PAIRS_HELP = "Two letters that cannot both be true: one of the two writers is a traitor."
 MARKS_HELP = "What your letters prove about each general: that he is a traitor, that he is loyal, or neither."
@@ -170,3 +171,6 @@ def _headline(task: Accuse) -> str:
     if task.proved:
         return f"{truth}, but your letters expose only {join_names(task.proved)}."
     return f"{truth}, but your letters cannot prove it."
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -20,6 +20,7 @@ from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP, choice_row
 from tui.view.stages.scenes.schedule.rows import Sheet, person
 from tui.view.stages.scenes.sketch import colour, columns
+from tui.view.stages.tasks import TaskView
 
 _HELP: Final = "The notes of this ballot. Each general counts their own, and the first to arrive."
 _LINES: Final = 12
@@ -182,3 +183,6 @@ def board(snapshot: Snapshot, task: Ballots) -> Board:
     notes = Rows((), picture.rows, above=tuple(map(Line, picture.facts())))
     panels = [Panel("ballot", "Notes", notes, "main", _HELP, first=True), as_tab(goal.panel(snapshot, None))]
     return assemble_board(snapshot, None, panels, "Choose which notes are late.")
+
+
+VIEW = TaskView(board, build_scene=build_scene, letter_keys=letter_keys)

@@ -38,6 +38,7 @@ from tui.view.stages.scenes.decide.camps import (
     quote,
     view,
 )
+from tui.view.stages.tasks import TaskView
 
 HELP = "What a loyal lieutenant will hear if you send these letters, and whom he will suspect."
 ALL_HELP = (
@@ -229,3 +230,6 @@ def _indistinguishable_worlds(snapshot: Snapshot, task: Blame, run: Run[Any]) ->
         replace(view(sight, general, twin.end), title=f"What {name} cannot rule out"),
         f"{name} holds the same letters in both worlds.",
     )
+
+
+VIEW = TaskView(board, build_scene=build_scene)

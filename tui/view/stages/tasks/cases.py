@@ -7,6 +7,8 @@ from levels.phrases import upper
 from levels.stage.snapshot import Snapshot
 from levels.tasks.arguments import Marks
 from levels.tasks.cases import NEXT, TICKS, Cases, CasesState
+from tui.view import registry
+from tui.view.board.generals.tasks import cases as cases_bands
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene, scene_of
 from tui.view.draw.body import Row
@@ -15,7 +17,7 @@ from tui.view.draw.rows import Rows
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.letter_keys import choice_row, option_row
-from tui.view.stages.tasks import views_of
+from tui.view.stages.tasks import TaskView
 from tui.view.stages.tasks.arguments import CaseView
 
 _HELP = "The facts of this case, and what you can point at. After a mistake you get new cases."
@@ -54,7 +56,7 @@ def build_scene(snapshot: Snapshot, task: Cases) -> Scene:
 def _view(snapshot: Snapshot, task: Cases) -> CaseView[Any]:
     now, verdict = snapshot.run.now, _verdict(snapshot, task)
     marks = task.marks(now, snapshot.drafts) if verdict == "open" else now.given or frozenset()
-    view: type[CaseView[Any]] = vars(next(views_of(task.argument)))["VIEW"]
+    view: type[CaseView[Any]] = registry.table.case_view(task.argument.name)
     return view(task.case(now), marks, verdict, () if now.solved else _rows(snapshot, task, marks))
 
 
@@ -81,3 +83,6 @@ def _rows(snapshot: Snapshot, task: Cases, marks: Marks) -> tuple[Row, ...]:
     ticks = ((place, name, TICKS[place in marks]) for place, name in enumerate(targets))
     rows = (choice_row((name, tick), place, tick, TICKS, f"{upper(name)}.") for place, name, tick in ticks)
     return tuple(replace(row, verb="unmark" if row.place in marks else "mark") for row in rows)
+
+
+VIEW = TaskView(board, build_scene=build_scene, build_bands=cases_bands.build)

@@ -26,6 +26,7 @@ from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.letter_keys import option_row
 from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.tasks import TaskView
 
 _BAR, _LINES = 20, 12
 _WHY = "Make this move, and watch how the servers react."
@@ -252,3 +253,6 @@ def build_scene(snapshot: Snapshot, task: Cluster) -> Scene:
     cause = "" if judged.reached else why
     parts = task, now.picks, _picture(details), rows, _clients(task, now.progress)
     return scene_of(PokeExhibit(*parts), headline=why, cause=cause, story=story, covers=("cluster",))
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -9,6 +9,7 @@ from engine.util.grammar import with_verb
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from levels.tasks.dawn import Dawn, DawnState
+from tui.view.board.generals.tasks import dawn as dawn_bands
 from tui.view.board.model import Board, Panel
 from tui.view.draw.body import Prose
 from tui.view.draw.chronicle import Event
@@ -21,6 +22,7 @@ from tui.view.stages.panels.history import log, timeline
 from tui.view.stages.panels.knowledge.side_by_side import side_by_side
 from tui.view.stages.panels.moves import decision, votes
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
+from tui.view.stages.tasks import TaskView
 
 HELP = (
     "The worlds that you saw at dawn, letter by letter. = marks what looks the same to you in both, and "
@@ -166,3 +168,6 @@ def revealed(dawn: Dawn, order: str, index: int) -> str:
     if index < 0:
         return "That is right no matter who lied."
     return f"Dawn: {_title(dawn, dawn.worlds[index])}. {_verdict(dawn, order, index)}"
+
+
+VIEW = TaskView(board, build_bands=dawn_bands.build)

@@ -15,13 +15,14 @@ from tui.view.draw.body import Prose, Row
 from tui.view.draw.grid import Cell, Grid, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels import goal, messages
 from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.history import log, process_state, timeline
 from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP
 from tui.view.stages.panels.visibility import Visibility
 from tui.view.stages.scenes.schedule.day import VisibleDay, day_scene
+from tui.view.stages.tasks import TaskView
 
 _KEYS_HELP = (
     "{Cycle} causes the usual fault at the selected letter, or takes back your latest one. "
@@ -198,3 +199,6 @@ def build_scene(snapshot: Snapshot, task: FaultInjectionTask) -> Scene | None:
     seen = VisibleDay(snapshot, task)
     drawn = day_scene(seen)
     return presenter_of(task.protocol.machine).day_scene(task, seen.day, drawn, seen.revealed) or drawn
+
+
+VIEW = TaskView(board, build_scene=build_scene, letter_keys=letter_keys)

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from functools import singledispatch
 from itertools import zip_longest
 from typing import Any, ClassVar
 
@@ -26,6 +25,7 @@ from tui.view.stages.panels.letter_keys import choice_row, option_row
 from tui.view.stages.panels.review import review_lines
 from tui.view.stages.scenes import exam_pictures as pictures
 from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.tasks import TaskView
 
 QUESTION_HELP = "Everything you need to answer. The correct answers are shown at the end."
 ANSWER_HELP = KeyText(
@@ -53,12 +53,10 @@ def board(scene: Snapshot, task: Exam) -> Board:
     )
 
 
-@singledispatch
 def exhibit_body(exhibit: Any) -> Body:
-    return Prose(tuple(map(Line, exhibit.lines())))
+    return _table_body(exhibit) if isinstance(exhibit, DataTable) else Prose(tuple(map(Line, exhibit.lines())))
 
 
-@exhibit_body.register
 def _table_body(table: DataTable) -> Body:
     if not table.headings:
         return Rows((), tuple(map(Row, table.rows)))
@@ -247,3 +245,6 @@ def _in_order(rows: tuple[Row, ...]) -> tuple[Row, ...]:
 
     rows = tuple(replace(row, options=ordered(row.options)) for row in rows)
     return tuple(sorted(rows, key=lambda row: row.options.index(row.sets) if row.sets else 0))
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -17,6 +17,7 @@ from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.schedule.rows import Sheet, person
 from tui.view.stages.scenes.sketch import columns
+from tui.view.stages.tasks import TaskView
 
 _HELP = "The letters that you can delay, and what each clerk then knows."
 _LINES = 11
@@ -143,3 +144,6 @@ def build_scene(snapshot: Snapshot, task: Handover) -> Scene:
     return scene_of(
         HandoverExhibit(task, snapshot.run.now, ()), headline=why, cause=cause, covers=("handover",)
     )
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -20,6 +20,7 @@ from tui.view.stages.panels.visibility import dealt_run_visibility
 from tui.view.stages.scenes.art import Siege
 from tui.view.stages.scenes.decide.camps import Label, Map, view
 from tui.view.stages.scenes.sketch import paste
+from tui.view.stages.tasks import TaskView
 
 ANSWER_HELP = KeyText(
     "What you do, and who lied. {letter-attack} or {letter-retreat} decides; "
@@ -82,3 +83,6 @@ def build_scene(snapshot: Snapshot, task: Inbox) -> Scene:
     sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
     rows = _answer(snapshot, task).rows if snapshot.batch else ()
     return scene_of(FriendsLetters(view(sight, task.general), rows), covers=("answer",))
+
+
+VIEW = TaskView(board, build_scene=build_scene)

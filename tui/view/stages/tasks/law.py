@@ -29,6 +29,7 @@ from tui.view.stages.panels.history import log, timeline
 from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.panels.visibility import Visibility
 from tui.view.stages.scenes.decide.forge import Forge, cells_used, law_name
+from tui.view.stages.tasks import TaskView
 
 HELP = (
     "Each row is a case: what the commander told a lieutenant, and what the other lieutenant reports. "
@@ -299,3 +300,6 @@ def build_scene(snapshot: Snapshot, task: LawDesign) -> Scene:
         story=status(drafted),
         covers=("law", "world", "field"),
     )
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -36,6 +36,7 @@ from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.scenes.orders.picture import first_picture, picture_in
 from tui.view.stages.scenes.orders.run import NightRun, table_of
 from tui.view.stages.scenes.orders.typed import code_lines, task_lines
+from tui.view.stages.tasks import TaskView
 
 HELP: Final = KeyText(
     "When the event in a heading happens, its lines run from top to bottom, until one says stop. {Act} lets the"
@@ -338,3 +339,6 @@ def _outcome_lines(snapshot: Snapshot, task: StandingOrders, run: NightRun | Non
         yield Line(f"The last run fails after {count(len(run.reactions), 'step')}.", "lie")
     else:
         yield Line("No failure yet." if run else "The orders have not run yet.", "muted")
+
+
+VIEW = TaskView(board, build_scene=build_scene)

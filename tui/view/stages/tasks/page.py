@@ -13,6 +13,7 @@ from tui.view.draw.body import Prose
 from tui.view.draw.lines import Line
 from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board
+from tui.view.stages.tasks import TaskView
 
 
 def board(snapshot: Snapshot, task: BlankPage) -> Board:
@@ -32,3 +33,6 @@ def board(snapshot: Snapshot, task: BlankPage) -> Board:
 
 def _result(ruling: Ruling | None) -> Iterator[Line]:
     yield from map(Line, paragraphs(ruling)) if ruling else [Line("This text has not run yet.", "muted")]
+
+
+VIEW = TaskView(board)

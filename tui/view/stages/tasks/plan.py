@@ -12,6 +12,7 @@ from levels.phrases import amount, shown, upper
 from levels.stage.snapshot import Snapshot
 from levels.tasks.judges import Outcome
 from levels.tasks.plan import Plan, PlanState
+from tui.view.board.generals.tasks import plan as plan_bands
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene, scene_of
 from tui.view.draw.body import Body, Prose
@@ -29,6 +30,7 @@ from tui.view.stages.panels.visibility import full_visibility
 from tui.view.stages.scenes.hills import roads as two_generals
 from tui.view.stages.scenes.knobs import Draft
 from tui.view.stages.scenes.plans import army, post
+from tui.view.stages.tasks import TaskView
 from tui.view.stages.tasks.judges import judge_view, known_facts
 
 HELP = KeyText("The settings of your plan. {Cycle} changes the one under the cursor; {act} submits the plan.")
@@ -187,7 +189,8 @@ def _outcome_panel(task: Plan, outcome: Outcome | None, submitted: bool) -> Pane
         title = f"{title}: {outcome.verdict or task.judge_.verdicts[outcome.holds]}"
         tone: Tone = "loyal" if outcome.holds else "lie"
         line = Line(MISSED if submitted and not outcome.holds else outcome.why, tone)
-        body = judge_view(outcome.details).result(outcome.details, outcome) or Prose((line,))
+        own = None if outcome.details is None else judge_view(task.judge_).result(outcome.details, outcome)
+        body = own or Prose((line,))
     return Panel("comes", title, body, "side", RESULT_HELP, plans=judge_view(task.judge_).space(task.judge_))
 
 
@@ -247,3 +250,6 @@ def _status(task: Plan, outcome: Outcome | None, over: bool, terms: str, live: b
     numbers = any(labels[0].isdecimal() for labels in task.labels)
     change = "{Left-right} change the value" if numbers else "{Cycle} changes your choice"
     return KeyText(f"{change}; you see the result at once." if live else f"{change}. {lost}")
+
+
+VIEW = TaskView(board, build_scene=build_scene, build_bands=plan_bands.build)

@@ -21,6 +21,7 @@ from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.art import Siege
 from tui.view.stages.scenes.decide.camps import Animated, Label
 from tui.view.stages.scenes.sketch import LARGE_TENT
+from tui.view.stages.tasks import TaskView
 
 _HELP = "The sealed letters that you hold. Two of them can prove that their writer is a traitor."
 _REPLIES_HELP = "What he said about the letters that you showed."
@@ -170,3 +171,6 @@ def _objection(one: Card, other: Card) -> tuple[str, str]:
         return "seals", f"{first}'s seal was stolen, so anybody could have written these letters."
     dates = f"{one.order} is from {one.day}, {other.order} from {other.day}"
     return "day", f"The dates give him an excuse: {dates}."
+
+
+VIEW = TaskView(board, build_scene=build_scene)

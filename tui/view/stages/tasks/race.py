@@ -20,6 +20,7 @@ from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.letter_keys import option_row
 from tui.view.stages.scenes.plans.props import HOUSE
 from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.tasks import TaskView
 
 HELP = "The chain that everybody sees, and yours. A block is found after each of your choices."
 STRATEGY_HELP = (
@@ -197,3 +198,6 @@ def _loss(task: MiningRace, race: Race) -> str:
     return (
         f"{how} with {count(race.secret, 'block')} to the public chain's {race.public}; yours had to be longer."
     )
+
+
+VIEW = TaskView(board, build_scene=build_scene)

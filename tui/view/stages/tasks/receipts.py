@@ -20,6 +20,7 @@ from tui.view.stages.panels.assemble import as_tab, assemble_board
 from tui.view.stages.panels.letter_keys import FAULT_KEYS, KEY_HELP, option_row
 from tui.view.stages.scenes.hills import valley
 from tui.view.stages.scenes.schedule.rows import Sheet
+from tui.view.stages.tasks import TaskView
 
 _TICKS: Final = 12
 _HELP: Final = "The letters of the plan. Each is sent only if the one before has arrived."
@@ -190,3 +191,6 @@ def board(snapshot: Snapshot, task: Receipts) -> Board:
         as_tab(goal.panel(snapshot, None)),
     ]
     return assemble_board(snapshot, None, panels, "Choose an answer.")
+
+
+VIEW = TaskView(board, build_scene=build_scene, letter_keys=letter_keys)

@@ -18,6 +18,7 @@ from tui.view.stages.panels import goal
 from tui.view.stages.panels.assemble import as_tab, assemble_board, header
 from tui.view.stages.panels.letter_keys import choice_row, option_row
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility, full_visibility
+from tui.view.stages.tasks import TaskView
 from tui.view.stages.tasks.row_tables import own_table, side_by_side
 
 _HELP: Final = "Each row has the notes that one lieutenant says he got. A is ATTACK, and R is RETREAT."
@@ -171,3 +172,6 @@ def _ending(sight: Visibility, task: RowExchange) -> Scene:
         f"Your table and {sight.name(task.opposite)}'s end in {'the same' if is_same else 'different'} votes."
     )
     return Scene(Columns((world,)), is_run=True, headline=headline)
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -22,6 +22,7 @@ from tui.view.stages.panels.history import log, timeline
 from tui.view.stages.panels.moves import decision
 from tui.view.stages.panels.visibility import Visibility, dealt_run_visibility
 from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.tasks import TaskView
 
 _TABLE_FRAME_ROWS = 4
 _FIRST_BALLOT_ROWS, _OTHER_BALLOT_ROWS, _CARD_ROWS = 5, 3, 4
@@ -273,3 +274,6 @@ def _letters(task: Table) -> tuple[tuple[str, str | None], ...]:
     orders = {entry.process: order_of(entry.payload) for entry in inbox}
     senders = (0 if voter == task.of else voter for voter in task.root.voters)
     return tuple((task.protocol.name(sender), orders.get(sender)) for sender in senders)
+
+
+VIEW = TaskView(board, build_scene=build_scene)

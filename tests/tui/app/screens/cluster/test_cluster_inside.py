@@ -21,8 +21,8 @@ from tui.capture.screenshots import split_brain
 from tui.cli import launch
 from tui.cli.commands.replay import moments
 from tui.cli.common import CommandError
-from tui.view.cluster import details_of, panels
-from tui.view.cluster.details import MAX_ITEMS, field_text, fields_of
+from tui.view.cluster import panels
+from tui.view.cluster.details import MAX_ITEMS, details_of, field_text, fields_of
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Line, plain
 from tui.view.game_board import board_of

@@ -2,32 +2,28 @@
 
 import io
 import json
-import sys
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-import engine.protocols
+from engine import plugins
 from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, Setting, initial
 from levels.war_room.form import form
+from tests.engine.protocols.added.first_reply import FIRST_REPLY
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.war_room.test_war_room import sandbox, to_the_desk
 from tui.cli.commands.simulate import simulate
 from tui.cli.commands.solve import solve_files
 
-FOLDER = Path(__file__).parents[4] / "engine/protocols/added"
 SCENARIO = '[scenario]\nprotocol = "first-reply"\ngenerals = 3\ninputs = {}\n'
 
 
 @pytest.fixture(autouse=True)
-def registered(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    monkeypatch.setattr(engine.protocols, "__path__", [*engine.protocols.__path__, str(FOLDER)])
-    monkeypatch.setitem(engine.protocols._REGISTRY, "first-reply", "first_reply:FIRST_REPLY")
-    yield
-    sys.modules.pop("engine.protocols.first_reply")
-    vars(engine.protocols).pop("first_reply")
+def registered(monkeypatch):
+    protocol = plugins.protocol
+    monkeypatch.setattr(plugins, "PROTOCOL_IDS", (*plugins.PROTOCOL_IDS, "first-reply"))
+    monkeypatch.setattr(plugins, "protocol", lambda id: FIRST_REPLY if id == "first-reply" else protocol(id))
 
 
 def test_new_protocol_can_be_simulated(tmp_path: Path) -> None:

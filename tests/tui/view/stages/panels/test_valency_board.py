@@ -5,8 +5,9 @@ from typing import Any
 import pytest
 
 from engine.model.transitions import Model
-from engine.oracle.possible_decisions import Valences, valences
+from engine.oracle.possible_decisions import valences
 from engine.oracle.question import SearchLimits
+from engine.oracle.solver import Valences
 from levels.format.load import loads
 from levels.game.session import LevelSession
 from levels.war_room import Sandbox, Setting

@@ -21,7 +21,7 @@ from tui.view.board.generals.tasks import proofs, stories
 from tui.view.board.scene import Scene
 from tui.view.draft import Dial, Draft
 from tui.view.planned_letter import PlannedLetter
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import Visibility, full_visibility
 from tui.view.stages.scenes.hills.roads import SENDERS
 

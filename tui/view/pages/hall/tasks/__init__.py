@@ -6,14 +6,15 @@ from typing import Any
 
 from levels.game.position import Position
 from levels.stage.solution import Solution
+from levels.stage.task import Task
+from tui.view import registry
 from tui.view.draw.rows import Rows
 from tui.view.pages.hall.pages import HallSlide
-from tui.view.stages.tasks import view_functions, views_of
 
 
 @dataclass(frozen=True)
 class HallView:
-    """The functions that a module here can define. Their second argument is the task.
+    """The second argument of each function is the task.
 
     Attributes:
         situation_facts: the facts that go with the goal, given whether the stage is voted on.
@@ -27,4 +28,4 @@ class HallView:
 
 
 def hall_view(task: object) -> HallView:
-    return HallView(**view_functions(views_of(task, __name__), HallView))
+    return (isinstance(task, Task) and registry.table.hall_view(task.kind)) or HallView()

@@ -9,6 +9,7 @@ from levels.tasks.cases import Cases
 from tui.view.draw.rows import Rows
 from tui.view.pages.hall.evidence import board_facts, dispatched, evidence_pages
 from tui.view.pages.hall.pages import HallSlide, for_audience
+from tui.view.pages.hall.tasks import HallView
 
 
 def situation_facts(position: Position, task: Cases, voted: bool) -> list[str]:
@@ -32,3 +33,6 @@ def winning_pages(position: Position, task: Cases, solution: Solution) -> Iterat
         position = dispatched(position, task.labels(position.run.now, case.answer))
         if position.batch:
             position = dispatched(position, {0: position.batch[0].options[0].label})
+
+
+VIEW = HallView(situation_facts=situation_facts, panel_facts=panel_facts, winning_pages=winning_pages)

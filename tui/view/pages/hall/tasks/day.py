@@ -8,6 +8,7 @@ from levels.tasks.day import FaultInjectionTask
 from tui.view.draw.rows import Rows
 from tui.view.pages.hall.evidence import board_facts, dispatched, evidence_pages, move_pages, playable
 from tui.view.pages.hall.pages import HallSlide
+from tui.view.pages.hall.tasks import HallView
 
 
 def situation_facts(position: Position, task: FaultInjectionTask, voted: bool) -> list[str]:
@@ -33,3 +34,6 @@ def winning_pages(position: Position, task: FaultInjectionTask, solution: Soluti
         end = dispatched(end, dict(enumerate(batch_along(playing, end.run, solution.run))))
     yield from evidence_pages(board_facts(end), "The day as it goes")
     yield from move_pages(position, solution)
+
+
+VIEW = HallView(situation_facts=situation_facts, panel_facts=panel_facts, winning_pages=winning_pages)

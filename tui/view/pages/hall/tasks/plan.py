@@ -4,6 +4,7 @@ from levels.game.position import Position
 from levels.tasks.plan import Plan
 from tui.view.game_board import board_of
 from tui.view.pages.hall.evidence import main_panel, without_controls
+from tui.view.pages.hall.tasks import HallView
 from tui.view.stages.panels.as_text import body_lines
 from tui.view.stages.tasks.judges import known_facts
 
@@ -16,3 +17,6 @@ def situation_facts(position: Position, task: Plan, voted: bool) -> list[str]:
     table = without_controls(main_panel(position), "The choices, before any change:")
     listed = " ".join(" ".join(table).split())
     return [*roads, *(fact for fact in known_facts(task.judge_) if fact not in listed), *table]
+
+
+VIEW = HallView(situation_facts=situation_facts)

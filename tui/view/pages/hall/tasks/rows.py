@@ -6,6 +6,7 @@ from levels.game.position import Position
 from levels.stage.solution import Solution
 from levels.tasks.rows import RowExchange
 from tui.view.pages.hall.pages import HallSlide
+from tui.view.pages.hall.tasks import HallView
 from tui.view.stages.panels.visibility import full_visibility
 from tui.view.stages.tasks.row_tables import as_lines, bottom_row, table, tallies
 
@@ -23,3 +24,6 @@ def winning_pages(position: Position, task: RowExchange, solution: Solution) -> 
     for p in (task.general, task.opposite):
         rows = *table(sight, p), tallies(sight, p), bottom_row(sight, p)
         yield HallSlide("text", f"{task.name(p)}'s table: he {sight.decided[p]}s", table=as_lines(*rows))
+
+
+VIEW = HallView(situation_facts=situation_facts, winning_pages=winning_pages)

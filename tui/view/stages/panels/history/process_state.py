@@ -4,8 +4,7 @@ from engine.model.machine import Machine
 from levels.phrases import format_sentence, join_names, shown
 from tui.view.board.model import Panel
 from tui.view.draw.grid import Cell, GridRow, StateTable
-from tui.view.presenters import presenter_of
-from tui.view.presenters.base import NOTHING, UNSAID
+from tui.view.presenters.base import NOTHING, UNSAID, presenter_of
 from tui.view.stages.panels.visibility import Visibility
 
 HELP = (

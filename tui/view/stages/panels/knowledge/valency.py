@@ -5,8 +5,9 @@ from typing import Any, Final
 
 from engine.model.configuration import Configuration
 from engine.model.transitions import Model
-from engine.oracle.possible_decisions import Valences, needs_no_search, valences
+from engine.oracle.possible_decisions import needs_no_search, valences
 from engine.oracle.question import DEFAULT_LIMITS
+from engine.oracle.solver import Valences
 from levels.option_text import option_text
 from levels.phrases import count, initial, join_names, shown
 from tui.view.board.model import Panel

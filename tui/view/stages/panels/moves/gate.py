@@ -16,7 +16,8 @@ from tui.view.draw.body import Row
 from tui.view.draw.lines import Line
 from tui.view.draw.pair import Ladder, Rung
 from tui.view.draw.rows import Rows
-from tui.view.presenters import presenter_of
+from tui.view.planned_letter import LetterBundle
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.panels.visibility import Visibility
 
@@ -27,35 +28,6 @@ HELP = KeyText(
 
 _MAX_LISTED = 10
 """The most letters that the status line has room to name."""
-
-
-@dataclass(frozen=True, slots=True)
-class LetterBundle:
-    """A message and its copies.
-
-    Attributes:
-        numbers: the 1-based numbers of the copies on screen.
-        after: the index of the message that must arrive before this one is sent.
-        serials: the engine's serial numbers of the copies that were sent.
-    """
-
-    numbers: range
-    sender: int
-    receiver: int
-    words: str
-    after: int | None
-    serials: tuple[int, ...]
-
-    @property
-    def name(self) -> str:
-        first, last = self.numbers[0], self.numbers[-1]
-        return str(first) if first == last else f"{first}-{last}"
-
-    @property
-    def subject(self) -> str:
-        """The name in a sentence: "Letter 4" or "Letters 1 to 5"."""
-        first, last = self.numbers[0], self.numbers[-1]
-        return f"Letter {first}" if first == last else f"Letters {first} to {last}"
 
 
 def letter_bundles(sight: Visibility) -> tuple[LetterBundle, ...]:

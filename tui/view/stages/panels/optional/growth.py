@@ -3,7 +3,7 @@
 from engine.model.transitions import Model
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Panel
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels import growth
 from tui.view.stages.panels.visibility import Visibility
 

@@ -13,7 +13,6 @@ from levels.phrases import amount, join_names, upper
 from levels.tasks.judges.gates import EVENINGS, probability
 from levels.tasks.judges.oracle import enemy_of
 from tui.view.draw.lines import Spot
-from tui.view.presenters import presenter_of
 from tui.view.stages.scenes.hills import valley
 from tui.view.stages.scenes.hills.valley import Camp
 from tui.view.stages.scenes.knobs import Dial, Draft, PlanView
@@ -157,7 +156,7 @@ def build(draft: Draft) -> PlanView | None:
     task, enemy = draft.task, draft.setting.enemy
     machine, by_chance = task.stage.scenario.machine, task.terms.judge == "gates"
     counts = all(option.isdecimal() for dial in draft.dials for option in dial.options)
-    if not presenter_of(machine).two_generals or (by_chance and ("gates" in enemy or not counts)):
+    if machine.id != "messengers" or (by_chance and ("gates" in enemy or not counts)):
         return None
     fields, run = draft.fields(), None if by_chance else draft.example()
     marches: list[bool | None] = [order == ATTACK for order in run.now.decisions] if run else [None, None]

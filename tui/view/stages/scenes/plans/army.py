@@ -12,7 +12,7 @@ from engine.util.grammar import with_verb
 from levels.format.plan_tables import Knob
 from levels.phrases import number_word, order_of, upper
 from levels.tasks.judges.oracle import bottleneck, plan_of
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import decisions_of, full_visibility
 from tui.view.stages.scenes.knobs import Dial, Draft
 from tui.view.stages.scenes.plans.army_map import Army, Camp, Pair, SignedDelivery

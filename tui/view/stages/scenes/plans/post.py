@@ -11,7 +11,7 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from levels.phrases import join_names, shown, upper
 from tui.view.draw.lines import fit, wrap
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import Sketch, columns

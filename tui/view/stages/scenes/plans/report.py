@@ -8,7 +8,7 @@ from engine.oracle.plans.narrow_roads import describe_congestion
 from engine.util.grammar import with_verb
 from levels.phrases import amount, join_names, number_word, shown, upper
 from tui.view.accounts.base import Account
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.visibility import Visibility, VisibleMessage
 from tui.view.stages.scenes.ring import picture
 from tui.view.stages.scenes.ring.picture import wording_for

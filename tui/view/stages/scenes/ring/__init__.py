@@ -11,7 +11,7 @@ from levels.phrases import BOTH, format_sentence, initial
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board
 from tui.view.board.scene import Scene, scene_of
-from tui.view.presenters import presenter_of as presenter_of
+from tui.view.presenters.base import presenter_of as presenter_of
 from tui.view.stages.panels.optional.purse import balance
 from tui.view.stages.panels.visibility import Visibility, run_visibility
 from tui.view.stages.scenes.ring import picture

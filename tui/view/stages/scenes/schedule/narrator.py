@@ -8,7 +8,7 @@ from engine.model.day import FaultSchedule, Line, TimeoutAction
 from engine.model.transitions import Model
 from levels.phrases import join_names
 from levels.tasks.day import FaultInjectionTask
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.scenes.schedule.rows import Step, trace
 
 Evidence = Sequence[Line | Step | None]

@@ -28,8 +28,7 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Drawing, Place, Spot, fit, tone_of
-from tui.view.presenters import presenter_of
-from tui.view.presenters.base import NOTHING
+from tui.view.presenters.base import NOTHING, presenter_of
 from tui.view.stages.scenes.sketch import TONES as TONES
 from tui.view.stages.scenes.sketch import Sketch
 from tui.view.stages.scenes.sketch import colour as colour

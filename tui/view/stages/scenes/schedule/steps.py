@@ -13,7 +13,7 @@ from tui.view.board.scene import Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.draw.rows import Rows
-from tui.view.presenters import presenter_of
+from tui.view.presenters.base import presenter_of
 from tui.view.stages.panels.moves import pending
 from tui.view.stages.panels.visibility import Visibility, VisibleMessage
 from tui.view.stages.scenes.schedule.rows import (

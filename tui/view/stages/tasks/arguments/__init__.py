@@ -1,4 +1,4 @@
-"""The pictures of arguments. Each module is named after its argument, and names its `CaseView` `VIEW`."""
+"""The pictures of arguments. Each module has a subclass of `CaseView`, and is named after its argument."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence

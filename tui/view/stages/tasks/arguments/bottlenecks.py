@@ -54,6 +54,3 @@ class ValleyView(Sketched, CaseView[Valley]):
             )
             facts.append(f"{name} has {count(size, 'general')}.{road}")
         return facts
-
-
-VIEW = ValleyView

@@ -16,6 +16,3 @@ class ChainView(Sketched, CaseView[LongChain]):
         needs = zip(self.case.names, self.case.needs, strict=True)
         senders = f"{self.case.names[0]} sends the odd letters."
         return [senders, *(f"{name} marches if he gets {what}." for name, what in needs)]
-
-
-VIEW = ChainView

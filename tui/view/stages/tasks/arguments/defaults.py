@@ -58,6 +58,3 @@ class NightOfBribes(CaseView[Night]):
             "Each lieutenant counts the order and the other's note.",
             *ties,
         ]
-
-
-VIEW = NightOfBribes

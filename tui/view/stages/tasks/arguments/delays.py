@@ -59,6 +59,3 @@ class NoticeView(Sketched, CaseView[Contract]):
 
     def facts(self) -> list[str]:
         return [f"The {name}: {terms}." for name, terms in zip(LEGS, self.case.terms, strict=True)]
-
-
-VIEW = NoticeView

@@ -88,6 +88,3 @@ class ShipView(Sketched, CaseView[FlightRecord]):
                 for p, (name, did) in computers
             ),
         ]
-
-
-VIEW = ShipView

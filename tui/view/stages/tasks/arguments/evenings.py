@@ -48,6 +48,3 @@ class RepairView(Sketched, CaseView[WrongEvening]):
                 f"{text}: {rule[box]} (evening{'s' if len(numbers) > 1 else ''} {join_names(numbers)})."
             )
         return lines
-
-
-VIEW = RepairView

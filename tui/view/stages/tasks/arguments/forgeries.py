@@ -42,6 +42,3 @@ class ForgeryView(Sketched, CaseView[Forgery]):
         facts = [f"He starts from: {', '.join(self._parts(case.source))}.", f"{case.trick}."]
         result = ", ".join(self._parts(case.letter)) + (", broken" if case.broken else "")
         return facts if self.verdict == "open" else [*facts, f"{case.names[case.receiver]} gets: {result}."]
-
-
-VIEW = ForgeryView

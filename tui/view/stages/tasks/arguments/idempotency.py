@@ -60,6 +60,3 @@ def _result(call: Call) -> str:
     _, *after = call.balances
     times = "twice" if after[1:] else "once"
     return f"done {times}: {', then '.join(map(str, after))}"
-
-
-VIEW = CallsView

@@ -61,6 +61,3 @@ def _result(ballots: tuple[Ballot, ...]) -> str:
     first = ballots[0]
     end = "split" if splits(ballots) else f"all {first.result}"
     return f"vote {first.attacks} : {len(first.votes) - first.attacks}, {end}"
-
-
-VIEW = ArmiesView

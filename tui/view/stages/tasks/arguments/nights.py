@@ -119,6 +119,3 @@ class NightView(Sketched, CaseView[Night]):
         for story in case.stories if self.verdict != "open" else ():
             facts.append(f"If {other if story.traitor else c} is the traitor, you must {story.duty}.")
         return facts
-
-
-VIEW = NightView

@@ -86,6 +86,3 @@ def _frame(sheet: Sheet, top: int, bottom: int, title: str, outcome: str) -> Non
     sheet.clip(2, top, f" {title} ", "plain", inner - 1)
     if outcome:
         sheet.in_lane(sheet.width // 2, bottom, f" {outcome} ", "gold bold", inner)
-
-
-VIEW = QuorumView

@@ -142,6 +142,3 @@ def _letters(sheet: Sheet, step: Step, lanes: Sequence[int], y: int) -> None:
     sheet.in_lane(
         start, y, " king " if step.votes else " crash ", "lie bold" if step.faulty else "gold bold", column
     )
-
-
-VIEW = AttackView

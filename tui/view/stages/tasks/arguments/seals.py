@@ -82,6 +82,3 @@ class LastLetterView(Sketched, CaseView[LastLetter]):
             f"The letter: {shown(case.letter.order)}. Its seals, in order: {seals}.",
         ]
         return facts if self.verdict == "open" else [*facts, f"{upper(case.reason)}."]
-
-
-VIEW = LastLetterView

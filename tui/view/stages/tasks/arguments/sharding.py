@@ -58,6 +58,3 @@ class MusterView(Sketched, CaseView[Muster]):
     def facts(self) -> list[str]:
         villages = zip(self.case.targets, self.case.villages, strict=True)
         return [*(f"{name} has {village}." for name, village in villages), self._account]
-
-
-VIEW = MusterView

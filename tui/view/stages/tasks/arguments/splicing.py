@@ -57,6 +57,3 @@ def _ciphers(letter: Letter) -> str:
 
 def _effect(letter: Letter) -> str:
     return f"What the army did: {letter.effect}." if letter.effect else "This is today's letter."
-
-
-VIEW = LettersView

@@ -50,6 +50,3 @@ class DiaryView(Sketched, CaseView[Diary]):
             + "."
             for at, each in enumerate(self.case.letters)
         ]
-
-
-VIEW = DiaryView

@@ -54,6 +54,3 @@ class TowerView(Sketched, CaseView[Timeout]):
     def facts(self) -> list[str]:
         wait = self.case.wait
         return [f"The watcher waits until hour {wait}." if wait else "The watcher waits all night."]
-
-
-VIEW = TowerView

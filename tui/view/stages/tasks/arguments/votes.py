@@ -115,6 +115,3 @@ class PlannedVotes(CaseView[Plan]):
             heading = f"{case.names[tent]} ({self._result(self._ballot(tent))})"
             lines += [f"{heading}: top letter {shown(top)} from {source}.", f"  Then {others}."]
         return lines
-
-
-VIEW = PlannedVotes

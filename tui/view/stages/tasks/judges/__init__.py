@@ -7,10 +7,10 @@ from typing import Any
 from engine.model.run import Run
 from levels.phrases import upper
 from levels.tasks.judges import Judge, Outcome, Setting
+from tui.view import registry
 from tui.view.draw.body import Body
 from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft, PlanView
-from tui.view.stages.tasks import view_functions, views_of
 
 
 @dataclass(frozen=True)
@@ -19,8 +19,7 @@ class JudgeView:
 
     Attributes:
         knobs: the Plan panel, from the judge, the selected labels and whether they can be changed.
-        result: the Outcome panel, from an outcome's details and the outcome. It is looked up by the class of
-            the details.
+        result: the Outcome panel, from an outcome's details and the outcome. It is not called without details.
         history: the Tried panel, from the judge and the submitted plans, oldest first.
         space: the columns and lines to reserve for the result, so that no panel moves. Longer results scroll.
         build: the picture of a drafted plan.
@@ -37,8 +36,8 @@ class JudgeView:
     wording: Callable[[Run[Any]], Mapping[Any, str] | None] = lambda run: None
 
 
-def judge_view(owner: object) -> JudgeView:
-    return JudgeView(**view_functions(views_of(owner), JudgeView))
+def judge_view(judge: Judge) -> JudgeView:
+    return registry.table.judge_view(judge.task.judge) or JudgeView()
 
 
 def known_facts(judge: Judge) -> list[str]:

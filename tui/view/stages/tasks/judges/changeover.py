@@ -6,6 +6,7 @@ from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft
 from tui.view.stages.scenes.plans.props import Calendar, Track
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def space(judge: Changeover) -> tuple[int, int]:
@@ -42,3 +43,6 @@ def build(draft: Draft) -> Calendar | None:
         legend="{old} old rule: RETREAT   {new} new rule: ATTACK",
         **draft.fields("comes"),
     )
+
+
+VIEW = JudgeView(result=result, space=space, build=build)

@@ -12,6 +12,7 @@ from tui.view.stages.panels.letter_keys import choice_row
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import Sketch, columns
+from tui.view.stages.tasks.judges import JudgeView
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,3 +115,6 @@ def result(details: Blockade | ResidualRisk | Forecast, outcome: Outcome) -> Bod
     premise = f"If each gate is closed one evening in {round(1 / details.closed)}"
     risk = Line(f"{premise}, this plan fails one evening in {round(1 / details.fails)}.")
     return Prose((risk,))
+
+
+VIEW = JudgeView(knobs=knobs, result=result, build=build)

@@ -15,6 +15,7 @@ from tui.view.stages.scenes.hills import valley
 from tui.view.stages.scenes.hills.valley import Camp
 from tui.view.stages.scenes.knobs import Dial, Draft, PlanView
 from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.tasks.judges import JudgeView
 
 
 @dataclass(frozen=True)
@@ -166,3 +167,6 @@ def result(trial: Trial, outcome: Outcome) -> Body:
 
 def facts(judge: Letters) -> list[str]:
     return [f"Evening {number}: {world.title}." for number, world in enumerate(judge.worlds, 1)]
+
+
+VIEW = JudgeView(knobs=knobs, result=result, space=space, build=build, facts=facts)

@@ -3,6 +3,7 @@
 from engine.util.grammar import with_verb
 from levels.phrases import join_names
 from levels.tasks.judges.lookalike import LookalikeJudge, seen
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def facts(judge: LookalikeJudge) -> list[str]:
@@ -11,3 +12,6 @@ def facts(judge: LookalikeJudge) -> list[str]:
     liars = with_verb(traitors, "lies", "lie") if traitors else "nobody lies"
     gets = f"{name} gets {join_names(seen(run, victim))}, and {run.now.decisions[victim]}s."
     return [f"In the fixed world, {liars}.", gets]
+
+
+VIEW = JudgeView(facts=facts)

@@ -11,6 +11,7 @@ from tui.view.draw.body import Body, Row
 from tui.view.draw.rows import Rows
 from tui.view.stages.scenes.knobs import Draft
 from tui.view.stages.scenes.plans.props import Calendar, Track
+from tui.view.stages.tasks.judges import JudgeView
 
 SYMBOLS: Final = {
     Activity.LOOKUP: "?",
@@ -98,3 +99,6 @@ def _worst_trust(traffic: Traffic) -> tuple[int, range]:
         return worst, range(0)
     answered = max(day for day in traffic.days(worst, Activity.ANSWER) if day < lost[-1])
     return worst, range(answered, lost[-1] + 1)
+
+
+VIEW = JudgeView(result=result, space=space, build=build, facts=facts, wording=wording)

@@ -8,6 +8,7 @@ from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft
 from tui.view.stages.scenes.plans.props import Building, Street
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def space(judge: Offices) -> tuple[int, int]:
@@ -41,3 +42,6 @@ def build(draft: Draft) -> Street:
     if fields["headline"] and (names := [each.name.lower() for each in buildings if each.ruined]):
         fields["headline"] = f"You broke {join_names(names)}."
     return Street(buildings=tuple(buildings), banner=f"Used: {', '.join(used)}" if used else "", **fields)
+
+
+VIEW = JudgeView(result=result, space=space, build=build)

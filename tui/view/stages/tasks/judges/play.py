@@ -16,7 +16,7 @@ from tui.view.draw.lines import Line, wrap
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import Sketch, between, columns
-from tui.view.stages.tasks.judges import verdict_line
+from tui.view.stages.tasks.judges import JudgeView, verdict_line
 
 
 class Scribe(NamedTuple):
@@ -146,3 +146,6 @@ def result(acceptors: Acceptors, outcome: Outcome) -> Body:
     votes = {name: f"{shown(value)} in ballot {ballot}" for name, (ballot, value) in acceptors.votes.items()}
     lines = (Line(f"{upper(name)}: {votes.get(name, text)}") for name, text in acceptors.accepted.items())
     return Prose((verdict_line(outcome), Line("The latest votes:", "muted"), *lines))
+
+
+VIEW = JudgeView(result=result, space=space, build=build, facts=facts)

@@ -21,6 +21,7 @@ from tui.view.draw.lines import Line, Place
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import Sketch, between, columns
+from tui.view.stages.tasks.judges import JudgeView
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,3 +115,6 @@ def knobs(judge: SilenceJudge, labels: tuple[str, ...], open_: bool) -> Body:
 def result(found: Counterexample, outcome: Outcome) -> Body:
     lines = map(Line, found.results) if found.results[1:] else [Line(f"{found.results[0]}.", "lie")]
     return Prose((Line(format_sentence(found.silence.title)), *lines))
+
+
+VIEW = JudgeView(knobs=knobs, result=result, build=build)

@@ -12,6 +12,7 @@ from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.plans import props
 from tui.view.stages.scenes.sketch import Sketch, columns
+from tui.view.stages.tasks.judges import JudgeView
 
 FREE, CLASH = ".", "!"
 
@@ -104,3 +105,6 @@ def result(details: DeadRadio, outcome: Outcome) -> Body:
 def slot_symbols(hour: Hour) -> str:
     """For each slot, the initial of the tower that assigned it, `FREE` or `CLASH`."""
     return "".join(CLASH if towers[1:] else towers[0][0] if towers else FREE for towers in hour.slots)
+
+
+VIEW = JudgeView(result=result, space=space, build=build, facts=facts)

@@ -3,6 +3,7 @@
 from levels.phrases import join_names, shown
 from levels.tasks.judges.tents import TentJudge
 from levels.tasks.support.three_worlds import TENTS
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def facts(judge: TentJudge) -> list[str]:
@@ -18,3 +19,6 @@ def facts(judge: TentJudge) -> list[str]:
         return worlds
     letters = [f"{shown(order)} from the {TENTS[at]}" for at, order in built.seen(built.fixed_run).items()]
     return [worlds[built.number - 1], f"There, the {TENTS[built.victim]} tent gets {join_names(letters)}."]
+
+
+VIEW = JudgeView(facts=facts)

@@ -8,6 +8,7 @@ from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.stages.scenes.knobs import Draft
 from tui.view.stages.scenes.plans.props import Building, Street
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def space(judge: Thefts) -> tuple[int, int]:
@@ -41,3 +42,6 @@ def build(draft: Draft) -> Street | None:
         banner="Each shop waits this many blocks before it hands over the goods.",
         **draft.fields(),
     )
+
+
+VIEW = JudgeView(result=result, space=space, build=build)

@@ -4,6 +4,7 @@ from levels.tasks.judges import Outcome
 from levels.tasks.judges.tolls import Ledger, Tolls
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def space(judge: Tolls) -> tuple[int, int]:
@@ -18,3 +19,6 @@ def result(ledger: Ledger, outcome: Outcome) -> Body:
             Line(f"{text} gets through.", "loyal") if bill.payable else Line(f"{text} is ruined.", "lie")
         )
     return Prose(tuple(lines))
+
+
+VIEW = JudgeView(result=result, space=space)

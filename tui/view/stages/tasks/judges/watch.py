@@ -13,6 +13,7 @@ from tui.view.stages.scenes.hills import valley
 from tui.view.stages.scenes.hills.valley import Camp
 from tui.view.stages.scenes.knobs import Draft, PlanView
 from tui.view.stages.scenes.sketch import Sketch
+from tui.view.stages.tasks.judges import JudgeView
 
 LEGEND = "X: you give up.  !: the rider arrives."
 MAX_NIGHTS = 6
@@ -94,3 +95,6 @@ def _night(night: int, setting: Setting) -> Row:
     lost, rider = int(setting.labels[0]), rider_hour(setting)
     marks = ["X" if hour == lost < HOURS else "!" if hour == rider else "." for hour in range(1, HOURS + 1)]
     return Row((f"night {night}", " ".join(marks), "is fine" if rider else "has crashed"))
+
+
+VIEW = JudgeView(history=history, build=build)

@@ -5,6 +5,7 @@ from levels.tasks.judges.ways import RoutesJudge
 from tui.view.draw.body import Body, Row
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def knobs(judge: RoutesJudge, labels: tuple[str, ...], open_: bool) -> Body | None:
@@ -26,3 +27,6 @@ def knobs(judge: RoutesJudge, labels: tuple[str, ...], open_: bool) -> Body | No
         for label in knob.labels
     )
     return Rows((), tuple(rows), above=(Line(format_sentence(knob.title)),))
+
+
+VIEW = JudgeView(knobs=knobs)

@@ -1,6 +1,7 @@
 """The three worlds in words, for plain mode and presentations."""
 
 from levels.tasks.judges.worlds import WorldsJudge
+from tui.view.stages.tasks.judges import JudgeView
 
 
 def facts(judge: WorldsJudge) -> list[str]:
@@ -10,3 +11,6 @@ def facts(judge: WorldsJudge) -> list[str]:
         f"World 2: {commander} tells {first} ATTACK, and {second} RETREAT.",
         f"World 3: {commander} orders RETREAT. {first} lies.",
     ]
+
+
+VIEW = JudgeView(facts=facts)

@@ -5,6 +5,7 @@ from tui.view.board.model import Board, Panel
 from tui.view.draw.body import Row
 from tui.view.draw.rows import Rows
 from tui.view.stages.panels.assemble import assemble_board
+from tui.view.stages.tasks import TaskView
 
 
 def board(snapshot: Snapshot, task: object) -> Board:
@@ -14,3 +15,6 @@ def board(snapshot: Snapshot, task: object) -> Board:
     )
     panel = Panel("plan", "Copies", Rows((), rows), "main", "How many copies to write and to read.")
     return assemble_board(snapshot, None, [panel], "Set both numbers.")
+
+
+VIEW = TaskView(board)
