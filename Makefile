@@ -66,7 +66,7 @@ bench: STAMP = test
 bench: ready
 	$(BIN)/python -m benchmarks $(ARGS)
 
-# Mutation testing (slow). ARGS="engine/protocols/oral/eig_tree.py" tests one file.
+# Mutation testing (slow). ARGS="engine/model/eig_tree.py" tests one file.
 mutants: STAMP = mutants
 mutants: ready
 	@$(BIN)/python -m tests.mutants $(ARGS)

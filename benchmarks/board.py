@@ -25,7 +25,7 @@ _ATTACKS = ("catching-up", "hung-vote", "forked-chain")
 _ATTACK = """
 import sys
 from tui.cli.entry import main
-from tui.app.screens.pages.attack.attack import AttackScreen
+from tui.app.screens.typed.attack.attack import AttackScreen
 def next_move(screen):
     screen._play.go(screen.now, screen.page.target.solution[len(screen.now.decisions)])
 AttackScreen.do_redo = next_move

@@ -10,7 +10,7 @@ from engine.simulator.workers import use_one_worker
 from levels.course.oral.flaws import QUESTIONS, Protocol
 from levels.format.campaign import shipped
 from levels.typed.rulings import tidied, without_comments
-from tui.view.oral import pool_of
+from tui.view.reports.oral import pool_of
 
 PAGES = "first-page", "treaty", "council", "same-page", "road", "archive"
 PROTOCOLS = Path(__file__).parents[1] / "tests" / "levels" / "typed" / "protocols"

@@ -20,8 +20,8 @@ from levels.format.page.page import page_of
 from levels.stage.turns import Stopped
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.senate.samples import text_of
-from tui.view.debugger.board.animation import win_film
-from tui.view.debugger.results import Progress, following
+from tui.view.results.animation import win_film
+from tui.view.typed.results import Progress, following
 
 BASELINE_AIM = {
     "strategikon levels": 1 / 10,

@@ -6,9 +6,9 @@ Other modules reach this table through `levels.registry`, because it imports the
 from typing import TYPE_CHECKING, Any, Final
 
 if TYPE_CHECKING:
+    from levels.generals.arguments import Argument
+    from levels.generals.judges import Judge
     from levels.stage.task import Task
-    from levels.tasks.arguments import Argument
-    from levels.tasks.judges import Judge
 
 TASKS: Final = (
     "accuse", "ballots", "blame", "cases", "cluster", "dawn", "day", "exam", "handover", "inbox", "law",
@@ -28,45 +28,45 @@ def task(kind: str) -> "type[Task[Any]]":
     found: type[Task[Any]]
     match kind:
         case "accuse":
-            from levels.tasks.accuse import Accuse as found
+            from levels.generals.tasks.accuse import Accuse as found
         case "ballots":
-            from levels.tasks.ballots import Ballots as found
+            from levels.generals.tasks.ballots import Ballots as found
         case "blame":
-            from levels.tasks.blame import Blame as found
+            from levels.generals.tasks.blame import Blame as found
         case "cases":
-            from levels.tasks.cases import Cases as found
+            from levels.generals.tasks.cases import Cases as found
         case "cluster":
-            from levels.tasks.cluster import Cluster as found
+            from levels.war_room.task import Cluster as found
         case "dawn":
-            from levels.tasks.dawn import Dawn as found
+            from levels.generals.tasks.dawn import Dawn as found
         case "day":
-            from levels.tasks.day import FaultInjectionTask as found
+            from levels.generals.tasks.day import FaultInjectionTask as found
         case "exam":
-            from levels.tasks.exam import Exam as found
+            from levels.generals.tasks.exam import Exam as found
         case "handover":
-            from levels.tasks.handover import Handover as found
+            from levels.generals.tasks.handover import Handover as found
         case "inbox":
-            from levels.tasks.inbox import Inbox as found
+            from levels.generals.tasks.inbox import Inbox as found
         case "law":
-            from levels.tasks.law import LawDesign as found
+            from levels.generals.tasks.law import LawDesign as found
         case "orders":
-            from levels.tasks.orders import StandingOrders as found
+            from levels.cards.task import StandingOrders as found
         case "page":
-            from levels.tasks.page import BlankPage as found
+            from levels.typed.task import BlankPage as found
         case "plan":
-            from levels.tasks.plan import Plan as found
+            from levels.generals.tasks.plan import Plan as found
         case "prove":
-            from levels.tasks.prove import Prove as found
+            from levels.generals.tasks.prove import Prove as found
         case "race":
-            from levels.tasks.race import MiningRace as found
+            from levels.generals.tasks.race import MiningRace as found
         case "receipts":
-            from levels.tasks.receipts import Receipts as found
+            from levels.generals.tasks.receipts import Receipts as found
         case "rows":
-            from levels.tasks.rows import RowExchange as found
+            from levels.generals.tasks.rows import RowExchange as found
         case "table":
-            from levels.tasks.table import Table as found
+            from levels.generals.tasks.table import Table as found
         case "today":
-            from levels.tasks.today import Today as found
+            from levels.generals.tasks.today import Today as found
         case _:
             raise KeyError(kind)
     return found
@@ -76,41 +76,41 @@ def judge(name: str) -> "type[Judge]":
     found: type[Judge]
     match name:
         case "bribes":
-            from levels.tasks.judges.bribes import Bribes as found
+            from levels.generals.judges.bribes import Bribes as found
         case "changeover":
-            from levels.tasks.judges.changeover import Changeover as found
+            from levels.generals.judges.changeover import Changeover as found
         case "gates":
-            from levels.tasks.judges.gates import Gates as found
+            from levels.generals.judges.gates import Gates as found
         case "letters":
-            from levels.tasks.judges.letters import Letters as found
+            from levels.generals.judges.letters import Letters as found
         case "lookalike":
-            from levels.tasks.judges.lookalike import LookalikeJudge as found
+            from levels.generals.judges.lookalike import LookalikeJudge as found
         case "lookups":
-            from levels.tasks.judges.lookups import Lookups as found
+            from levels.generals.judges.lookups import Lookups as found
         case "offices":
-            from levels.tasks.judges.offices import Offices as found
+            from levels.generals.judges.offices import Offices as found
         case "oracle":
-            from levels.tasks.judges.oracle import Oracle as found
+            from levels.generals.judges.oracle import Oracle as found
         case "play":
-            from levels.tasks.judges.play import Play as found
+            from levels.generals.judges.play import Play as found
         case "silence":
-            from levels.tasks.judges.silence import SilenceJudge as found
+            from levels.generals.judges.silence import SilenceJudge as found
         case "slots":
-            from levels.tasks.judges.slots import Slots as found
+            from levels.generals.judges.slots import Slots as found
         case "stories":
-            from levels.tasks.judges.stories import StoryJudge as found
+            from levels.generals.judges.stories import StoryJudge as found
         case "tents":
-            from levels.tasks.judges.tents import TentJudge as found
+            from levels.generals.judges.tents import TentJudge as found
         case "theft":
-            from levels.tasks.judges.theft import Thefts as found
+            from levels.generals.judges.theft import Thefts as found
         case "tolls":
-            from levels.tasks.judges.tolls import Tolls as found
+            from levels.generals.judges.tolls import Tolls as found
         case "watch":
-            from levels.tasks.judges.watch import Watch as found
+            from levels.generals.judges.watch import Watch as found
         case "ways":
-            from levels.tasks.judges.ways import RoutesJudge as found
+            from levels.generals.judges.ways import RoutesJudge as found
         case "worlds":
-            from levels.tasks.judges.worlds import WorldsJudge as found
+            from levels.generals.judges.worlds import WorldsJudge as found
         case _:
             raise KeyError(name)
     return found
@@ -120,41 +120,41 @@ def argument(name: str) -> "type[Argument]":
     found: type[Argument]
     match name:
         case "bottlenecks":
-            from levels.tasks.arguments.bottlenecks import Bottlenecks as found
+            from levels.generals.arguments.bottlenecks import Bottlenecks as found
         case "chains":
-            from levels.tasks.arguments.chains import Chains as found
+            from levels.generals.arguments.chains import Chains as found
         case "defaults":
-            from levels.tasks.arguments.defaults import Defaults as found
+            from levels.generals.arguments.defaults import Defaults as found
         case "delays":
-            from levels.tasks.arguments.delays import Delays as found
+            from levels.generals.arguments.delays import Delays as found
         case "diagnosis":
-            from levels.tasks.arguments.diagnosis import Diagnosis as found
+            from levels.generals.arguments.diagnosis import Diagnosis as found
         case "evenings":
-            from levels.tasks.arguments.evenings import Evenings as found
+            from levels.generals.arguments.evenings import Evenings as found
         case "forgeries":
-            from levels.tasks.arguments.forgeries import Forgeries as found
+            from levels.generals.arguments.forgeries import Forgeries as found
         case "idempotency":
-            from levels.tasks.arguments.idempotency import Idempotency as found
+            from levels.generals.arguments.idempotency import Idempotency as found
         case "mixtures":
-            from levels.tasks.arguments.mixtures import Mixtures as found
+            from levels.generals.arguments.mixtures import Mixtures as found
         case "nights":
-            from levels.tasks.arguments.nights import Nights as found
+            from levels.generals.arguments.nights import Nights as found
         case "quorums":
-            from levels.tasks.arguments.quorums import Quorums as found
+            from levels.generals.arguments.quorums import Quorums as found
         case "rounds":
-            from levels.tasks.arguments.rounds import RoundsArgument as found
+            from levels.generals.arguments.rounds import RoundsArgument as found
         case "seals":
-            from levels.tasks.arguments.seals import Seals as found
+            from levels.generals.arguments.seals import Seals as found
         case "sharding":
-            from levels.tasks.arguments.sharding import Sharding as found
+            from levels.generals.arguments.sharding import Sharding as found
         case "splicing":
-            from levels.tasks.arguments.splicing import Splicing as found
+            from levels.generals.arguments.splicing import Splicing as found
         case "stamps":
-            from levels.tasks.arguments.stamps import Stamps as found
+            from levels.generals.arguments.stamps import Stamps as found
         case "timeouts":
-            from levels.tasks.arguments.timeouts import Timeouts as found
+            from levels.generals.arguments.timeouts import Timeouts as found
         case "votes":
-            from levels.tasks.arguments.votes import Votes as found
+            from levels.generals.arguments.votes import Votes as found
         case _:
             raise KeyError(name)
     return found

@@ -113,8 +113,8 @@ def shared_answers(shared_verdicts: None, monkeypatch: pytest.MonkeyPatch) -> No
     from engine.oracle.question import DEFAULT_LIMITS
     from levels.format.orders.night import Night
     from levels.game.level_cache import LevelCache
-    from levels.tasks.day import FaultInjectionTask
-    from levels.tasks.plan import Plan
+    from levels.generals.tasks.day import FaultInjectionTask
+    from levels.generals.tasks.plan import Plan
 
     # A task and an oracle refer to their stage, so its id is never reused.
     def task(kind: Any, stage: Any, deal: Any) -> Any:
@@ -204,7 +204,7 @@ def retired_levels_start(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def ring(monkeypatch: pytest.MonkeyPatch) -> None:
     """Show small armies on the ring, with its drawer, like those that are too large for columns."""
-    monkeypatch.setattr("tui.view.board.generals.build._LARGEST_ARMY", 0)
+    monkeypatch.setattr("tui.view.generals.scene._LARGEST_ARMY", 0)
 
 
 @pytest.fixture

@@ -2,7 +2,7 @@
 
 from levels.format.campaign import shipped
 from levels.format.tracks import Track
-from tui.view.pages.campaign.navigation import track_ids
+from tui.view.campaign.navigation import track_ids
 
 SECOND_PATH = track_ids(shipped(), Track.REAL_SYSTEMS)
 BOTH_PATHS = [*track_ids(shipped(), Track.LECTURE), *SECOND_PATH]

@@ -123,10 +123,10 @@ READS_OUTSIDE_TEXT = (
     "levels/typed/cheats.py",
     "levels/typed/rulings.py",
     "levels/game/earlier_orders.py",
-    "levels/tasks/cluster.py",
+    "levels/war_room/task.py",
     "tui/plain/attack.py",
     "tui/plain/level_lists.py",
-    "tui/view/debugger/wrapping.py",
+    "tui/view/draw/code_lines.py",
     "tui/app/widgets/code_editor.py",
     # What an author writes: names, stories, hints, and the captions of their own protocols.
     "engine/util/grammar.py",
@@ -230,7 +230,13 @@ def test_the_board_and_the_title_screen_name_no_level(sources):
         (str(file), word)
         for file, nodes in sources.items()
         if file.as_posix().startswith(
-            ("tui/view/board/", "tui/view/pages/campaign/", "tui/app/screens/campaign/")
+            (
+                "tui/view/board/",
+                "tui/view/cards/",
+                "tui/view/generals/bands/",
+                "tui/view/campaign/",
+                "tui/app/screens/campaign/",
+            )
         )
         for node in nodes
         if isinstance(node, ast.Constant)

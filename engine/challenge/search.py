@@ -11,11 +11,11 @@ from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, State, Timing
 from engine.model.orders import Order
+from engine.model.peer_properties import unanimity
 from engine.model.properties import Property, Verdict, agreement, consistency, find_property, validity
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
-from engine.protocols.peer_properties import unanimity
 
 
 class _Outcome(NamedTuple):

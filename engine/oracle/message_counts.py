@@ -5,7 +5,7 @@ Messages are counted as the `values` in the bill of a plan: in a fault-free run 
 
 from typing import Final
 
-from engine.protocols.oral.eig_tree import values_sent
+from engine.model.eig_tree import values_sent
 
 KING_VARIANT: Final = 2
 """The Phase King variant with two rounds per phase. It needs n > 4f."""

@@ -10,6 +10,7 @@ from typing import Any, Final, NamedTuple
 from engine.language.setup import Handlers, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.edits import edit_towards, edits
+from levels.cards.task import CLAIM, Action, StandingOrders, label_of
 from levels.certification.random_plays import MAX_DRAWS, MAX_TURNS, random_drafts, submit
 from levels.format.orders.night import MAX_LINES, Night
 from levels.game import moves
@@ -19,7 +20,6 @@ from levels.game.position import Position
 from levels.game.stars import stars
 from levels.stage.task import Task
 from levels.stage.turns import Stopped
-from levels.tasks.orders import CLAIM, Action, StandingOrders, label_of
 
 
 class Win(NamedTuple):

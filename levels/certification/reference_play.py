@@ -8,12 +8,12 @@ from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.play import play
 from levels.game.session import LevelSession
+from levels.generals.tasks.plan import Plan
 from levels.stage.advice import claims
 from levels.stage.agents import reference_script
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.stage.task import Task
-from levels.tasks.plan import Plan
 
 _MAX_DISPATCHES = 200
 """The most in a night, whose reference computes its moves and so never runs out of them."""

@@ -24,9 +24,9 @@ from levels.format.io.toml_source import source_of
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
 from levels.format.load import level_in
+from levels.generals.exam_paper.paper import generators
 from levels.stage.advice.solver import solve_within_limits
 from levels.stage.playable import PlayableStage
-from levels.tasks.exam_paper.paper import generators
 
 VERSION: Final = 1
 """The version of the rules in this module and in `exchange`. Assignments name it, and old ones stay valid."""

@@ -3,11 +3,11 @@
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.orders_code import code_of, is_built_in
 from levels.cards.puzzle import NoPuzzleError, survive_calm
+from levels.cards.task import StandingOrders
 from levels.format.level import Level
 from levels.game.fooled import FriendMessage
 from levels.game.move_rules import Refused
 from levels.game.position import Position
-from levels.tasks.orders import StandingOrders
 from levels.typed.attack.dare import dare_code, why_no_dare
 from levels.typed.rulings import Ruling
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from engine.language.setup import Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from levels.cards.task import StandingOrders
 from levels.cards.text.writing import heading
 from levels.format.level import Level
 from levels.format.orders.night import Night
@@ -15,7 +16,6 @@ from levels.game.saved_runs import replay_move, saved_runs
 from levels.game.session import LevelSession
 from levels.store.home import Home
 from levels.store.transcript import TranscriptError, read_transcript
-from levels.tasks.orders import StandingOrders
 
 
 def won_orders(level: Level, home: Home, limits: SearchLimits = DEFAULT_LIMITS) -> str:

@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
+from levels.cards.task import StandingOrders
 from levels.format.level import Level
 from levels.format.orders.stages import stage_of
 from levels.game.position import Position
-from levels.tasks.orders import StandingOrders
 
 
 def lines_written(position: Position) -> int:

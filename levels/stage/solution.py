@@ -6,10 +6,10 @@ from functools import cached_property
 from typing import Any
 
 from engine.model.configuration import Choice, Option
+from engine.model.eig_tree import RelayingMachine
 from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.question import Explanation, FirstDeviation, Verdict
-from engine.protocols.oral.eig_tree import RelayingMachine
 from levels.option_text import Title, option_text
 from levels.stage.amounts import amount as amount
 from levels.stage.turns import Turns

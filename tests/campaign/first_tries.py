@@ -16,7 +16,7 @@ from levels.game import moves
 from levels.game.level_game import LevelGame
 from levels.game.play import play
 from levels.game.position import Position
-from levels.tasks.plan import Plan
+from levels.generals.tasks.plan import Plan
 
 DIGITS = 10
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.run import Run
+from levels.generals.tasks.day import FaultInjectionTask
+from levels.generals.tasks.plan import Plan
 from levels.stage.playable import PlayableStage
-from levels.tasks.day import FaultInjectionTask
-from levels.tasks.plan import Plan
 
 
 @dataclass(frozen=True)

@@ -6,17 +6,17 @@ from contextlib import suppress
 from random import Random
 
 from levels.cards.outcome_table import Toggle, switches
+from levels.cards.task import CLAIM, RUN, label_of
 from levels.cards.tricks import Trick, trick_menu
 from levels.format.campaign import shipped
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
-from levels.tasks.orders import CLAIM, RUN, label_of
 from tests.levels.stages import at_stage
 from tests.levels.typed.ids import ON_A_BOARD
 from tui.plain import Ended, PlainGame
 from tui.plain.options import Menu, Option
+from tui.view.cards.task import block_letter
 from tui.view.game_board import board_of
-from tui.view.stages.tasks.orders import block_letter
 
 Lines = Iterator[str]
 

@@ -13,6 +13,7 @@ from engine.language.setup import Handlers
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import MAX_WORK, explain, names_of
 from levels.cards.outcome_table import toggles
+from levels.cards.task import StandingOrders
 from levels.cards.tricks import tricks
 from levels.cards.winners.audit import random_walk
 from levels.cards.worlds import giveaway
@@ -20,9 +21,8 @@ from levels.format.campaign import file_of
 from levels.format.load import load
 from levels.format.orders.night import NEAR_MISS
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import StandingOrders
-from tui.view.orders_file import run_text
-from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.cards.run import NightRun
+from tui.view.reports.orders_file import run_text
 
 QUICK = SearchLimits(states=1_000)
 """Most wrong designs fail within so many states. The others are left out."""

@@ -10,10 +10,10 @@ from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
 from levels.game import moves
 from levels.game.session import LevelSession
-from levels.tasks.arguments.sharding import Sharding, Troop
-from levels.tasks.judges.oracle import fault_free_run
+from levels.generals.arguments.sharding import Sharding, Troop
+from levels.generals.judges.oracle import fault_free_run
 from tests.campaign.test_machines_facts import holding, plan
-from tests.tui.view.stages.scenes.look import boards, picture
+from tests.tui.view.generals.exhibits.look import boards, picture
 from tui.view.game_board import board_of
 
 

@@ -13,8 +13,8 @@ from levels.cards.explain.victory import victory_runs
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.stages import at_stage, win
-from tui.view.ending import ending
 from tui.view.game_board import board_of
+from tui.view.results.ending import ending
 
 WAX, FRIEND, THIRD_ROUND, VARUS = nights_of(shipped().level("chain-of-seals"))
 

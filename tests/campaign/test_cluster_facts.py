@@ -10,9 +10,9 @@ from engine.model.run import Run
 from levels.format.campaign import shipped
 from levels.stage.playable import PlayableStage
 from levels.store.progress import Progress
-from levels.tasks.cluster import Cluster
+from levels.war_room.task import Cluster
 from tests.soak import soak
-from tui.view.pages.campaign.cards import complete
+from tui.view.campaign.cards import complete
 
 STAGES = [("split-brain", 1), ("split-brain", 2), ("split-vote", 1), ("split-vote", 2)]
 STAGES += [("figure-eight", number) for number in (1, 2, 3)]

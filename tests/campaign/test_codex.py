@@ -13,7 +13,7 @@ from tui.capture.screenshots import MemoryHome
 from tui.cli.commands.codex import print_codex
 from tui.plain.codex import read_codex
 from tui.plain.console import Console
-from tui.view.pages.campaign.cards import main_path
+from tui.view.campaign.cards import main_path
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from levels.game.session import LevelSession
 from levels.stage.playable import PlayableStage
 from tests.campaign.lines import ends
 from tests.soak import soak_except
-from tests.tui.view.stages.scenes.look import boards, picture
+from tests.tui.view.generals.exhibits.look import boards, picture
 from tui.view.draw.chronicle import STATES
 from tui.view.game_board import board_of
 

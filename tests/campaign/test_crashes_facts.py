@@ -10,8 +10,8 @@ from engine.model.day import Fault
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from levels.format.campaign import shipped
+from levels.generals.tasks.day import FaultInjectionTask
 from levels.stage.playable import PlayableStage
-from levels.tasks.day import FaultInjectionTask
 
 
 def start(id: str, stage: int) -> Run[Any]:

@@ -12,10 +12,10 @@ import pytest
 from engine.protocols.paxos.messages import Accept, Accepted, Prepare, Promise
 from engine.protocols.raft.state import Appended, AppendEntries, RequestVote, Vote
 from levels.format.campaign import shipped
+from levels.generals.tasks.day import DayTask
 from levels.stage.playable import PlayableStage
-from levels.tasks.day import DayTask
 from tests.soak import soak
-from tui.view.stages.scenes.schedule.narrator import narrator
+from tui.view.generals.tasks.day_narrator import narrator
 
 SAMPLE = 40
 """How many days of each stage are checked outside `make soak`, fewest faults first."""

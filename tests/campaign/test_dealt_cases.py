@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from hashlib import sha256
 
 from levels.format.campaign import shipped
-from levels.tasks.cases import Cases, CasesState, CasesTask
+from levels.generals.tasks.cases import Cases, CasesState, CasesTask
 
 DIGESTS = {
     "one-last-letter 4": "18dd72c8",

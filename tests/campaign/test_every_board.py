@@ -15,8 +15,8 @@ from levels.game.session import LevelSession
 from levels.stage.snapshot import NOTES, SUSPICIONS
 from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except, times_scale, without_pages
-from tests.tui.view.stages.panels.reading import begun, ids, strings
-from tests.tui.view.stages.scenes.look import picture
+from tests.tui.view.generals.exhibits.look import picture
+from tests.tui.view.generals.panels.reading import begun, ids, strings
 from tui.view.board.model import Board
 from tui.view.board.scene import Scene
 from tui.view.draw.body import Prose, Row
@@ -24,9 +24,9 @@ from tui.view.draw.glyphs import ASCII
 from tui.view.draw.grid import Cell, Grid
 from tui.view.draw.rows import Rows
 from tui.view.game_board import board_of
-from tui.view.stages.panels import board as made
-from tui.view.stages.panels.history import log
-from tui.view.stages.tasks.arguments import CaseView
+from tui.view.generals.arguments import CaseView
+from tui.view.generals.panels import log
+from tui.view.snapshot_board import board as made
 
 pytestmark = pytest.mark.slow
 

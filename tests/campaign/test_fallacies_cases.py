@@ -9,11 +9,11 @@ from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
+from levels.generals.arguments import argument_class
+from levels.generals.arguments.idempotency import CUMULATIVE
+from levels.generals.arguments.mixtures import TIES, Army, splits
+from levels.generals.tasks.cases import Cases
 from levels.stage.playable import PlayableStage
-from levels.tasks.arguments import argument_class
-from levels.tasks.arguments.idempotency import CUMULATIVE
-from levels.tasks.arguments.mixtures import TIES, Army, splits
-from levels.tasks.cases import Cases
 from tests.soak import soak
 
 

@@ -11,15 +11,15 @@ from engine.model.run import Run
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
 from levels.game.session import LevelSession
+from levels.generals.tasks.plan import Plan
 from levels.stage.playable import PlayableStage
-from levels.tasks.plan import Plan
 from tests.campaign.test_machines_facts import holding, plan
 from tests.earlier_levels import earlier_level
 from tests.soak import soak_except
 from tui.app.widgets.regions import text_height
 from tui.view.draw.body import RenderContext
-from tui.view.ending import ending
-from tui.view.result_pages import pages
+from tui.view.results.ending import ending
+from tui.view.results.pages import pages
 
 FALLACIES = (
     "The network is reliable",

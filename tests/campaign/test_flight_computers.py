@@ -14,8 +14,8 @@ from levels.cards.outcome_table import outcome_table
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from tests.tui.view.stages.scenes.card_boards import board_text
-from tui.view.stages.scenes.orders.run import NightRun
+from tests.tui.view.cards.card_boards import board_text
+from tui.view.cards.run import NightRun
 
 pytestmark = pytest.mark.slow
 

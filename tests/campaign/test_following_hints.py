@@ -7,9 +7,9 @@ import pytest
 
 from engine.util.grammar import join_names
 from levels.game.session import LevelSession, Session
+from levels.generals.tasks.law import CELLS, NAMES, WORLDS
 from levels.option_text import option_text
 from levels.stage.task import ASK_AGAIN
-from levels.tasks.law import CELLS, NAMES, WORLDS
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.earlier_levels import number_claim_pack
 from tests.soak import seeds_for, soak_except

@@ -6,10 +6,10 @@ import pytest
 
 from levels.cards.explain.diagnosis import explain
 from levels.cards.outcome_table import Toggle, tally
+from levels.cards.task import StandingOrders
 from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import StandingOrders
 
 pytestmark = pytest.mark.slow
 

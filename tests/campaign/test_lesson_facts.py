@@ -23,10 +23,10 @@ from engine.protocols.oral.oral_messages import OralMessages
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.upgrade.archived_levels import released_versions
+from levels.generals.tasks.dawn import Dawn
+from levels.generals.tasks.law import VIEWS, WORLDS, LawState, LawWorld, cell, surviving_laws
+from levels.generals.tasks.table import Table, TableState
 from levels.stage.playable import PlayableStage
-from levels.tasks.dawn import Dawn
-from levels.tasks.law import VIEWS, WORLDS, LawState, LawWorld, cell, surviving_laws
-from levels.tasks.table import Table, TableState
 
 
 def level(id: str) -> Level:

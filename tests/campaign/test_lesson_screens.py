@@ -3,9 +3,9 @@
 import pytest
 
 from levels.format.campaign import FIRST_LESSON, shipped
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.after_win import LessonEnd
-from tui.app.screens.generals.play import PlayScreen
-from tui.app.screens.pages.blank_page import PageScreen
+from tui.app.screens.typed.blank_page import PageScreen
 from tui.capture.screenshots import MemoryHome, Studio, studio
 
 

@@ -23,9 +23,9 @@ from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
 from tests.soak import soak, soak_except
-from tui.view.certification import certify
-from tui.view.debugger.results import narrator_of
-from tui.view.pages.campaign.cards import main_ids, main_path
+from tui.view.campaign.cards import main_ids, main_path
+from tui.view.reports.certification import certify
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

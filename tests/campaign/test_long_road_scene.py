@@ -1,6 +1,6 @@
 """The map of The long road shows how the order spreads."""
 
-from tests.tui.view.stages.scenes.look import boards, picture
+from tests.tui.view.generals.exhibits.look import boards, picture
 
 
 def test_the_order_spreads_one_road_each_night():

@@ -10,11 +10,11 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
 from engine.protocols.asynchronous.longest_chain import best_theft, exact, theft
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from levels.format.campaign import shipped
+from levels.generals.tasks.plan import Plan
+from levels.generals.tasks.race import MiningRace
 from levels.stage.playable import PlayableStage
-from levels.tasks.plan import Plan
-from levels.tasks.race import MiningRace
-from tui.view.stages.tasks.judges import gates as gates_view
-from tui.view.stages.tasks.judges import slots as slots_view
+from tui.view.generals.judges import gates as gates_view
+from tui.view.generals.judges import slots as slots_view
 
 
 def plan(id: str, number: int = 0) -> Plan:

@@ -12,10 +12,10 @@ from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.game.moves import Dispatch, Draft, NextStage
 from levels.game.session import LevelSession
-from levels.tasks.day import DayState, FaultInjectionTask
-from levels.tasks.judges.offices import inject_fault
+from levels.generals.judges.offices import inject_fault
+from levels.generals.tasks.day import DayState, FaultInjectionTask
 from tests.campaign.test_machines_facts import holding, plan
-from tui.view.stages.scenes.schedule.narrator import narrator
+from tui.view.generals.tasks.day_narrator import narrator
 
 
 def task(level: str, stage: int) -> FaultInjectionTask:

@@ -12,7 +12,7 @@ from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in
 from tests.tui.app.screens.hands import Keys
 from tests.tui.app.screens.player import player
-from tui.view.board.cards.entries import LETTERS
+from tui.view.cards.entries import LETTERS
 
 FILE = files("levels") / "archive/retired/night-watch.toml"
 CALM, ARCHER, EXPERT, FOG, WINTER, FUNERAL = nights_in(source_of(FILE.read_bytes(), FILE.name))

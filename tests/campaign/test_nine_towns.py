@@ -9,11 +9,11 @@ from levels.typed.rulings import read, rule, scores_if_won, tidied
 from tests.engine.simulator.simulated import attacked_by
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
-from tui.view.debugger import run
-from tui.view.debugger.board.animation import shots
-from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
+from tui.view.results.animation import shots
+from tui.view.typed import run
+from tui.view.typed.results import narrator_of
 
 PAGE = page_for("nine-towns")
 LINKS = PAGE.scored.links

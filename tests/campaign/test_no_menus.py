@@ -4,16 +4,16 @@ from fractions import Fraction
 
 import pytest
 
+from levels.cards.task import OrdersState
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import OrdersState
 from tests.campaign.seeded_runs import first_attack, with_openings
 from tests.paths import WITH_CARDS
-from tui.view.board.cards.attack import changes_at
-from tui.view.board.cards.board import CardsBoard
-from tui.view.board.cards.orders import dealt_to, other_settings
-from tui.view.board.cards.scene import cards_scene
-from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.cards.attack import changes_at
+from tui.view.cards.board import CardsBoard
+from tui.view.cards.orders import dealt_to, other_settings
+from tui.view.cards.run import NightRun
+from tui.view.cards.scene import cards_scene
 
 
 def nights_with_openings(id):

@@ -3,12 +3,12 @@
 import pytest
 
 from levels.format.campaign import shipped
+from levels.generals.arguments import argument_class
+from levels.generals.exam_paper.questions.the_letter import Plan
 from levels.stage.playable import PlayableStage
-from levels.tasks.arguments import argument_class
-from levels.tasks.exam_paper.questions.the_letter import Plan
 from tests.levels.stages import at_stage
 from tests.tui.app.screens.player import player
-from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.board.play import PlayScreen
 
 ID = "one-last-letter"
 

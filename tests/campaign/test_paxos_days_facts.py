@@ -3,8 +3,8 @@
 from engine.model.day import Fault
 from engine.protocols.paxos.messages import Accept, Prepare
 from levels.format.campaign import shipped
+from levels.generals.tasks.day import FaultInjectionTask
 from levels.stage.playable import PlayableStage
-from levels.tasks.day import FaultInjectionTask
 
 
 def day(id: str, number: int) -> FaultInjectionTask:

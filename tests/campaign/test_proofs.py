@@ -14,8 +14,8 @@ from levels.format.load import loads
 from levels.format.scenario import Scenario
 from levels.game import moves
 from levels.game.move_rules import Refused
+from levels.generals.support.three_worlds import evenly, three_worlds
 from levels.stage.advice.claims import NOT_SHOWN
-from levels.tasks.support.three_worlds import evenly, three_worlds
 from tests.levels.stages import at_stage
 from tests.soak import soak
 

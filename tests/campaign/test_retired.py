@@ -8,8 +8,8 @@ from levels.game.opening import open_session
 from levels.store.home import Home
 from levels.store.progress import Progress
 from tests.tui.app.screens.player import player
-from tui.app.screens.generals.replay import ReplayScreen
-from tui.view.pages.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
+from tui.app.screens.board.replay import ReplayScreen
+from tui.view.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
 
 pytestmark = pytest.mark.slow
 

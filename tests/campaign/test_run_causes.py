@@ -11,8 +11,8 @@ from levels.game.moves import Dispatch, Draft
 from levels.phrases import number_word
 from tests.levels.stages import at_stage
 from tests.soak import scaled, soak
-from tests.tui.view.stages.scenes.look import picture
-from tests.tui.view.stages.scenes.test_ring_causes import Recount, losses
+from tests.tui.view.generals.exhibits.look import picture
+from tests.tui.view.generals.exhibits.test_ring_causes import Recount, losses
 from tui.view.game_board import board_of
 
 

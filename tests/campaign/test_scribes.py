@@ -6,10 +6,10 @@ from engine.checker.liveness.fault_free import play
 from engine.checker.world.state import Move
 from engine.checker.world.transitions import World
 from levels.cards.explain.diagnosis import steps_of
+from levels.cards.task import OrdersState, StandingOrders
 from levels.cards.tricks import Trick, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import OrdersState, StandingOrders
 
 NIGHTS = nights_of(shipped().level("scribes"))
 PAXOS, RETRY, DUEL = NIGHTS[5:]

@@ -14,14 +14,14 @@ from engine.oracle.epistemic.worlds import indistinguishable_worlds
 from levels.format.campaign import shipped
 from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
+from levels.generals.tasks.blame import Blame
+from levels.generals.tasks.dawn import Dawn
 from levels.stage.playable import PlayableStage
-from levels.tasks.blame import Blame
-from levels.tasks.dawn import Dawn
 from tests.campaign.lines import ends
 from tests.soak import soak_except
 from tui.view.game_board import board_of
-from tui.view.stages.panels.knowledge.side_by_side import LIE, side_by_side
-from tui.view.stages.panels.knowledge.worlds import DRAW_TIME_LIMITS
+from tui.view.stage.optional.possible_worlds import DRAW_TIME_LIMITS
+from tui.view.stage.side_by_side import LIE, side_by_side
 
 
 def assert_only_traitors_lie(run, viewer):

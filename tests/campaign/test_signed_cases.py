@@ -10,10 +10,10 @@ from engine.oracle.epistemic.possible_traitors import duty
 from engine.oracle.epistemic.worlds import behaviours
 from engine.protocols.graph import neighbours
 from levels.format.campaign import shipped
-from levels.tasks.arguments.forgeries import BROKEN, FOREIGN, STALE, Forgeries
-from levels.tasks.arguments.nights import ANSWERS, NEITHER, Nights
-from levels.tasks.arguments.seals import NEVER, Seals
-from levels.tasks.arguments.stamps import Stamps
+from levels.generals.arguments.forgeries import BROKEN, FOREIGN, STALE, Forgeries
+from levels.generals.arguments.nights import ANSWERS, NEITHER, Nights
+from levels.generals.arguments.seals import NEVER, Seals
+from levels.generals.arguments.stamps import Stamps
 
 SERIES = range(30)
 

@@ -15,10 +15,10 @@ from tests.levels.stages import win
 from tests.released.data import DATA
 from tests.soak import soak
 from tests.tui.app.screens.player import player
-from tui.view.board.cards.orders import spare_cards
-from tui.view.pages.campaign.cards import complete
-from tui.view.pages.campaign.navigation import counted_in, next_in_track, track_ids
-from tui.view.pages.campaign.summaries import best_stars, lesson_won
+from tui.view.campaign.cards import complete
+from tui.view.campaign.navigation import counted_in, next_in_track, track_ids
+from tui.view.campaign.summaries import best_stars, lesson_won
+from tui.view.cards.orders import spare_cards
 
 PACK = shipped()
 WITH_CARDS = (

@@ -10,8 +10,8 @@ from levels.format.io.errors import LevelErrors
 from levels.format.load import load, loads
 from levels.game import moves
 from levels.game.session import LevelSession
+from levels.generals.support.stories import story_links
 from levels.stage.playable import PlayableStage
-from levels.tasks.support.stories import story_links
 from tests.levels.stages import win
 from tui.view.game_board import board_of
 

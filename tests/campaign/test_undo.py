@@ -10,8 +10,8 @@ from levels.game.session import LevelSession
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.soak import seeds_for, soak_except
 from tui.plain.options import Menu
+from tui.view.board.as_text import panel_lines
 from tui.view.game_board import board_of
-from tui.view.stages.panels.as_text import panel_lines
 
 SAMPLE = (
     ("the-pedlar", 1),

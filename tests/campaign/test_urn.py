@@ -11,14 +11,14 @@ from engine.checker.world.transitions import World
 from engine.language.setup import FaultModel, HandlerId, Line
 from levels.cards.explain.diagnosis import diagnose
 from levels.cards.explain.victory import victory_runs
+from levels.cards.task import CLAIM, StandingOrders
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.night import Night
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import CLAIM, StandingOrders
 from tests.levels.cards.examples import against, random_orders
 from tests.soak import exhaustive
-from tui.view.stages.scenes.orders.picture import first_picture
+from tui.view.cards.picture import first_picture
 
 FOUR, CHEAT, THREE, WORLDS = nights_of(shipped().level("the-urn"))
 WINNABLE = (FOUR, CHEAT)

@@ -5,9 +5,9 @@ import pytest
 from levels.course.variants import variants
 from levels.format.campaign import shipped
 from levels.game.level_cache import LevelCache
+from levels.generals.tasks.cases import Cases
 from levels.stage.advice.solver import solve_within_limits
 from levels.stage.playable import PlayableStage
-from levels.tasks.cases import Cases
 
 pytestmark = pytest.mark.soak
 

@@ -14,8 +14,8 @@ from levels.format.orders.stages import nights_of
 from levels.store.progress import Progress
 from tests.soak import scaled
 from tests.tui.app.screens.player import player
-from tui.view.pages.campaign import summaries
-from tui.view.pages.campaign.cards import main_path
+from tui.view.campaign import summaries
+from tui.view.campaign.cards import main_path
 
 LEVEL = shipped().level("vote-again")
 NIGHTS = nights_of(LEVEL)

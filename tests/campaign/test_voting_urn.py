@@ -9,11 +9,11 @@ from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.explain.victory import victory_runs
 from levels.cards.outcome_table import Toggle, tally
+from levels.cards.task import CLAIM, StandingOrders
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import CLAIM, StandingOrders
 from tests.campaign.test_urn import changed, letters_to
 
 pytestmark = pytest.mark.slow

@@ -18,7 +18,7 @@ from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from tests.soak import soak
-from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.cards.run import NightRun
 
 LEVEL = shipped().level("watchtowers")
 FOG, ARCHER, ARROWS, WINTER, COMMITTEE = nights_of(LEVEL)

@@ -12,10 +12,10 @@ from levels.cards.tricks import tricks
 from levels.format.campaign import FOLDER
 from levels.format.load import load
 from levels.format.orders.stages import nights_of
-from tui.view.board.cards.crashes import crash_of
-from tui.view.board.cards.messages import Telling, messages_of
-from tui.view.board.cards.world import columns_in
-from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.cards.crashes import crash_of
+from tui.view.cards.messages import Telling, messages_of
+from tui.view.cards.run import NightRun
+from tui.view.cards.world import columns_in
 
 pytestmark = pytest.mark.slow
 

@@ -24,7 +24,7 @@ from tui.app.screens.base import GameScreen
 from tui.capture.screenshots import _draw_generals
 from tui.cli import launch
 from tui.cli.entry import run
-from tui.view.pages.campaign.cards import main_path
+from tui.view.campaign.cards import main_path
 
 pytestmark = pytest.mark.usefixtures("few_random_plays", "shared_answers", "short_attacks")
 

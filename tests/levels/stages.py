@@ -5,7 +5,7 @@ from levels.format.campaign import shipped
 from levels.format.nicknames import with_nicknames
 from levels.game import moves
 from levels.game.session import LevelSession
-from levels.tasks.cases import NEXT, Cases, CasesState
+from levels.generals.tasks.cases import NEXT, Cases, CasesState
 
 
 def shown_stage(id: str, number: int) -> LevelSession:

@@ -12,10 +12,10 @@ from levels.format.io.toml_text import toml_text
 from levels.format.load import level_in
 from levels.game.session import LevelSession
 from tests.earlier_levels import earlier_file
-from tui.view.certification import certify
-from tui.view.ending import ending
 from tui.view.game_board import board_of
-from tui.view.review import review_of
+from tui.view.reports.certification import certify
+from tui.view.results.ending import ending
+from tui.view.results.review import review_of
 
 pytestmark = pytest.mark.slow
 

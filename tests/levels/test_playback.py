@@ -6,7 +6,7 @@ from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds, by_round
 from engine.model.transitions import Faults
 from levels.format.campaign import shipped
-from tui.view.playback import slides_of
+from tui.view.reports.playback import slides_of
 
 
 @pytest.mark.parametrize("faults", [Faults(), Faults((1,)), Faults(crashes=1), Faults(captures=1)])

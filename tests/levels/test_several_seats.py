@@ -10,9 +10,9 @@ from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
 from levels.stage.advice import claims
 from tests.levels.samples import TWO_SEATS
-from tests.tui.view.stages.panels.reading import cells, panel
-from tui.view.certification import certify
+from tests.tui.view.generals.panels.reading import cells, panel
 from tui.view.game_board import board_of
+from tui.view.reports.certification import certify
 
 LIEUTENANTS = (
     TWO_SEATS.replace("choose = [0, 1,", "choose = [1,")

@@ -7,7 +7,7 @@ stands outside functions (tables of parameters, constants) and in decorated func
 mutated. Works where a process can fork: not on Windows.
 
     make mutants                                        all protocols
-    make mutants ARGS="engine/protocols/oral/eig_tree.py ..."    these files
+    make mutants ARGS="engine/model/eig_tree.py ..."    these files
     make mutants ARGS="--jobs 2"                        so many mutants at once
 """
 

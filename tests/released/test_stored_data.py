@@ -33,7 +33,7 @@ from tests.released.data import DATA, in_every_release
 from tests.released.record import COURSE, PAGE_COURSE, outcome
 from tests.soak import soak, soak_except
 from tui.cli.entry import run
-from tui.view.debugger.results import saved_texts
+from tui.view.typed.results import saved_texts
 
 pytestmark = pytest.mark.usefixtures("quick_course")
 

@@ -18,7 +18,7 @@ from textual._compositor import Compositor
 from levels.format.campaign import shipped
 from levels.game.session import LevelSession
 from tests.tui.app.screens.player import keys, player
-from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.board.play import PlayScreen
 
 KEYS_PER_GAME = 36
 HABITS = (

@@ -131,7 +131,7 @@ def ordered_keys(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def quick_pages(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Judge pages by a short attack, without a proof in the background. `tests/campaign` does the rest."""
-    monkeypatch.setattr("tui.app.screens.pages.editor.search.awaits_proof", lambda win: False)
+    monkeypatch.setattr("tui.app.screens.typed.editor.search.awaits_proof", lambda win: False)
     with quick_wins():
         yield
 

@@ -26,7 +26,7 @@ from tests.tui.app.screens.player import SMALL, Player, PlayScreen
 from tui.app.look.theme import NIGHT
 from tui.app.main import StrategikonApp
 from tui.view.game_board import board_of
-from tui.view.pages.hall.show import show_for
+from tui.view.hall.show import show_for
 
 SIZES = ((40, 10), (59, 24), (80, 19), (60, 20), (80, 24), (120, 36))
 """On both sides of the least size that shows a board."""

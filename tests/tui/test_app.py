@@ -12,11 +12,11 @@ from tests.tui.app.screens.player import Player
 from tests.tui.small_pack import PACK, leave_unfinished
 from tui.app.input.keymap import BY_ID
 from tui.app.main import StrategikonApp
+from tui.app.screens.board.briefing import BriefingScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.command_palette import Commands, Palette
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.dialogs import Argue
-from tui.app.screens.generals.briefing import BriefingScreen
-from tui.app.screens.generals.play import PlayScreen
 from tui.app.screens.help import HelpScreen, help_lines
 from tui.app.screens.too_small import SmallScreen
 from tui.app.widgets.board import BoardView

@@ -8,8 +8,8 @@ import pytest
 from textual import events
 from textual.screen import ModalScreen
 
+import tui.app.screens.board.play
 import tui.app.screens.campaign.command_palette
-import tui.app.screens.generals.play
 import tui.app.screens.war_room.screen
 from tests.soak import soak
 from tests.tui.app.screens.player import Player, PlayScreen, SmallScreen, keys, player
@@ -94,7 +94,7 @@ def test_every_dialog_dismisses_only_itself() -> None:
         Find,
         Palette,
         tui.app.screens.war_room.screen.Write,
-        tui.app.screens.generals.play.Argue,
+        tui.app.screens.board.play.Argue,
     } <= windows
     assert [kind for kind in windows if kind.dismiss not in (ClosesOnce.dismiss, Dialog.dismiss)] == []
 

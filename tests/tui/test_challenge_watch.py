@@ -20,9 +20,9 @@ from tui.app.modes.challenge import ChallengeApp
 from tui.app.modes.challenge_watcher import Watcher
 from tui.app.widgets.status import StatusLine
 from tui.cli.entry import run
-from tui.view.challenge_slides import result_slides
+from tui.view.board.film import Animation
 from tui.view.draw.body import RenderContext
-from tui.view.stages.scenes.film import Animation
+from tui.view.reports.challenge_slides import result_slides
 
 FOUR = CHALLENGES["four-generals"]
 MAJORITY = """

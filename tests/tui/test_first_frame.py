@@ -26,8 +26,8 @@ async def begin():
 NEEDED = {
     "levels.format.load",
     "levels.game.opening",
-    "tui.app.screens.generals.play",
-    "tui.app.screens.generals.briefing",
+    "tui.app.screens.board.play",
+    "tui.app.screens.board.briefing",
 }
 """What the first level needs, and the map does not."""
 

@@ -13,10 +13,10 @@ from tests.levels.typed.ids import PAGES
 from tui.app.input.key_bindings import KeyBindings
 from tui.app.input.keymap import BY_ID, LETTERS, scope_commands, shown
 from tui.app.input.own_keys import validate_bindings
-from tui.app.screens.generals.keys.board_keys import REPLAY_COMMANDS
-from tui.app.screens.pages.dialogs import Victory
+from tui.app.screens.board.keys.board_keys import REPLAY_COMMANDS
+from tui.app.screens.typed.dialogs import Victory
+from tui.view.campaign.cards import main_path
 from tui.view.game_board import board_of
-from tui.view.pages.campaign.cards import main_path
 
 pytestmark = pytest.mark.slow
 

@@ -21,7 +21,7 @@ from tui.app.main import StrategikonApp
 from tui.plain.console import Ended, without_pointing
 from tui.plain.game import PlainGame
 from tui.view.game_board import board_of
-from tui.view.pages.hall.pages import paragraphs
+from tui.view.hall.pages import paragraphs
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from levels.game.session import LevelSession
 from tests.tui.added import dial
 from tests.tui.app.screens.player import player
 from tui.plain import Ended, PlainGame
-from tui.view.stages.panels import optional
+from tui.view.stage import optional
 
 pytestmark = pytest.mark.slow
 

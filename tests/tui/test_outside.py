@@ -14,10 +14,10 @@ from levels.store.home import Home
 from tests.tui.small_pack import PACK, leave_unfinished
 from tests.tui.test_app import SMALL, match_of, settled, status
 from tui.app.main import StrategikonApp
+from tui.app.screens.board.briefing import BriefingScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.dialogs import Argue
-from tui.app.screens.generals.briefing import BriefingScreen
-from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome
 
 Make = Callable[..., StrategikonApp]

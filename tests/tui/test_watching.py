@@ -12,9 +12,9 @@ from levels.game.session import Session
 from levels.store.home import Home
 from tests.tui.test_app import SMALL, settled, status
 from tui.app.modes.watch import MAX_MISSING_POLLS, FileErrors, WatchingApp
+from tui.app.screens.board.briefing import BriefingScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.screen import CampaignScreen
-from tui.app.screens.generals.briefing import BriefingScreen
-from tui.app.screens.generals.play import PlayScreen
 from tui.cli.commands.new_level import TEMPLATE
 from tui.cli.entry import run
 from tui.view.game_board import board_of

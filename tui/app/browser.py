@@ -23,7 +23,7 @@ from levels.store.records import same_student
 from tui.app.main import StrategikonApp
 from tui.cli.common import CommandError
 from tui.cli.launch import load_setting, open_friend_code, open_game
-from tui.view.pages.campaign.homework import homework_of
+from tui.view.campaign.homework import homework_of
 from tui.web.page.buttons import Buttons, buttons_of, disabled_keys
 from tui.web.page.driver import PageDriver
 from tui.web.page.enemy_host import BrowserHost

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from levels.war_room import Setting
     from levels.war_room.free_play import Dials
     from tui.app.screens.war_room.form import FormState
-    from tui.view.pages.hall.presentation import Presentation
+    from tui.view.hall.presentation import Presentation
 
 
 ErrorCallback = Callable[[Exception], None]

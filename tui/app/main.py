@@ -26,10 +26,10 @@ from tui.app.screens import too_small
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.stylesheets import STYLES
 from tui.platform import jobs_block_input, run_job, yield_to_ui
-from tui.view.pages.campaign.cards import card_of, chapter_name
-from tui.view.pages.campaign.navigation import retirement
-from tui.view.pages.campaign.new_levels import begin
-from tui.view.pages.campaign.tracks import choose_track
+from tui.view.campaign.cards import card_of, chapter_name
+from tui.view.campaign.navigation import retirement
+from tui.view.campaign.new_levels import begin
+from tui.view.campaign.tracks import choose_track
 
 if TYPE_CHECKING:
     from textual.command import Provider
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from levels.store.progress import Unfinished
     from levels.war_room import Sandbox, Setting
     from tui.matches import Matches
-    from tui.view.pages.hall.presentation import Presentation
+    from tui.view.hall.presentation import Presentation
 
 
 def _palette() -> "type[Provider]":
@@ -194,7 +194,7 @@ class StrategikonApp(Preferences, OrderedInput, GameApp):
 
     def _open(self, level: "Level", is_encore: bool = False) -> None:
         from levels.game.encore import skip_to_encore
-        from tui.app.screens.generals.briefing import BriefingScreen
+        from tui.app.screens.board.briefing import BriefingScreen
         from tui.app.screens.loading import load_game
 
         level, chapter = with_nicknames(level), chapter_name(self.pack, level.id)
@@ -273,7 +273,7 @@ class StrategikonApp(Preferences, OrderedInput, GameApp):
 
     def replay(self, play: "Session", **kwargs: Any) -> None:
         from levels.game.recording import RecordedPlay
-        from tui.app.screens.generals.replay import ReplayScreen
+        from tui.app.screens.board.replay import ReplayScreen
 
         assert isinstance(play, RecordedPlay)
         self.show_screen(ReplayScreen(play, **kwargs))
@@ -289,23 +289,23 @@ class StrategikonApp(Preferences, OrderedInput, GameApp):
         if session.level and not session.level.is_page and session.level.id in self.pack.ids:
             choose_track(self.pack, self.home, pages=False)
         if session.status == "betting":
-            from tui.app.screens.generals.briefing import BriefingScreen
+            from tui.app.screens.board.briefing import BriefingScreen
 
             self.show_screen(BriefingScreen(session))
         elif "clock" in session.step.position.game.kinds:
-            from tui.app.screens.cluster.screen import ClusterScreen
+            from tui.app.screens.war_room.cluster import ClusterScreen
 
             self.show_screen(ClusterScreen(session))
         elif session.level and session.level.is_page and "attack" in session.level.data:
-            from tui.app.screens.pages.attack.editor import first_screen
+            from tui.app.screens.typed.attack.editor import first_screen
 
             self.show_screen(first_screen(session))
         elif session.level and session.level.is_page:
-            from tui.app.screens.pages.blank_page import PageScreen
+            from tui.app.screens.typed.blank_page import PageScreen
 
             self.show_screen(PageScreen(session))
         else:
-            from tui.app.screens.generals.play import PlayScreen
+            from tui.app.screens.board.play import PlayScreen
 
             self.show_screen(PlayScreen(session))
 
@@ -412,8 +412,8 @@ _LEVEL_MODULES = (
     "levels.format.load",
     "levels.stage.advice.solver",
     "levels.game.opening",
-    "tui.app.screens.generals.briefing",
-    "tui.app.screens.generals.play",
+    "tui.app.screens.board.briefing",
+    "tui.app.screens.board.play",
 )
 """The modules that a level needs, in similar-sized steps: a browser reads keys only between imports."""
 

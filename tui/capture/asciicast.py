@@ -16,9 +16,9 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.game.moves import AskVerdictAt
 from levels.game.recording import RecordedPlay
 from levels.store.outputs import Outputs
-from tui.app.screens.generals.replay import AUTOPLAY_SECONDS, ReplayScreen
+from tui.app.screens.board.replay import AUTOPLAY_SECONDS, ReplayScreen
 from tui.capture.screenshots import SIZE, Studio, studio
-from tui.view.pages.campaign.cards import chapter_name
+from tui.view.campaign.cards import chapter_name
 
 CLEAR = "\x1b[?25l\x1b[2J"
 """Hides the cursor and clears the screen."""

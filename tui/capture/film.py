@@ -14,10 +14,10 @@ from rich.text import Text
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.typed.live import Film
 from tui.app.look.theme import NIGHT, Ink, palette
-from tui.view.debugger.board.animation import shots
-from tui.view.debugger.board.frame import Pins
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import InkLine, fill, wrap
+from tui.view.results.animation import shots
+from tui.view.typed.board.frame import Pins
 
 WIDTH, HEIGHT = 80, 19
 MAX_FRAMES: Final = 200

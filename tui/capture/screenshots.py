@@ -40,11 +40,11 @@ from levels.war_room.cluster import moment_of
 from tui.app.look.theme import palette
 from tui.app.main import StrategikonApp
 from tui.app.screens.animator import TICK
-from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.capture.film import animated_svg, animation_of, clean_svg
-from tui.view.pages.campaign.cards import cards, chapter_name, main_ids
-from tui.view.pages.campaign.new_levels import SEEN_SETTING
-from tui.view.pages.hall.show import Show
+from tui.view.campaign.cards import cards, chapter_name, main_ids
+from tui.view.campaign.new_levels import SEEN_SETTING
+from tui.view.hall.show import Show
 
 SIZE = (120, 36)
 """Columns and rows of a screenshot: the smallest terminal that shows everything at once."""

@@ -10,7 +10,7 @@ from levels.lecture.room.room import Room
 from levels.store.home import Home
 from tui.cli.common import CommandError, no_terminal, open_home, prepare_terminal, run_app
 from tui.plain.console import Console, Ended
-from tui.view.pages.hall.presentation import Presentation
+from tui.view.hall.presentation import Presentation
 from tui.web.phones import demo
 from tui.web.phones.address import DEFAULT_PORT, LOOPBACK, Address, AddressError, check_host, local_addresses
 from tui.web.phones.polling import Polling

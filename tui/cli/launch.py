@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from levels.war_room import Setting
     from tui.app.main import StrategikonApp
     from tui.app.modes.challenge_watcher import FileWatcher
-    from tui.view.pages.hall.presentation import Presentation
+    from tui.view.hall.presentation import Presentation
 
 
 def _require_stdin() -> None:
@@ -190,15 +190,15 @@ def _is_report(name: str) -> bool:
 
 def _show_of_report(file: str) -> "Presentation":
     from levels.course.grading.reports.mistake_report import read_mistakes
-    from tui.view.pages.hall.mistakes import MistakeShow
+    from tui.view.hall.mistakes import MistakeShow
 
     return MistakeShow(read_mistakes(file))
 
 
 def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
     from levels.codex import entries
-    from tui.view.pages.hall.show import NothingToVoteOn, show_for
-    from tui.view.pages.hall.talk import Talk
+    from tui.view.hall.show import NothingToVoteOn, show_for
+    from tui.view.hall.talk import Talk
 
     entry = next((each for each in entries() if each.id == name), None)
     if entry and not (pack.has(name) or os.path.exists(name)):

@@ -28,8 +28,8 @@ from levels.typed.attack.progress import advanced, attack_text, position_after
 from levels.typed.attack.random_play import samples
 from levels.typed.certify import level_mistake
 from tui.plain.console import Console, Ended, Rank, parse_number
-from tui.view.debugger.board.attack import board_for, frame_of
-from tui.view.debugger.why import NoSuchLinkError, finding_lines, follow, promise_answer
+from tui.view.typed.board.attack import board_for, frame_of
+from tui.view.typed.why import NoSuchLinkError, finding_lines, follow, promise_answer
 
 
 class PlainAttack:

@@ -35,19 +35,12 @@ from tui.plain.level_lists import (
     query_in,
 )
 from tui.plain.present import pick_and_present
-from tui.view.pages.campaign import summaries
-from tui.view.pages.campaign.cards import (
-    chapter_name,
-    exam_card,
-    main_path,
-    next_level,
-    numbered_cards,
-    title_of,
-)
-from tui.view.pages.campaign.homework import MARKING, heading, homework_of, score_summary
-from tui.view.pages.campaign.navigation import next_in_track, retirement, switch_track
-from tui.view.pages.campaign.path_attack import is_path_attack, record_attack
-from tui.view.pages.campaign.summaries import (
+from tui.view.campaign import summaries
+from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
+from tui.view.campaign.homework import MARKING, heading, homework_of, score_summary
+from tui.view.campaign.navigation import next_in_track, retirement, switch_track
+from tui.view.campaign.path_attack import is_path_attack, record_attack
+from tui.view.campaign.summaries import (
     LESSON_TITLE,
     chapter_won,
     heading_of,
@@ -58,7 +51,7 @@ from tui.view.pages.campaign.summaries import (
     summary_rows,
     total_stars,
 )
-from tui.view.pages.campaign.tracks import level_after_win, next_page
+from tui.view.campaign.tracks import level_after_win, next_page
 
 if TYPE_CHECKING:
     from levels.course.pack import Pack as Homework

@@ -14,12 +14,12 @@ from levels.option_text import option_text
 from levels.war_room import cluster, open_war_room
 from levels.war_room.bugs import CORRECT, bugs_of, find_bug
 from tui.plain.console import Console, Ended, Rank
+from tui.view.board.as_text import panel_lines
 from tui.view.board.model import Panel
-from tui.view.cluster.board import IN_WORDS, LIES, story_of
-from tui.view.cluster.details import Details, details_of
-from tui.view.cluster.panels import inspector
 from tui.view.game_board import board_of
-from tui.view.stages.panels.as_text import panel_lines
+from tui.view.war_room.board import IN_WORDS, LIES, story_of
+from tui.view.war_room.details import Details, details_of
+from tui.view.war_room.panels import inspector
 
 HELP: Final = """\
 Time: an empty line (until something changes), step (to the next event), wait 500, wait 2s.

@@ -6,9 +6,9 @@ from levels.game.session import Session
 from levels.store.home import Home
 from levels.store.progress import on_path
 from tui.plain.console import Console
-from tui.view.codex_text import page_lines
-from tui.view.pages.campaign.cards import UNNUMBERED
-from tui.view.pages.campaign.codex_entry import entry_of
+from tui.view.campaign.cards import UNNUMBERED
+from tui.view.campaign.codex_entry import entry_of
+from tui.view.campaign.codex_text import page_lines
 
 
 def print_entry(voice: Console, session: Session, home: Home | None) -> None:

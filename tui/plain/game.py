@@ -22,12 +22,12 @@ from tui.plain.console import Ended, Rank, parse_number, without_pointing
 from tui.plain.narrator import Narrator
 from tui.plain.options import Menu, Option, actions
 from tui.view.board.key_action import KeyAction
+from tui.view.board.letter_keys import letter_for
 from tui.view.board.model import Board, Panel
-from tui.view.board_queries import next_blank, only_place, step_from
+from tui.view.board.queries import next_blank, only_place, step_from
 from tui.view.draw.pair import Pair
-from tui.view.ending import ending
 from tui.view.game_board import board_of
-from tui.view.stages.panels.letter_keys import letter_for
+from tui.view.results.ending import ending
 
 WORDS = (
     "undo, redo, hint, oracle, worlds, impossible, watch, forge N, empty, finish, goto N, describe, board, "

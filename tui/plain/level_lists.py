@@ -11,10 +11,10 @@ from levels.game.best_scores import best_scores
 from levels.store.home import Home
 from levels.store.progress import Progress
 from tui.plain.game import PlainGame
-from tui.view.pages.campaign.cards import card_of, chapter_name, main_path, teaches, title_of, unlisted
-from tui.view.pages.campaign.navigation import INTRODUCTIONS, bug_label, listing_of, preparation, track_ids
-from tui.view.pages.campaign.search import find_levels
-from tui.view.pages.campaign.tracks import SCORES_LEGEND, level_order, pages_of, score_cells
+from tui.view.campaign.cards import card_of, chapter_name, main_path, teaches, title_of, unlisted
+from tui.view.campaign.navigation import INTRODUCTIONS, bug_label, listing_of, preparation, track_ids
+from tui.view.campaign.search import find_levels
+from tui.view.campaign.tracks import SCORES_LEGEND, level_order, pages_of, score_cells
 
 
 def choose_from_lecture(game: PlainGame, pack: Pack, progress: Progress) -> str:

@@ -12,17 +12,17 @@ from levels.game.session import Session
 from levels.phrases import format_sentence
 from levels.store.home import Home
 from tui.plain.console import KEY_WORDS, Console, Rank, without_pointing
+from tui.view.board.as_text import body_lines, panel_lines
+from tui.view.board.glossary import FirstSeen, find_symbols
 from tui.view.board.model import Board, Panel
 from tui.view.draw.body import Body
 from tui.view.draw.chronicle import Chronicle, Event
 from tui.view.draw.goal import Goal
 from tui.view.draw.lines import tint
 from tui.view.draw.rows import Rows
-from tui.view.draw.signs import FirstSeen, find_symbols
-from tui.view.ending import ending
 from tui.view.game_board import bet_panel, board_of
-from tui.view.review import review_of
-from tui.view.stages.panels.as_text import body_lines, panel_lines
+from tui.view.results.ending import ending
+from tui.view.results.review import review_of
 
 SCREEN_ROWS = 24
 """The goal and the rule are repeated when they would scroll off a screen of this height."""

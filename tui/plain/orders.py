@@ -8,18 +8,18 @@ from typing import Any, Final
 
 from levels.cards.edits import Edit
 from levels.cards.lie_form import LieForm
+from levels.cards.task import CLAIM, Action, StandingOrders, label_of
 from levels.cards.text.writing import save, saved_text
 from levels.cards.tricks import Trick, nearest, next_delay, trick_menu, why_not
 from levels.format.io.errors import LevelErrors
 from levels.game.dares import dare, may_dare
 from levels.game.move_rules import Refused
 from levels.game.position import Position
-from levels.tasks.orders import CLAIM, Action, StandingOrders, label_of
 from tui.plain.console import Ended, parse_number
 from tui.plain.narrator import Narrator
+from tui.view.cards.run import NightRun
+from tui.view.cards.task import block_letter, step_lines
 from tui.view.game_board import board_of
-from tui.view.stages.scenes.orders.run import NightRun
-from tui.view.stages.tasks.orders import block_letter, step_lines
 
 _EDITS: Final = ("add", "delete", "change", "up", "down")
 _TRICKS: Final = ("capture", "delay", "copy", "crash", "lie", "step")

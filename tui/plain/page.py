@@ -38,10 +38,10 @@ from tui.external_editor import edit_file
 from tui.plain.attack import WHY_HELP, PlainAttack, PlainWhy
 from tui.plain.cluster import PlainProtocolCluster
 from tui.plain.console import Console, Ended, Rank
-from tui.view.debugger.marks import FIX_ALONE, attack_mark
-from tui.view.debugger.notes import failure_note, overturned_note, proof_note
-from tui.view.debugger.report import report, steps
-from tui.view.debugger.results import Progress, following, narrator_of, saved_texts
+from tui.view.typed.marks import FIX_ALONE, attack_mark
+from tui.view.typed.notes import failure_note, overturned_note, proof_note
+from tui.view.typed.report import report, steps
+from tui.view.typed.results import Progress, following, narrator_of, saved_texts
 
 _TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}

@@ -4,17 +4,17 @@ from typing import TYPE_CHECKING
 
 from levels.store.home import Home
 from tui.plain.console import Console, Ended, Rank, parse_number
-from tui.view.pages.campaign.cards import numbered_cards
+from tui.view.campaign.cards import numbered_cards
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
-    from tui.view.pages.hall.pages import HallSlide
-    from tui.view.pages.hall.presentation import Presentation
+    from tui.view.hall.pages import HallSlide
+    from tui.view.hall.presentation import Presentation
 
 
 def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
     """Ask for a level and present it. Raises `Ended` if the lecturer leaves."""
-    from tui.view.pages.hall.show import NothingToVoteOn, show_for
+    from tui.view.hall.show import NothingToVoteOn, show_for
 
     every = [card for part in numbered_cards(pack, voice.scripted) for card in part]
     level = pack.level(every[voice.number("Which level?", [card.title for card in every])].id)
@@ -28,8 +28,8 @@ def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
 
 def present(voice: Console, home: Home, show: "Presentation") -> None:
     """Run a presentation from its current page. Raises `Ended` if the lecturer leaves; counts are saved."""
-    from tui.view.pages.hall.presentation import MAX_COUNT
-    from tui.view.pages.hall.show import save_show
+    from tui.view.hall.presentation import MAX_COUNT
+    from tui.view.hall.show import save_show
 
     if show.is_begun and not _resumes(voice):
         show.reset()

@@ -1,5 +1,6 @@
 """Turns a position into pictures and text. Nothing here imports Textual."""
 
-from tui.view import plugins, registry
+from tui.view import plugins
+from tui.view.stage import registry
 
 registry.table = plugins

@@ -11,16 +11,16 @@ from levels.game.undo import can_undo
 from levels.key_text import without_keys
 from levels.option_text import brief_title
 from levels.stage.snapshot import Snapshot
-from tui.view.board.generals.build import build
+from tui.view import snapshot_board as panels
+from tui.view.board.as_text import describe
 from tui.view.board.model import Board, Panel
 from tui.view.draw.body import Body, Prose, Row
 from tui.view.draw.chronicle import Course, PastMove
 from tui.view.draw.grid import Grid, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
-from tui.view.stages import panels
-from tui.view.stages.panels.as_text import describe
-from tui.view.stages.panels.assemble import LazyBoard
+from tui.view.generals.scene import build
+from tui.view.stage.assemble import LazyBoard
 
 
 def board_of(source: Position | Step | Session) -> Board:

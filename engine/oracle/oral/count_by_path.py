@@ -14,6 +14,7 @@ from itertools import combinations
 
 from engine.model.agents import Agent, Flip, Loyal, Silent, Split
 from engine.model.configuration import Configuration, Phase
+from engine.model.eig_tree import Path
 from engine.model.orders import ATTACK, RETREAT, Order, received
 from engine.model.scripted_agents import Says, Script
 from engine.oracle.oral.knapsack import (
@@ -29,7 +30,6 @@ from engine.oracle.oral.knapsack import (
     votes_needed,
 )
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits, Unanswerable
-from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.oral_messages import OralMessages
 
 NOBODY = -1

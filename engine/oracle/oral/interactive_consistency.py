@@ -16,6 +16,7 @@ from dataclasses import dataclass
 
 from engine.model.agents import Agent, agent_for
 from engine.model.configuration import Configuration, Phase, Slot
+from engine.model.eig_tree import Saying
 from engine.model.network_faults import PERFECT
 from engine.model.properties import find_property
 from engine.model.scripted_agents import Says, Script
@@ -40,7 +41,6 @@ from engine.oracle.question import (
     SearchLimits,
     Unanswerable,
 )
-from engine.protocols.oral.eig_tree import Saying
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.fast_dataclasses import replace

@@ -15,10 +15,10 @@ If an attack exists, the first step whose inequality fails shows where.
 from dataclasses import dataclass
 
 from engine.model.configuration import Configuration
+from engine.model.eig_tree import Path
 from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.protocols.oral.eig_tree import Path
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.grammar import quantity, upper
 

@@ -11,6 +11,7 @@ from functools import lru_cache
 from itertools import combinations
 from typing import Any, Final, NamedTuple
 
+from engine.model.eig_tree import values_sent
 from engine.model.machine import Machine, Timing
 from engine.model.network_faults import PERFECT, NetworkFaults
 from engine.model.orders import ATTACK
@@ -22,7 +23,6 @@ from engine.model.transitions import Faults, Model
 from engine.oracle.message_counts import message_count
 from engine.protocols import PROTOCOLS
 from engine.protocols.middleware.naming import Naming
-from engine.protocols.oral.eig_tree import values_sent
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.protocols.signed.signed_messages import SignedMessages
 from engine.protocols.synchronous.phase_king import PhaseKing

@@ -13,6 +13,7 @@ from engine.model.configuration import Configuration
 from engine.model.events import Answer, Ask, Command, Decide, Event, Receive, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
+from engine.model.peer_properties import unanimity
 from engine.model.properties import Property, Verdict, agreement, describe_decisions
 from engine.model.protocol_spec import (
     CRASHES,
@@ -27,7 +28,6 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.protocols.peer_properties import unanimity
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity, with_verb
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from engine.model.configuration import Configuration
+from engine.model.eig_tree import Levels, RelayingMachine, values_sent
 from engine.model.events import Command, Decide, Event, RoundEnd, Start
 from engine.model.orders import Ballot, Order, majority
 from engine.model.properties import Property, Verdict, split
@@ -24,7 +25,6 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.protocols.oral.eig_tree import Levels, RelayingMachine, values_sent
 
 State = tuple[Order | None, Levels]
 

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from engine.model.eig_tree import RelayingMachine, values_sent
 from engine.model.events import Command, Decide, Event, RoundEnd, Start
 from engine.model.orders import Ballot, Order
 from engine.model.properties import Property, agreement, consistency, lone_attacker, split, validity
@@ -17,7 +18,6 @@ from engine.model.protocol_spec import (
     check_message_count,
     generals,
 )
-from engine.protocols.oral.eig_tree import RelayingMachine, values_sent
 
 State = tuple[tuple[Order, ...], ...]
 

@@ -14,6 +14,7 @@ from engine.model.events import Command, Decide, Event, Message, RoundEnd, Send,
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.orders import choice as obeyed
+from engine.model.peer_properties import unanimity, uniformity
 from engine.model.properties import Property, Verdict, agreement, termination
 from engine.model.protocol_spec import (
     CAPTURES,
@@ -28,7 +29,6 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Faults, Model
-from engine.protocols.peer_properties import unanimity, uniformity
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity
 

@@ -19,6 +19,7 @@ from typing import Any, Final
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received
+from engine.model.peer_properties import unanimity
 from engine.model.properties import Property, agreement
 from engine.model.protocol_spec import (
     CAPTURES,
@@ -34,7 +35,6 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Faults
-from engine.protocols.peer_properties import unanimity
 from engine.util.fast_dataclasses import replace
 
 NOTHING: Final = "nothing"

@@ -18,7 +18,7 @@ from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.levels.typed.treaty import PAGE
 from tests.soak import soak
-from tui.view.debugger.report import as_object, paragraphs
+from tui.view.typed.report import as_object, paragraphs
 
 pytestmark = pytest.mark.slow
 

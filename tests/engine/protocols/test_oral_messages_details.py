@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.model.eig_tree import RelayingMachine, Saying, Tree, possible_messages, values_sent
 from engine.model.events import Message, RoundEnd, Send, Start
 from engine.model.orders import ATTACK, RETREAT, Ballot
 from engine.model.play_out import play
@@ -9,7 +10,6 @@ from engine.model.properties import find_property
 from engine.model.protocol_spec import TooLarge
 from engine.model.timing.synchronous import Rounds
 from engine.protocols import machine
-from engine.protocols.oral.eig_tree import RelayingMachine, Saying, Tree, possible_messages, values_sent
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
 from tests.engine.worlds import ic, om, say

@@ -13,7 +13,7 @@ from tests.levels.typed.doorbell import doorbell
 from tests.levels.typed.ids import PAGES
 from tests.levels.typed.samples import page_for
 from tests.soak import soak, soak_except
-from tui.view.debugger.report import report
+from tui.view.typed.report import report
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from tests.engine.checker.live.test_protocols import assert_plays_as_told
 from tests.engine.simulator.simulated import short_runs, weathers_of
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

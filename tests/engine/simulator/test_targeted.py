@@ -14,7 +14,7 @@ from tests.levels.typed.doorbell import COUNTS_RINGS, doorbell
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from levels.cards.text.file import text_of
 from levels.cards.text.program import check
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from tui.view.orders_file import Report
+from tui.view.reports.orders_file import Report
 
 SECONDS = 90
 MEMORY = 3 << 29

@@ -22,9 +22,9 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights, random_orders
 from tests.levels.cards.reference_asynchronous import AsynchronousReference, TooLargeError
 from tests.soak import exhaustive, soak_except
-from tests.tui.view.stages.scenes.card_boards import board_text
-from tui.view.orders_file import Report
-from tui.view.stages.scenes.orders.run import NightRun
+from tests.tui.view.cards.card_boards import board_text
+from tui.view.cards.run import NightRun
+from tui.view.reports.orders_file import Report
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from levels.cards.tricks import possible_part
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
 from tests.soak import soak_except
-from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.cards.run import NightRun
 
 EDITABLE = [
     name for name, night in NIGHTS.items() if name.rpartition("-")[0] in LEVELS and not night.attack_wins

@@ -15,10 +15,10 @@ from levels.game import moves
 from levels.war_room.own_clusters import open_cluster
 from tests.levels.cards.examples import SUPPER, random_orders
 from tests.levels.cards.reference import Reference
-from tests.tui.view.stages.scenes.card_boards import board_text
+from tests.tui.view.cards.card_boards import board_text
 from tui.cli.entry import run
-from tui.view.orders_file import run_text
-from tui.view.stages.scenes.orders.run import NightRun
+from tui.view.cards.run import NightRun
+from tui.view.reports.orders_file import run_text
 
 WHEN = 'when = "step.captured"'
 WAIT = "wait = {"

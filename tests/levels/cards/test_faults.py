@@ -25,7 +25,7 @@ from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
 from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak, soak_except
-from tui.view.orders_file import Report
+from tui.view.reports.orders_file import Report
 
 pytestmark = pytest.mark.slow
 

@@ -17,7 +17,7 @@ from tests.levels.cards.examples import TEXTS, nights, nights_in, source
 from tests.levels.stages import win
 from tests.soak import exhaustive, soak, times_scale
 from tui.cli.entry import run
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 pytestmark = pytest.mark.slow
 

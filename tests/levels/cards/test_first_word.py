@@ -2,11 +2,11 @@
 
 from engine.language.setup import Handlers
 from levels.cards.certify import problems_of
+from levels.cards.task import label_of
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.game import moves
 from levels.game.session import LevelSession
-from levels.tasks.orders import label_of
 from tests.tui.app.screens.orders_keys import attack
 from tests.tui.app.screens.player import player
 

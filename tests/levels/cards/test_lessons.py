@@ -10,7 +10,7 @@ from levels.format.io.toml_source import source_of
 from levels.format.load import level_in
 from levels.game.session import LevelSession
 from tests.levels.cards.examples import SUPPER, source, supper
-from tui.view.ending import ending
+from tui.view.results.ending import ending
 
 SECOND_NIGHT = '[[night]]\ntitle = "Nagging"'
 RETRY = 'has = { "host.timer" = ["call", "wait"] }'

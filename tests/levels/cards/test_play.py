@@ -14,22 +14,22 @@ from engine.language.setup import HandlerId, Line
 from engine.oracle.question import SearchLimits
 from levels.cards.explain.diagnosis import explain
 from levels.cards.explain.victory import victory_runs
+from levels.cards.task import OrdersState
 from levels.cards.tricks import trick_towards, tricks
 from levels.format.io.errors import LevelErrors
 from levels.format.load import level_in
 from levels.format.orders.night import Night
 from levels.game import moves
 from levels.game.session import LevelSession
-from levels.tasks.orders import OrdersState
 from tests.levels.cards.examples import TEXTS, nights, random_orders, source
 from tests.levels.stages import at_stage, win
 from tests.soak import soak, times_scale
-from tests.tui.view.stages.scenes.card_boards import board_text
+from tests.tui.view.cards.card_boards import board_text
 from tui.cli.entry import run
+from tui.view.cards.run import NightRun
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
-from tui.view.stages.scenes.orders.run import NightRun
 
 pytestmark = pytest.mark.slow
 

@@ -22,8 +22,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.reference import Reference, TooLargeError
 from tests.soak import exhaustive, soak, soak_except
-from tests.tui.view.stages.scenes.card_boards import board_text
-from tui.view.stages.scenes.orders.run import NightRun
+from tests.tui.view.cards.card_boards import board_text
+from tui.view.cards.run import NightRun
 
 pytestmark = pytest.mark.slow
 

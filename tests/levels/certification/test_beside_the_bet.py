@@ -4,7 +4,7 @@ import pytest
 
 from levels.format.load import loads
 from tests.earlier_levels import earlier_file
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 LEVEL = earlier_file("live-with-it")
 

@@ -13,7 +13,7 @@ from levels.typed import rulings
 from tests.earlier_levels import earlier_file
 from tui.cli.commands.check import check_paths
 from tui.cli.entry import run
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 
 def check(id: str, **limits: float) -> tuple[int, list[str]]:

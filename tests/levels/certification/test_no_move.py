@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from levels.tasks import orders
+from levels.cards import task as orders
 from tui.cli.entry import run
 
 LEVEL = str(Path(__file__).with_name("samples") / "first-word.toml")

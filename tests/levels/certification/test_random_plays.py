@@ -17,17 +17,17 @@ from levels.certification.random_plays import RandomPlayout
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.load import loads
+from levels.generals.tasks.law import LawDesign, law_hint, law_labels
 from levels.stage.advice.hints import Hint, HintContext, Tier
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
-from levels.tasks.law import LawDesign, law_hint, law_labels
 from tests.earlier_levels import number_claim_pack
 from tests.levels.samples import STAGED, TWO_ROUNDS
 from tests.quick_wins import quick_wins
 from tests.soak import soak, times_scale
 from tui.cli.commands.check import check_paths
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 PACK = number_claim_pack()
 PLAYS = 12
@@ -230,7 +230,7 @@ def test_a_rule_hint_that_repeats_a_world_is_detected(monkeypatch: pytest.Monkey
         # The world of the beginning is named for ever.
         return true(Run(run.model), tier)
 
-    monkeypatch.setattr("levels.tasks.law.law_hint", stale)
+    monkeypatch.setattr("levels.generals.tasks.law.law_hint", stale)
     walk = RandomPlayout(PACK.level("rule-forge").stages[0])
     assert isinstance(walk.playing.model, LawDesign)
     first = true(walk.playing.begin(), 1)[1]

@@ -12,7 +12,7 @@ from levels.course.assignment import file_names
 from levels.course.pack import open_pack
 from levels.course.variants import variant
 from levels.format import campaign
-from levels.tasks.exam_paper.paper import generators
+from levels.generals.exam_paper.paper import generators
 from tests.levels.course.samples import level_text
 from tui.cli.entry import run
 

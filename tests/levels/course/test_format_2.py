@@ -17,10 +17,10 @@ from levels.game.homework import deal_of
 from levels.game.level_game import NO_MOVE_HINT
 from levels.game.move_rules import Refused
 from levels.game.opening import open_session, resume
+from levels.generals.tasks.cases import Cases, CasesState
 from levels.stage.solution import batch_along
 from levels.store.home import Home
 from levels.store.transcript import read_transcripts
-from levels.tasks.cases import Cases, CasesState
 from tests.soak import soak_except
 from tui.cli.entry import run
 

@@ -7,6 +7,7 @@ import zipfile
 import pytest
 
 from levels.cards.edits import edits
+from levels.cards.task import RUN
 from levels.course.assignment import assignment_of
 from levels.course.assignment_folder import AssignmentFolder
 from levels.course.export import write_submission
@@ -26,7 +27,6 @@ from levels.game import moves
 from levels.game.opening import open_session
 from levels.game.stars import NightWin
 from levels.store.home import Home
-from levels.tasks.orders import RUN
 from levels.typed.hints import hints_to_take
 from tests.levels.cards.test_puzzles import FIRST, text_of
 from tests.levels.game.test_short_orders import make, write_solution

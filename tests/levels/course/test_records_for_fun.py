@@ -13,8 +13,8 @@ from levels.typed.briefing import sections
 from levels.typed.proofs import WIN_EARNS_ALL
 from tests.levels.typed.doorbell import RINGS, doorbell_text
 from tests.levels.typed.enemies import enemies as enemies
-from tests.tui.app.screens.pages.test_blank_page import screen_text
 from tests.tui.app.screens.player import player
+from tests.tui.app.screens.typed.test_blank_page import screen_text
 from tui.cli.entry import run
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("enemies")]

@@ -15,8 +15,8 @@ from tests.levels.explain.runs import Run
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
 from tests.soak import soak
-from tui.view.debugger.report import report
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.report import report
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

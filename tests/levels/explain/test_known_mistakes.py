@@ -10,8 +10,8 @@ from levels.explain.why.questions import Value
 from levels.typed.rulings import rule, tidied
 from tests.levels.explain.test_truth import checked, text_of
 from tests.levels.typed import samples
-from tui.view.debugger.report import report
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.report import report
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -10,8 +10,8 @@ from levels.explain.why.questions import Answer, Finding, Part, Question
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed import samples
 from tests.soak import soak
-from tui.view.debugger.report import first_link, opening_of, report
-from tui.view.debugger.why import hanging_indent
+from tui.view.typed.report import first_link, opening_of, report
+from tui.view.typed.why import hanging_indent
 
 pytestmark = pytest.mark.slow
 

@@ -41,7 +41,7 @@ def test_the_map_is_drawn_without_checking_a_level() -> None:
 @pytest.mark.soak
 def test_a_level_of_oral_messages_does_not_load_the_largest_protocols() -> None:
     code = (
-        "import sys, tui.app.screens.generals.play; from levels.format.campaign import shipped;"
+        "import sys, tui.app.screens.board.play; from levels.format.campaign import shipped;"
         "from levels.game.opening import open_session;"
         "open_session(shipped().level('the-fourth-general')); print(*sys.modules)"
     )

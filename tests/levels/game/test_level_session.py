@@ -467,7 +467,7 @@ def test_the_oracles_line_capitalizes_only_orders() -> None:
 
 def follow_rest(session: LevelSession) -> None:
     """Play a level whose bet is made by the oracle's own line."""
-    from levels.tasks.law import fewest_worlds, law_labels
+    from levels.generals.tasks.law import fewest_worlds, law_labels
 
     for world in fewest_worlds()[1][0]:
         for place, label in law_labels(session.run, world).items():

@@ -6,8 +6,8 @@ from levels.format.load import load
 from levels.format.placeholders import fill_outcome
 from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
-from tui.view.ending import ending
-from tui.view.pages.hall.show import Show
+from tui.view.hall.show import Show
+from tui.view.results.ending import ending
 
 LEVEL = """
 format = 1

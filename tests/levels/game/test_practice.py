@@ -14,15 +14,15 @@ from levels.game.move_rules import Refused
 from levels.game.opening import open_session, replay, resume
 from levels.game.practice import FULL_SERIES, NO_SERIES, NOT_PASSED
 from levels.game.replays import open_replay
+from levels.generals.tasks.cases import Cases
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
-from levels.tasks.cases import Cases
 from tests.levels.stages import at_stage, win
 from tests.soak import soak_except
 from tui.cli.entry import run
 from tui.plain import Ended, PlainGame
-from tui.view.ending import ending
 from tui.view.game_board import board_of
+from tui.view.results.ending import ending
 
 LEVEL = "the-fourth-general"
 SERIES = [

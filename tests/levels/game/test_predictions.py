@@ -15,9 +15,9 @@ from levels.game.opening import open_session, replay
 from levels.store.home import Home
 from levels.store.transcript import read_transcripts
 from tests.earlier_levels import earlier_level
-from tui.view.certification import certify
 from tui.view.game_board import board_of
-from tui.view.pages.hall.show import Show
+from tui.view.hall.show import Show
+from tui.view.reports.certification import certify
 
 ASKED = {"after": "first-change", "question": "Will it rain?", "options": ["yes", "never"], "answer": "never"}
 

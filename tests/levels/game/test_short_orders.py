@@ -7,6 +7,7 @@ import pytest
 
 from engine.model.machine import LEVEL_RULES
 from levels.cards.edits import edit_towards, edits
+from levels.cards.task import RUN
 from levels.certification.reference_play import _stage
 from levels.course.assignment import assignment_of
 from levels.course.homework import select_homework
@@ -19,7 +20,6 @@ from levels.game.opening import open_session, replay, resume
 from levels.game.session import LevelSession
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
-from levels.tasks.orders import RUN
 from tests.levels.stages import win
 from tests.soak import soak
 from tui.cli.entry import run

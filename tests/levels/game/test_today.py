@@ -13,8 +13,8 @@ from levels.format.exam_file import WEEKEND_LEVELS, short_level, today_day, toda
 from levels.game.opening import open_session
 from levels.game.session import LevelSession
 from levels.game.today import has_begun, result_of
+from levels.generals.tasks.today import KINDS, Today
 from levels.store.home import Home
-from levels.tasks.today import KINDS, Today
 
 MONDAY = date(2027, 1, 4)
 

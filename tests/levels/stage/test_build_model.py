@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from engine.model.eig_tree import values_sent
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.protocols import PROTOCOLS
-from engine.protocols.oral.eig_tree import values_sent
 from levels.format.build_model import build, inputs_of
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads

@@ -11,8 +11,8 @@ from levels.typed.rulings import mistake_in, tidied
 from levels.typed.unsupported import unsupported_in
 from tests.engine.language.harness import in_python, in_the_game, parsed, protocol
 from tests.levels.typed.treaty import PAGE
-from tui.view.debugger.notes import mistake_list
-from tui.view.debugger.results import headline
+from tui.view.typed.notes import mistake_list
+from tui.view.typed.results import headline
 
 pytestmark = pytest.mark.slow
 

@@ -32,7 +32,7 @@ from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_commands import play  # noqa: F401
 from tests.quick_wins import quick_wins
 from tests.soak import soak_except
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

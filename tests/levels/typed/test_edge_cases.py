@@ -15,8 +15,8 @@ from tests.levels.typed.edge_mistakes import MISTAKES
 from tests.levels.typed.samples import page_for
 from tests.quick_wins import quick_wins
 from tests.soak import soak_except
-from tui.view.debugger.report import as_object, paragraphs
-from tui.view.pages.campaign.tracks import pages_of
+from tui.view.campaign.tracks import pages_of
+from tui.view.typed.report import as_object, paragraphs
 
 pytestmark = pytest.mark.slow
 

@@ -38,7 +38,7 @@ from tests.levels.typed.enemies import (
 )
 from tests.levels.typed.enemies import enemies as enemies
 from tui.cli.entry import run
-from tui.view.debugger.notes import never_ran_note
+from tui.view.typed.notes import never_ran_note
 
 PAGE = page_of(LEVEL)
 RIGHT = RINGS + "host, on RING():\n    open()\n"

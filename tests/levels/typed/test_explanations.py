@@ -17,12 +17,12 @@ from tests.levels.typed.asking import assert_tells
 from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.sentences import assert_is_true, assert_rejects_changes
 from tests.soak import soak_except
-from tui.view.debugger import run
-from tui.view.debugger.report import steps
-from tui.view.debugger.results import narrator_of, victory
-from tui.view.debugger.wrapping import wrapped_line
+from tui.view.draw.code_lines import wrapped_line
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of
+from tui.view.typed import run
+from tui.view.typed.report import steps
+from tui.view.typed.results import narrator_of, victory
 
 pytestmark = pytest.mark.slow
 

@@ -10,7 +10,7 @@ from levels.format.page.page import page_of
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.samples import page_for
 from tests.soak import soak
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 FOLLOWER_CONFIRMS = (
     "    if e == epoch and words:",

@@ -7,17 +7,17 @@ from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.game.stars import Score, stars
-from levels.tasks.page import BlankPage, PageState
 from levels.typed.briefing import sections
 from levels.typed.rulings import Ruling, read, rule, tidied, with_cost
+from levels.typed.task import BlankPage, PageState
 from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.senate import samples as senate
 from tests.levels.typed.service import samples as chronicle
 from tests.small_pages import BLANK_PAGE, RIGHT, WASTEFUL
 from tests.soak import soak_except
-from tui.view.debugger.results import score_table
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.lines import plain
+from tui.view.typed.results import score_table
 
 pytestmark = pytest.mark.slow
 

@@ -16,7 +16,7 @@ from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.treaty import COUNTS_COPIES, PAGE
 from tests.soak import soak, soak_except
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -28,11 +28,11 @@ from tests.levels.typed.service_runs import (
     register,
     scripted,
 )
-from tui.view.debugger import run
-from tui.view.debugger.report import as_object, report
-from tui.view.debugger.results import narrator_of
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain, width_of
+from tui.view.typed import run
+from tui.view.typed.report import as_object, report
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -3,7 +3,7 @@
 from levels.typed.briefing import sections
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.samples import page_for
-from tui.view.debugger.report import paragraphs
+from tui.view.typed.report import paragraphs
 
 
 def test_the_first_page_names_neither_its_fix_nor_its_inputs():

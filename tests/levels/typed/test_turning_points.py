@@ -13,8 +13,8 @@ from tests.levels.typed.asking import assert_tells
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
 from tests.soak import soak_except
-from tui.view.debugger.report import as_object, paragraphs
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.report import as_object, paragraphs
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -33,10 +33,10 @@ from levels.typed.saved_tries import SavedTry, saved_ruling, text_with_result
 from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, doorbell_text
 from tests.levels.typed.samples import page_for
 from tui.cli.entry import run
-from tui.view.debugger.report import as_object, paragraphs
-from tui.view.debugger.results import result_text, weathers
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain
+from tui.view.typed.report import as_object, paragraphs
+from tui.view.typed.results import result_text, weathers
 
 pytestmark = pytest.mark.slow
 

@@ -16,7 +16,7 @@ from levels.war_room import Controller, Sandbox, Setting, example, initial
 from levels.war_room.form import form
 from levels.war_room.setting import owners_of
 from tests.soak import soak
-from tests.tui.view.stages.panels.reading import ids, strings
+from tests.tui.view.generals.panels.reading import ids, strings
 from tui.view.board.model import Board
 from tui.view.draw.body import Row
 from tui.view.draw.grid import Cell, Grid

@@ -8,7 +8,7 @@ from engine.model.transitions import Model
 from levels.game.move_rules import Refused
 from levels.stage.turns import MAX_PREVIEW_OPTIONS
 from levels.war_room import Sandbox, Setting, example, open_war_room
-from tests.tui.view.stages.panels.reading import cells, events, panel, rows, table
+from tests.tui.view.generals.panels.reading import cells, events, panel, rows, table
 from tui.view.board.model import Board
 from tui.view.draw.goal import Goal
 from tui.view.draw.timeline import Timeline

@@ -7,7 +7,7 @@ from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body, RenderContext, Row
 from tui.view.draw.lines import Drawing, Place, Spot
-from tui.view.stages.panels.visibility import Visibility
+from tui.view.stage.visibility import Visibility
 
 
 @dataclass(frozen=True, slots=True)

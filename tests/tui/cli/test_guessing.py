@@ -18,7 +18,7 @@ from tests.campaign.first_tries import random_win_rate
 from tests.earlier_levels import earlier_level
 from tests.soak import exhaustive, soak_except
 from tui.cli.entry import run
-from tui.view.certification import first_option_warnings
+from tui.view.reports.certification import first_option_warnings
 
 THE_ORDER = str(FOLDER / "02-three-tents" / "the-order.toml")
 MAIN_PATH = [id for chapter in shipped().chapters for id in chapter.names if id not in chapter.curious]

@@ -9,8 +9,8 @@ from levels.typed.rulings import rule, tidied
 from tests.levels.typed import treaty
 from tests.tui.app.screens.test_plain import typed
 from tui.cli.entry import run
-from tui.view.debugger.results import narrator_of
-from tui.view.debugger.why import MAX_ANSWERS
+from tui.view.typed.results import narrator_of
+from tui.view.typed.why import MAX_ANSWERS
 
 pytestmark = pytest.mark.slow
 

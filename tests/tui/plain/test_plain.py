@@ -18,13 +18,13 @@ from tests.soak import soak
 from tests.tui.boards import BOARDS
 from tests.tui.keyboard_input import Typed
 from tests.tui.small_pack import PACK, leave_unfinished
-from tests.tui.view.stages.panels.reading import opened_earlier
+from tests.tui.view.generals.panels.reading import opened_earlier
 from tui.plain import Ended, PlainGame, play_level
 from tui.plain.campaign import campaign
 from tui.plain.console import Console
 from tui.plain.game import WORDS
 from tui.plain.options import options
-from tui.view.stages.panels.as_text import panel_lines
+from tui.view.board.as_text import panel_lines
 
 pytestmark = pytest.mark.slow
 

@@ -12,14 +12,14 @@ from levels.format.exam_file import PATH_EXAMS
 from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
-from levels.tasks.cases import CasesTask
-from levels.tasks.exam_paper.paper import GROUPS, generators
+from levels.generals.exam_paper.paper import GROUPS, generators
+from levels.generals.tasks.cases import CasesTask
 from tests.campaign.plain_player import opened
 from tui.plain import Ended, PlainGame
 from tui.plain.console import paged
 from tui.plain.options import options
+from tui.view.board.as_text import panel_lines
 from tui.view.game_board import bet_panel, board_of
-from tui.view.stages.panels.as_text import panel_lines
 
 pytestmark = pytest.mark.slow
 

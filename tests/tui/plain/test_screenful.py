@@ -24,7 +24,7 @@ from tests.tui.readable.prompts import words
 from tui.cli.entry import run
 from tui.plain import Ended, PlainGame
 from tui.plain.console import Console, paged
-from tui.view.ending import ending
+from tui.view.results.ending import ending
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

@@ -6,14 +6,14 @@ from unittest.mock import patch
 
 from levels.format.campaign import shipped
 from tests.tui.app.screens.hands import ARROWS, routes
-from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView
 from tui.view.board.description import SELECT_ONLY
+from tui.view.campaign.cards import main_path
 from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len
 from tui.view.draw.lines import Canvas, plain
-from tui.view.pages.campaign.cards import main_path
 
 MAX_WORDS = 45
 BELOW_THE_PICTURE = ("#terms", "#story", "#hand", "#rules")

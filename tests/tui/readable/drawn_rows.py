@@ -10,7 +10,7 @@ from tui.view.board.layout import draw_board
 from tui.view.board.queue import Queue
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
-from tui.view.stages.scenes.sketch import Sketch
+from tui.view.draw.sketch import Sketch
 
 TIPS = {"→": "read", "←": "read", "×": "lost", "║": "held", "┄": "unread", "·": "unsent"}
 NAMED = {"lost": r"\blost\b", "held": r"\bheld\b", "unread": "on its way|never read"}

@@ -9,9 +9,9 @@ from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.position import Step
 from levels.game.session import LevelSession
-from levels.tasks.day import END
+from levels.generals.tasks.day import END
 from tests.tui.snapshots.states import solved
-from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.capture.screenshots import Studio
 from tui.view.game_board import board_of
 

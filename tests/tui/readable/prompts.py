@@ -9,9 +9,9 @@ from tests.tui.keyboard_input import Typed
 from tests.tui.readable.checks import FORECASTS
 from tui.plain import Ended, PlainGame
 from tui.plain.console import with_words
-from tui.view.ending import ending
+from tui.view.cards.task import _attack_goal
 from tui.view.game_board import board_of
-from tui.view.stages.tasks.orders import _attack_goal
+from tui.view.results.ending import ending
 
 NOT_THE_ARCHERS = r"(?<!archer is out of )(?<!buys a second )(?<!number of )"
 SCREEN_TALK = re.compile(rf"\b({NOT_THE_ARCHERS}arrows?|arrow keys|cursor|space|press)\b", re.IGNORECASE)

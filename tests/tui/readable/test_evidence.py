@@ -16,10 +16,10 @@ from tests.soak import scaled, soak
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tui.view.board.bands import lanes_of, shortened
-from tui.view.board.cards.entries import LETTERS, deed_in
 from tui.view.board.description import SELECT_ONLY
+from tui.view.cards.entries import LETTERS, deed_in
+from tui.view.cards.listing import place_of
 from tui.view.game_board import board_of
-from tui.view.stages.scenes.orders.listing import place_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

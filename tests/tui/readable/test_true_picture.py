@@ -22,8 +22,8 @@ from levels.format.orders.stages import nights_of
 from levels.game import moves
 from levels.game.answers import answers_of, moves_to_answer, moves_to_run
 from levels.game.session import LevelSession
+from levels.generals.tasks.day import FaultInjectionTask
 from levels.phrases import order_of
-from levels.tasks.day import FaultInjectionTask
 from levels.war_room import open_war_room
 from levels.war_room.free_play import CAESAR, LIEUTENANTS, Dials
 from tests.levels.stages import at_stage
@@ -32,13 +32,13 @@ from tests.paths import BOTH_PATHS
 from tests.soak import scaled, soak_except
 from tests.tui.readable.drawn_rows import arrows_in, assert_pages_are_honest, letters_in
 from tests.tui.readable.moments import steps
-from tests.tui.view.stages.scenes.look import picture
-from tui.view.board.cards.messages import Telling
-from tui.view.board.cards.world import columns_in, run_world
-from tui.view.draft import Draft
+from tests.tui.view.generals.exhibits.look import picture
+from tui.view.cards.messages import Telling
+from tui.view.cards.run import NightRun
+from tui.view.cards.world import columns_in, run_world
 from tui.view.game_board import board_of
-from tui.view.stages.scenes.orders.run import NightRun
-from tui.view.stages.scenes.schedule.day import VisibleDay
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.tasks.day_scene import VisibleDay
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

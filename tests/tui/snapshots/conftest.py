@@ -58,7 +58,7 @@ def compare(snap_compare, request, tmp_path, monkeypatch) -> Callable[[Shot], No
     """Compare a screen with the test's snapshot. Unlike `snap_compare` alone, this fails if the app crashes."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("levels.game.fooled.randbelow", lambda _: 99)
-    monkeypatch.setattr("tui.view.pages.campaign.homework._local", lambda when: when)  # In every time zone.
+    monkeypatch.setattr("tui.view.campaign.homework._local", lambda when: when)  # In every time zone.
     file = request.path.with_name("__snapshots__") / request.path.stem / f"{request.node.name}.svg"
 
     def app_for(shot: Shot) -> StrategikonApp:

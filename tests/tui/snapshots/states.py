@@ -25,8 +25,8 @@ from levels.game.moves import AskVerdictAt
 from levels.game.opening import open_session
 from levels.game.recording import RecordedLevel
 from levels.game.session import LevelSession
+from levels.generals.tasks.day import END
 from levels.store.home import Home
-from levels.tasks.day import END
 from levels.typed.attack.progress import attack_text
 from levels.typed.puzzle import typed_puzzle_file
 from levels.typed.rulings import Ruling
@@ -40,17 +40,17 @@ from tests.tui.app.screens.player import Player
 from tests.tui.snapshots.shots import Step
 from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
 from tui.app.modes.watch import FileErrors
+from tui.app.screens.board.briefing import BriefingScreen
 from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
-from tui.app.screens.cluster.screen import ClusterScreen
-from tui.app.screens.generals.briefing import BriefingScreen
 from tui.app.screens.hall.host import HostScreen
 from tui.app.screens.hall.phone_present import PhonePresentScreen
-from tui.app.screens.pages.run import FailureScreen
 from tui.app.screens.playback import PlaybackScreen
+from tui.app.screens.typed.run import FailureScreen
+from tui.app.screens.war_room.cluster import ClusterScreen
 from tui.capture.screenshots import MemoryHome, Studio, split_brain
+from tui.view.campaign.cards import chapter_name
 from tui.view.game_board import board_of
-from tui.view.pages.campaign.cards import chapter_name
-from tui.view.pages.hall.show import Show
+from tui.view.hall.show import Show
 from tui.web.phones.polling import Polling
 
 HOMEWORK = """\

@@ -295,7 +295,7 @@ def test_slow_screen(name, compare):
 
 
 def test_every_exhibit_has_a_snapshot():
-    packages = map(import_module, ("tui.view.stages", "tui.view.presenters"))
+    packages = map(import_module, ("tui.view.generals", "tui.view.protocols", "tui.view.war_room"))
     found = (each for p in packages for each in pkgutil.walk_packages(p.__path__, f"{p.__name__}."))
     modules = [import_module(each.name) for each in found]
     classes = {each for module in modules for each in vars(module).values() if isinstance(each, type)}

@@ -3,10 +3,10 @@
 import pytest
 
 from levels.explain.why.questions import Answer, Finding, Part, Question
-from tui.view.debugger.board.frame import Link
-from tui.view.debugger.why import Reading, open_answer, outcome
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
+from tui.view.typed.board.frame import Link
+from tui.view.typed.why import Reading, open_answer, outcome
 
 
 def finding(number):

@@ -9,7 +9,7 @@ from tests.soak import soak_except
 from tests.tui.app.screens.player import player
 from tui.app.input import keymap
 from tui.app.screens.campaign.screen import CampaignScreen
-from tui.app.screens.pages.dialogs import Briefing
+from tui.app.screens.typed.dialogs import Briefing
 from tui.web.page.buttons import buttons_of, disabled_keys
 
 pytestmark = pytest.mark.slow

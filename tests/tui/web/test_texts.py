@@ -11,8 +11,8 @@ from tests.tui.app.screens.player import player
 from tui.app.browser import _checked_name
 from tui.cli.common import CommandError
 from tui.platform import without_shell_commands
-from tui.view.ending import ending
-from tui.view.pages.campaign.homework import heading
+from tui.view.campaign.homework import heading
+from tui.view.results.ending import ending
 
 
 @pytest.mark.skipif(not hasattr(time, "tzset"), reason="the time zone cannot be changed here")

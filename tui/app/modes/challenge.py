@@ -6,8 +6,8 @@ from levels.format.level import Level
 from levels.game.opening import open_session
 from tui.app.main import StrategikonApp
 from tui.app.modes.challenge_watcher import FileWatcher, stamp
-from tui.app.screens.pages.watched_page import WatchedPage
 from tui.app.screens.playback import PlaybackScreen
+from tui.app.screens.typed.watched_page import WatchedPage
 
 POLL_SECONDS = 0.2
 

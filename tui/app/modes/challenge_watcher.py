@@ -9,8 +9,8 @@ from threading import Event
 from engine.challenge.catalog import Challenge
 from levels.format.io.errors import LevelErrors
 from levels.lab.report import Result
-from tui.view.challenge_slides import mistake_slides, progress_slides, result_slides
-from tui.view.playback import Slide
+from tui.view.reports.challenge_slides import mistake_slides, progress_slides, result_slides
+from tui.view.reports.playback import Slide
 
 
 class FileWatcher(ABC):

@@ -11,10 +11,10 @@ from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.typed.rulings import ErrorInRun, rule_file
 from tui.app.modes.challenge_watcher import FileWatcher
-from tui.view.challenge_slides import mistake_slides
-from tui.view.debugger import report as page_slides
-from tui.view.orders_file import Report, progress_slides, result_slides
-from tui.view.playback import Slide
+from tui.view.reports.challenge_slides import mistake_slides
+from tui.view.reports.orders_file import Report, progress_slides, result_slides
+from tui.view.reports.playback import Slide
+from tui.view.typed import report as page_slides
 
 
 class OrdersWatcher(FileWatcher):

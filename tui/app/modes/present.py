@@ -5,8 +5,8 @@ from typing import Any
 from levels.game.session import Session
 from levels.war_room.setting import Setting
 from tui.app.main import StrategikonApp
-from tui.app.screens.cluster.screen import ClusterScreen
-from tui.view.pages.hall.presentation import Presentation
+from tui.app.screens.war_room.cluster import ClusterScreen
+from tui.view.hall.presentation import Presentation
 
 
 class PresentingApp(StrategikonApp):

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from tui.app.main import StrategikonApp
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.loading import load_game
-from tui.view.pages.campaign.cards import chapter_name
+from tui.view.campaign.cards import chapter_name
 
 if TYPE_CHECKING:
     from engine.oracle.question import SearchLimits

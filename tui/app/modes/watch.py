@@ -33,9 +33,9 @@ from levels.war_room import InvalidSetting, Sandbox, setting_of_file
 from tui.app.look.rich_text import keys_line
 from tui.app.main import StrategikonApp
 from tui.app.screens.base import GameScreen
+from tui.app.screens.board.briefing import BriefingScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.dialogs import Notice
-from tui.app.screens.generals.briefing import BriefingScreen
-from tui.app.screens.generals.play import PlayScreen
 from tui.app.screens.loading import load_game
 from tui.app.screens.window import titled_box
 

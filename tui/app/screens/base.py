@@ -121,7 +121,7 @@ class GameScreen(Screen[None]):
         """The id of the codex entry for this screen, or ""."""
         if self.session is None:
             return ""
-        from tui.view.pages.campaign.codex_entry import entry_of
+        from tui.view.campaign.codex_entry import entry_of
 
         return entry_of(self.session)
 

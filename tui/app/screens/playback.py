@@ -13,9 +13,9 @@ from tui.app.widgets.board import BoardView, tab_labels
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.footer import ANY_KEY
 from tui.app.widgets.header import HeaderLine
-from tui.view.playback import Slide
-from tui.view.stages.panels.as_text import describe
-from tui.view.stages.scenes.film import Animation
+from tui.view.board.as_text import describe
+from tui.view.board.film import Animation
+from tui.view.reports.playback import Slide
 
 _STEPS = {"act": 1, "later": 1, "right": 1, "earlier": -1, "left": -1}
 _ARROWS = {"up": (0, -1), "down": (0, 1), "left": (-1, 0), "right": (1, 0)}

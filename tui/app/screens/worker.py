@@ -28,7 +28,7 @@ from tui.app.notices import Notices
 from tui.platform import IN_BROWSER, run_job, yield_to_ui
 from tui.view.board.model import Board
 from tui.view.game_board import board_of
-from tui.view.review import review_of
+from tui.view.results.review import review_of
 
 PROGRESS_SECONDS = 0.1
 ANNOUNCE_SECONDS = 0.1

@@ -34,16 +34,16 @@ from tui.app.widgets.regions import (
 from tui.app.widgets.scene_view import SceneView
 from tui.app.widgets.selectable import glyphs_of
 from tui.app.widgets.status import StoryView
+from tui.view.board.glossary import Meaning
 from tui.view.board.model import STORY_HEIGHT, Board, Header, Panel, rule_of, story_with_rule
-from tui.view.board_queries import choices_of
+from tui.view.board.queries import choices_of
 from tui.view.draw.body import Body, Prose, RenderContext, drawn
 from tui.view.draw.glyphs import UNICODE, Glyphs
 from tui.view.draw.goal import Terms
 from tui.view.draw.grid import Grid
 from tui.view.draw.lines import InkLine, Line, Place
 from tui.view.draw.rows import Rows
-from tui.view.draw.signs import Meaning
-from tui.view.result_pages import ResultPage
+from tui.view.results.pages import ResultPage
 
 Bookmark = tuple[str, Place | None, Place | None]
 """The part that was being edited, and the cursors of the scene and the hand."""

@@ -20,7 +20,7 @@ from textual.widgets.text_area import Edit, EditResult, Selection
 from engine.language.parse.outline import HEADING
 from levels.format.io.text_encoding import with_plain_newlines
 from tui.app.look.theme import ink_for
-from tui.view.debugger.wrapping import highlighted
+from tui.view.draw.code_lines import highlighted
 
 _STEP: Final = 4
 _ENDS_BLOCK: Final = re.compile(r"\s*(return|pass|break|continue)\b")

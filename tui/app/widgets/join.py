@@ -11,7 +11,7 @@ from textual.content import Content
 
 from tui.app.look.block_letters import block_letters
 from tui.app.widgets.wall import block_text, centred, table_lines, text_lines
-from tui.view.pages.hall.pages import HallSlide
+from tui.view.hall.pages import HallSlide
 
 _TEXT_WIDTH = 25
 """The columns to leave beside the QR code."""

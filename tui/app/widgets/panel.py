@@ -14,7 +14,7 @@ from tui.app.widgets.regions import short
 from tui.app.widgets.selectable import Selectable, glyphs_of
 from tui.view.board.description import SELECT_ONLY
 from tui.view.board.model import Panel
-from tui.view.board_queries import choices_of
+from tui.view.board.queries import choices_of
 from tui.view.draw.body import Body, RenderContext, Row, drawn
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Place, Spot, fit

@@ -12,7 +12,7 @@ from tui.app.look.rich_text import prose, styled_line
 from tui.view.board.scene import Scene
 from tui.view.draw.body import RenderContext, drawn
 from tui.view.draw.glyphs import ASCII, UNICODE
-from tui.view.pages.hall.pages import HallSlide
+from tui.view.hall.pages import HallSlide
 
 MAX_LINE_LENGTH = 64
 """The maximum line length, so that text is readable from the back row."""

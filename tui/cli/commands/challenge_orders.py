@@ -19,7 +19,7 @@ from levels.format.level import Level
 from levels.format.load import level_in
 from tui.cli.commands.output import print_json, progress_line
 from tui.cli.commands.packed_files import is_pack_file, read_level_source
-from tui.view.orders_file import Report
+from tui.view.reports.orders_file import Report
 
 _WIDTH = 79
 _PROGRESS_STATES = 10_000

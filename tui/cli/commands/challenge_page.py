@@ -23,12 +23,12 @@ from levels.typed.rulings import ErrorInRun, Ruling, rule_file, tidied
 from levels.typed.wins import awaits_proof
 from tui.cli.commands.output import print_json
 from tui.cli.progress import show_progress, status
-from tui.view.debugger.notes import PROVING, enemy_note, proof_note
-from tui.view.debugger.report import as_object, report
-from tui.view.debugger.results import Progress, following, result_text, search_limit, section_lines
-from tui.view.debugger.why import NoSuchLinkError, hanging_indent
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain
+from tui.view.typed.notes import PROVING, enemy_note, proof_note
+from tui.view.typed.report import as_object, report
+from tui.view.typed.results import Progress, following, result_text, search_limit, section_lines
+from tui.view.typed.why import NoSuchLinkError, hanging_indent
 
 _WIDTH: Final = 79
 

@@ -47,7 +47,7 @@ from tui.cli.commands.packed_files import (
     read_level_source,
 )
 from tui.cli.progress import counted
-from tui.view.certification import certify, first_option_warnings
+from tui.view.reports.certification import certify, first_option_warnings
 
 METADATA_FILES = (CHAPTER_FILE, DIGESTS_FILE, RELEASED_FILE)
 """The TOML files in a level folder that hold metadata rather than levels."""
@@ -236,8 +236,8 @@ def _run_of(level: Level, finding: Finding) -> list[str]:
         return []
     # Imported late: most levels need no interpreter.
     from levels.format.orders.stages import nights_of
-    from tui.view.orders_file import run_text
-    from tui.view.stages.scenes.orders.run import NightRun
+    from tui.view.cards.run import NightRun
+    from tui.view.reports.orders_file import run_text
 
     return list(map(clean, run_text(NightRun(nights_of(level)[int(finding.path[1])], finding.run))))
 

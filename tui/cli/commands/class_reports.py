@@ -27,7 +27,7 @@ from levels.course.grading.reports.report import report
 from levels.format.io.sanitize import clean
 from tui.cli.commands.output import output_files
 from tui.cli.progress import show_progress
-from tui.view.pages.hall.mistakes import example_text, last_try_steps
+from tui.view.hall.mistakes import example_text, last_try_steps
 
 
 def write_class_feedback(folder: str, marked: ClassMarks, *, is_complete: bool, err: TextIO) -> list[str]:

@@ -9,7 +9,7 @@ from levels.format.campaign import shipped
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
 from tui.cli.commands.output import print_json
-from tui.view.codex_text import page_lines
+from tui.view.campaign.codex_text import page_lines
 
 WIDTH = 78
 

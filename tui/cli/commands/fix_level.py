@@ -15,7 +15,7 @@ from levels.format.level import Level
 from levels.format.load import level_in, loads
 from levels.stage.playable import PlayableStage
 from levels.store.outputs import Outputs
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 _NUMBER = re.compile(r"[+-]?[0-9a-zA-Z_]+")
 _STRING = re.compile(r"""("[^"\n]*"|'[^'\n]*')""")

@@ -34,7 +34,7 @@ from levels.phrases import count
 from levels.store.verdict_cache import engine_digest
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.progress import show_count
-from tui.view.oral import pool_of
+from tui.view.reports.oral import pool_of
 
 Examined = tuple[str, Winner]
 """A level's ID, and a protocol that has won it."""

@@ -26,7 +26,7 @@ from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import files_to_check
 from tui.cli.progress import counted
-from tui.view.certification import first_option_warnings
+from tui.view.reports.certification import first_option_warnings
 
 SUFFIX = ".pack"
 

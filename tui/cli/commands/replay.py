@@ -54,7 +54,7 @@ def _overturned(transcript: Transcript, replayed: Replayed) -> str | None:
     ruling = overturned_at(replayed.session, transcript.moves, replayed.line - 2)
     if ruling is None:
         return None
-    from tui.view.debugger.notes import verdict_today
+    from tui.view.typed.notes import verdict_today
 
     return f"An earlier release may have accepted this protocol. {verdict_today(ruling)}"
 

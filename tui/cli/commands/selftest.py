@@ -5,7 +5,7 @@ from typing import TextIO
 from levels.format import campaign
 from tui.cli.commands.output import print_json
 from tui.cli.progress import counted
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 
 def selftest(*, as_json: bool = False, out: TextIO, err: TextIO) -> int:

@@ -9,7 +9,7 @@ from tui.view.board import pixels
 from tui.view.board.description import UNKNOWN, Cell, Figure, Roof, ShownRun, Table, TableRow
 from tui.view.draw.cells import cell_len
 from tui.view.draw.lines import Place, Spot, tone_of, wrap
-from tui.view.stages.scenes.sketch import Sketch
+from tui.view.draw.sketch import Sketch
 
 
 def draw_title(sheet: Sketch, y: int, text: str, left: int = 0, right: int | None = None) -> int:

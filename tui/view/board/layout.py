@@ -35,7 +35,7 @@ from tui.view.board.rows import longest_label
 from tui.view.board.sidebar import draw_all_orders, draw_below, draw_beside
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing, wrap
-from tui.view.stages.scenes.sketch import Sketch, paste
+from tui.view.draw.sketch import Sketch, paste
 
 WIDE: Final = 110
 _ORDERS_WIDTH, _WIDE_ORDERS_WIDTH = 36, 42

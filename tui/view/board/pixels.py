@@ -6,7 +6,7 @@ from typing import Final
 
 from levels.format.art import Pixels, sprites
 from tui.view.board.description import LOYAL, Figure
-from tui.view.stages.scenes.sketch import Sketch
+from tui.view.draw.sketch import Sketch
 
 HEIGHT: Final = 4
 """The lines of a sprite at its natural size."""

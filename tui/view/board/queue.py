@@ -20,7 +20,7 @@ from tui.view.board.rows import Piece, RowLayout
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Place, Spot
-from tui.view.stages.scenes.sketch import Sketch
+from tui.view.draw.sketch import Sketch
 
 _MOST_FOR_ARROWS: Final = 2
 """Among more correspondents, even a single letter is written under its receiver, to line up with the others.

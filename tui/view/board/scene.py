@@ -16,8 +16,8 @@ from tui.view.draw.lines import Drawing, Place
 
 if TYPE_CHECKING:
     from levels.game.answers import Key
-    from tui.view.board.cards.board import CardsBoard
     from tui.view.board.key_action import KeyAction
+    from tui.view.cards.board import CardsBoard
 
 MAX_EXHIBIT_TICKS: Final = 14
 _BANDS_WIDTH: Final = 78

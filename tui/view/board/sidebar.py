@@ -21,7 +21,7 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Drawing, InkLine, Place, Spot, fill, restyle, tint, wrap
-from tui.view.stages.scenes.sketch import Sketch, paste
+from tui.view.draw.sketch import Sketch, paste
 
 _ASCII_MARKS: Final = {"●": "*", "■": "#", "×": "x"}
 _Row = tuple[InkLine, Place | None, str]

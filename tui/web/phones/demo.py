@@ -13,7 +13,7 @@ from websockets.typing import Origin
 
 from levels.lecture.room.lecture import Lecture
 from levels.lecture.room.room import Room, protocol_picks
-from tui.view.pages.hall.projector import page_of, replay_of
+from tui.view.hall.projector import page_of, replay_of
 from tui.web.phones.address import Address, AddressError
 from tui.web.phones.server import Server
 

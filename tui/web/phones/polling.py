@@ -1,7 +1,7 @@
 """Collects a presentation's votes from the phones in a room."""
 
 from levels.lecture.room.room import Room
-from tui.view.pages.hall.presentation import Presentation
+from tui.view.hall.presentation import Presentation
 
 
 class Polling:

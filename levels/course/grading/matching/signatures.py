@@ -5,13 +5,13 @@ from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
 from engine.language.setup import Handlers
+from levels.cards.task import OrdersState, StandingOrders
 from levels.course.grading.matching.protocol_shape import digest_of, shape_of
 from levels.course.grading.replaying.failed_tries import MAX_TRIES
 from levels.format.page.page import Page
 from levels.game.position import Position
-from levels.tasks.orders import OrdersState, StandingOrders
-from levels.tasks.page import PageState
 from levels.typed.rulings import without_comments
+from levels.typed.task import PageState
 
 MIN_SIZE: Final = {"history": 4, "protocol": 10, "text": 5}
 """Anything smaller is too easily the same by chance. See `Signature.size`."""

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Final, Literal
 
 from engine.model.versions import RulesVersion
+from levels.cards.task import StandingOrders
 from levels.course.grading.graded import Attempt, Winner
 from levels.course.night_marks import ATTACK, has_attack, progress_text, wins_of
 from levels.course.pack import Pack
@@ -18,9 +19,8 @@ from levels.game.position import Position
 from levels.game.session import LevelSession
 from levels.game.stars import HELPED_BEFORE, stars_so_far
 from levels.store.transcript import Header
-from levels.tasks.orders import StandingOrders
-from levels.tasks.page import PageState
 from levels.typed.caveats import proved_label
+from levels.typed.task import PageState
 
 TESTED: Final = "won with a protocol that is tested, not proved"
 FOR_FUN: Final = "more stars would add no points"

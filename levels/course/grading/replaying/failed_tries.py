@@ -12,6 +12,7 @@ from engine.checker.world.trace import Trace
 from engine.language.setup import Handlers
 from engine.util.grammar import full_stop
 from levels.cards.explain.diagnosis import explain
+from levels.cards.task import OrdersState, StandingOrders
 from levels.explain.mistakes import kind_of_mistake
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
@@ -19,9 +20,8 @@ from levels.format.io.sanitize import clean
 from levels.format.orders.night import Night
 from levels.format.page.page import Page
 from levels.game.position import Position
-from levels.tasks.orders import OrdersState, StandingOrders
-from levels.tasks.page import BlankPage, PageState
 from levels.typed.rulings import Ruling, without_comments
+from levels.typed.task import BlankPage, PageState
 
 MAX_TRIES: Final = 200
 """How many of the latest different tries at a night are analyzed."""

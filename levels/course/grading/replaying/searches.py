@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, Final
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.search.verdicts import Verdict
 from engine.language.setup import Handlers
+from levels.cards.task import RUN, StandingOrders
 from levels.course.grading.graded import Claim
 from levels.course.grading.replaying.failed_tries import LastTry, last_orders, last_protocol
 from levels.course.night_marks import has_fix
@@ -27,11 +28,10 @@ from levels.game.position import Position
 from levels.game.stars import Score, stars
 from levels.stage.task import KnownResult, Standing
 from levels.store.transcript import Move
-from levels.tasks.orders import RUN, StandingOrders
-from levels.tasks.page import BlankPage
 from levels.typed.attack.rematch import with_own_attack
 from levels.typed.rulings import Ruling, final, mistake_in, read, rule, scores_if_won, tidied
 from levels.typed.saved_tries import SavedTry, claimed_wins, saved_ruling, saved_tries, saved_weathers
+from levels.typed.task import BlankPage
 from levels.typed.wins import reaches_par
 
 if TYPE_CHECKING:

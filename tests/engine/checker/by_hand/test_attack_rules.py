@@ -21,10 +21,10 @@ from levels.typed.rulings import read, tidied
 from tests.levels.typed.attacks import after, attack_level, start_of
 from tests.levels.typed.ids import PAGES
 from tests.soak import soak_except
-from tui.view.debugger.board.attack import AttackView, Queue, board_for
-from tui.view.debugger.board.debugger import Debugger
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import width_of
+from tui.view.typed.board.attack import AttackView, Queue, board_for
+from tui.view.typed.board.debugger import Debugger
 
 PINGS = """
 memory:

@@ -14,9 +14,9 @@ from levels.war_room.own_clusters import open_protocol
 from tests.levels.typed import samples, treaty
 from tests.levels.typed.service.samples import RIGHT, WRONG, text_of
 from tests.levels.typed.service.worlds import FAILS_IN, PAGE, Game
-from tui.view.cluster.board import story_of
-from tui.view.cluster.details import details_of
 from tui.view.game_board import board_of
+from tui.view.war_room.board import story_of
+from tui.view.war_room.details import details_of
 
 pytestmark = pytest.mark.slow
 

@@ -18,7 +18,7 @@ from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.levels.typed.test_saved_tries import result_of
 from tests.soak import soak
-from tui.view.debugger.report import paragraphs
+from tui.view.typed.report import paragraphs
 
 pytestmark = pytest.mark.usefixtures("short_attacks")
 

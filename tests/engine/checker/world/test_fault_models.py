@@ -28,7 +28,7 @@ from tests.levels.typed.doorbell import doorbell_text
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 

@@ -24,7 +24,7 @@ from tests.levels.typed.doorbell import OPENS, RINGS, STORM, doorbell, doorbell_
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak
 from tui.cli.entry import run
-from tui.view.debugger.report import paragraphs
+from tui.view.typed.report import paragraphs
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 

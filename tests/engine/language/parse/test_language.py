@@ -17,7 +17,7 @@ from levels.typed.rulings import fingerprint, rule, tidied
 from tests.engine.language.harness import in_python, in_the_game, parsed, protocol
 from tests.levels.typed.doorbell import judged
 from tests.levels.typed.treaty import PAGE
-from tui.view.debugger.report import as_object, paragraphs
+from tui.view.typed.report import as_object, paragraphs
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from levels.typed.rulings import mistake_in, read, rule
 from tests.engine.checker.world.test_calm import WATCH
 from tests.levels.typed.doorbell import RINGS, STORM, doorbell, doorbell_text, judged
 from tests.soak import soak_except
-from tui.view.debugger.report import paragraphs
+from tui.view.typed.report import paragraphs
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 

@@ -15,7 +15,7 @@ from tests.engine.language.parse.test_language import HELPERS, MEMORY
 from tests.levels.typed.doorbell import STORM, judged
 from tests.levels.typed.treaty import PAGE
 from tests.soak import soak, times_scale
-from tui.view.debugger.report import paragraphs
+from tui.view.typed.report import paragraphs
 
 pytestmark = pytest.mark.slow
 

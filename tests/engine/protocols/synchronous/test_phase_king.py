@@ -18,6 +18,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Seeded, Silent
+from engine.model.eig_tree import values_sent
 from engine.model.events import Message, RoundEnd, Start
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
@@ -29,7 +30,6 @@ from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.message_counts import message_count
 from engine.protocols import machine
-from engine.protocols.oral.eig_tree import values_sent
 from engine.protocols.synchronous.phase_king import PhaseKing, Voice
 from tests.engine.protocols.everything import tally
 from tests.engine.worlds import decided, entries

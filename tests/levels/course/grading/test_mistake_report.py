@@ -18,7 +18,7 @@ from tests.levels.typed.treaty import COUNTS_COPIES
 from tests.small_pages import BLANK_PAGE, RIGHT, STARTS_ONCE
 from tui.app.widgets.wall import render_slide
 from tui.cli.entry import run
-from tui.view.pages.hall.mistakes import MistakeShow
+from tui.view.hall.mistakes import MistakeShow
 
 HOSTILE = COUNTS_COPIES.replace(
     "city, on timer():", f'city, on timer():  # Nila Rao\n    print("</pre><script>{"x" * 900}")'

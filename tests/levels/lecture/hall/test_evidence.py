@@ -5,7 +5,7 @@ import pytest
 from levels.format.load import loads
 from tests.levels.lecture.hall.test_show import slides
 from tui.app.widgets.wall import render_slide
-from tui.view.pages.hall.show import Show
+from tui.view.hall.show import Show
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

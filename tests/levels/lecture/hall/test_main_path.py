@@ -6,7 +6,7 @@ from levels.store.home import Home
 from tests.levels.lecture.hall.test_show import PACK, slides
 from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
-from tui.view.pages.hall.show import save_show, show_for
+from tui.view.hall.show import save_show, show_for
 
 WITHOUT_CODE = [id for id in BOTH_PATHS if not PACK.level(id).is_page]
 

@@ -20,7 +20,7 @@ from tests.levels.lecture.hall.test_evidence import drawn, words
 from tests.levels.lecture.hall.test_show import PACK, WITH_NIGHTS, shown
 from tests.levels.lecture.hall.test_truth import KEYS, slides_of, text
 from tests.soak import soak_except
-from tui.view.pages.hall.show import NothingToVoteOn, Show
+from tui.view.hall.show import NothingToVoteOn, Show
 from tui.web.phones.polling import Polling
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

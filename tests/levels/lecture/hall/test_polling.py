@@ -7,7 +7,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.lecture.room.lecture import Lecture, restore, save
 from levels.lecture.room.room import Refused, Room
-from tui.view.pages.hall.show import Show
+from tui.view.hall.show import Show
 from tui.web.phones.polling import Polling
 
 # Page numbers in three-tents.

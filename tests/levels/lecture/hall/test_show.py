@@ -9,8 +9,8 @@ from levels.format.load import loads
 from levels.lecture.hall.ballot import audience_predictions
 from tests.levels.samples import LEVEL
 from tests.levels.typed.ids import ON_A_BOARD
-from tui.view.pages.hall.pages import HallSlide
-from tui.view.pages.hall.show import NothingToVoteOn, Show
+from tui.view.hall.pages import HallSlide
+from tui.view.hall.show import NothingToVoteOn, Show
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

@@ -14,22 +14,22 @@ from levels.format.level import Level
 from levels.format.load import loads
 from levels.game.level_cache import LevelCache
 from levels.game.play import start
+from levels.generals.tasks.cases import Cases
+from levels.generals.tasks.day import FaultInjectionTask
 from levels.key_text import DEFAULT_KEYS
 from levels.lecture.hall.ballot import Ballot, audience_predictions, ballot_of, stage_of
 from levels.phrases import number_word
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
-from levels.tasks.cases import Cases
-from levels.tasks.cluster import Cluster
-from levels.tasks.day import FaultInjectionTask
+from levels.war_room.task import Cluster
 from tests.levels.lecture.hall.test_evidence import GENERAL, drawn, words
 from tests.levels.lecture.hall.test_show import PACK, WITH_VOTE, slides
 from tests.soak import soak_except
 from tests.tui.cli.test_check_and_pack import LEVEL
+from tui.view.board.as_text import body_lines
 from tui.view.game_board import board_of
-from tui.view.pages.hall.pages import HallSlide
-from tui.view.pages.hall.show import Show
-from tui.view.stages.panels.as_text import body_lines
+from tui.view.hall.pages import HallSlide
+from tui.view.hall.show import Show
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

@@ -12,9 +12,9 @@ from levels.store.home import Home
 from tests.docs.pages import text
 from tests.levels.lecture.hall.test_show import PACK, WITH_VOTE, slides
 from tests.soak import soak_except
-from tui.view.pages.hall.evidence import stage_evidence
-from tui.view.pages.hall.show import Show, save_show
-from tui.view.pages.hall.talk import Talk
+from tui.view.hall.evidence import stage_evidence
+from tui.view.hall.show import Show, save_show
+from tui.view.hall.talk import Talk
 
 pytestmark = pytest.mark.slow
 

@@ -10,7 +10,7 @@ import pytest
 from levels.lecture.room.army import PHASES, Army, breakable_deals
 from levels.lecture.room.room import protocol_picks
 from tests.levels.lecture.room.halls import answer_at_random, finish, hall
-from tui.view.playback import slides_of
+from tui.view.reports.playback import slides_of
 
 pytestmark = pytest.mark.slow
 

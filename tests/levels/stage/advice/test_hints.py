@@ -12,11 +12,11 @@ from levels.format.level import Level
 from levels.format.load import loads
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
+from levels.generals.tasks.cases import Cases
+from levels.generals.tasks.law import law_hint, law_labels
 from levels.stage.advice.hints import Hint
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
-from levels.tasks.cases import Cases
-from levels.tasks.law import law_hint, law_labels
 from tests.earlier_levels import earlier_level, number_claim_pack
 from tests.levels.game.asking import hints_taken
 from tests.levels.samples import LEVEL, STAGED, TWO_ROUNDS

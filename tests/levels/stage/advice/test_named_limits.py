@@ -15,7 +15,7 @@ from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.war_room import Sandbox, example
 from tui.cli.commands.solve import solve_files
-from tui.view.certification import certify
+from tui.view.reports.certification import certify
 
 LEVEL = """
 format = 1

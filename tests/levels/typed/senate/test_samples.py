@@ -8,7 +8,7 @@ from tests.levels.typed.senate.samples import NAMES, RIGHT, SOLUTIONS, text_of
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak_except
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from tests.levels.typed.service.samples import NAMES, RIGHT, WRONG, text_of
 from tests.levels.typed.service.worlds import PAGE, Game, verdict_in
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import exhaustive, soak, soak_except
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

@@ -19,7 +19,7 @@ from tests.levels.typed.service.samples import text_of
 from tests.levels.typed.service.worlds import FAILS_IN, PAGE, setup_in, verdict_in
 from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak_except
-from tui.view.debugger.results import narrator_of
+from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 

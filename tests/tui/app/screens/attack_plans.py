@@ -9,14 +9,14 @@ from engine.checker.world.path import path_of, step_of
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from levels.cards.attack_edits import with_lie_replaced
+from levels.cards.task import OrdersState, _is_untouched
 from levels.cards.tricks import Trick
 from levels.cards.worlds import giveaway
-from levels.tasks.orders import OrdersState, _is_untouched
-from tests.tui.view.stages.scenes.card_boards import scene_for
-from tui.view.board.cards.attack import changes_at, lies_at
-from tui.view.board.cards.crashes import crash_on_arrival
+from tests.tui.view.cards.card_boards import scene_for
+from tui.view.cards.attack import changes_at, lies_at
+from tui.view.cards.crashes import crash_on_arrival
+from tui.view.cards.run import NightRun
 from tui.view.draw.lines import Place
-from tui.view.stages.scenes.orders.run import NightRun
 
 MOST_BOARDS = 300
 

@@ -5,7 +5,7 @@ from engine.checker.by_hand.rules import attempt, decide
 from engine.language.seals import seals_in
 from levels.typed.attack.options import Item, items, options
 from tests.tui.app.screens.hands import Mouse
-from tui.app.screens.pages.attack.forecast import ForecastScreen
+from tui.app.screens.typed.attack.forecast import ForecastScreen
 from tui.view.board.description import NOWHERE
 
 SHORTCUTS = {"talk": "M", "hold": "z", "lose": "x", "timeout": "o", "crash": "k", "kill": "k"}

@@ -4,12 +4,12 @@ from itertools import count
 
 from levels.cards.edits import Edit
 from levels.cards.outcome_table import drafted, switches
-from levels.tasks.orders import CLAIM, label_of
+from levels.cards.task import CLAIM, label_of
 from tests.tui.app.screens.attack_plans import plan
-from tui.view.board.cards.attack import changes_at
-from tui.view.board.cards.orders import spare_cards
-from tui.view.stages.scenes.orders.listing import place_of
-from tui.view.stages.scenes.orders.run import BOXES
+from tui.view.cards.attack import changes_at
+from tui.view.cards.listing import place_of
+from tui.view.cards.orders import spare_cards
+from tui.view.cards.run import BOXES
 
 TOOLS = {"delete": "remove", "up": "line-up", "down": "line-down"}
 

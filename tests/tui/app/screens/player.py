@@ -20,9 +20,9 @@ from levels.store.home import Home
 from tests.levels.stages import win
 from tests.tui.app.screens.hands import Keys
 from tui.app.main import StrategikonApp
+from tui.app.screens.board.briefing import BriefingScreen
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.screen import CampaignScreen
-from tui.app.screens.generals.briefing import BriefingScreen
-from tui.app.screens.generals.play import PlayScreen
 from tui.app.screens.too_small import SmallScreen
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.clickable_footer import KeyLine

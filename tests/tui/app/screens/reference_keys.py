@@ -7,9 +7,9 @@ from levels.format.stage_tables import Reference
 from levels.game import moves
 from levels.game.answers import _made, answers_of
 from levels.game.session import LevelSession
+from levels.generals.tasks.cases import NEXT, Cases
+from levels.generals.tasks.day import END
 from levels.stage.task import Task
-from levels.tasks.cases import NEXT, Cases
-from levels.tasks.day import END
 from tests.tui.app.screens.hands import routes
 from tests.tui.app.screens.orders_keys import make_move
 from tests.tui.app.screens.player import Player
@@ -17,7 +17,7 @@ from tui.view.board.scene import numbers
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.game_board import board_of
-from tui.view.stages.tasks.exam import QuestionExhibit
+from tui.view.generals.tasks.exam import QuestionExhibit
 
 
 async def win_stage(player: Player) -> None:

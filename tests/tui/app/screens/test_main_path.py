@@ -9,7 +9,7 @@ from levels.format.campaign import shipped
 from levels.store.progress import on_path
 from tests.levels.stages import shown_stage
 from tests.tui.app.screens.attacker import break_it
-from tests.tui.app.screens.generals.test_exam import answer
+from tests.tui.app.screens.board.test_exam import answer
 from tests.tui.app.screens.hands import ARROWS, Keys
 from tests.tui.app.screens.orders_keys import TOOLS
 from tests.tui.app.screens.player import PlayScreen, player
@@ -18,7 +18,7 @@ from tui.app.input.keymap import BY_ID
 from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd, PathEnd
 from tui.app.screens.window import Dialog
 from tui.view.board.description import DIGITS
-from tui.view.pages.campaign.cards import exam_card, main_path
+from tui.view.campaign.cards import exam_card, main_path
 
 TOOL_KEYS = [BY_ID[id].keys[0] for id in TOOLS.values()]
 

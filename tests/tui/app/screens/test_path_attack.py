@@ -6,10 +6,10 @@ from levels.format.campaign import shipped
 from levels.format.tracks import Track
 from levels.store.progress import Progress
 from tests.tui.app.screens.player import player
-from tui.app.screens.pages.attack.editor import FixScreen
-from tui.view.pages.campaign.cards import complete, main_path
-from tui.view.pages.campaign.navigation import current_track, next_in_track, track_ids
-from tui.view.pages.campaign.summaries import farewell
+from tui.app.screens.typed.attack.editor import FixScreen
+from tui.view.campaign.cards import complete, main_path
+from tui.view.campaign.navigation import current_track, next_in_track, track_ids
+from tui.view.campaign.summaries import farewell
 
 pytestmark = pytest.mark.slow
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from levels.tasks.cases import Cases
+from levels.generals.tasks.cases import Cases
 from tests.levels.game.test_practice import SERIES
 from tests.levels.stages import shown_stage
 from tests.soak import soak_except
-from tests.tui.app.screens.generals.test_exam import answer
-from tests.tui.app.screens.generals.test_timely_feedback import show
+from tests.tui.app.screens.board.test_exam import answer
+from tests.tui.app.screens.board.test_timely_feedback import show
 from tests.tui.app.screens.player import player
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain

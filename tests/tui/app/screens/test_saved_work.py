@@ -9,7 +9,7 @@ from levels.store.home import Home
 from tests.tui.app.screens.player import player
 from tui.app.screens.dialogs import Menu, Notice
 from tui.cli.entry import run
-from tui.view.pages.hall.show import save_show, show_for
+from tui.view.hall.show import save_show, show_for
 
 pytestmark = pytest.mark.slow
 

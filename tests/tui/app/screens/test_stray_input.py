@@ -12,7 +12,7 @@ from textual import events
 
 from levels.game.session import Session
 from tests.earlier_levels import earlier_pack
-from tests.tui.app.screens.generals.test_oracle import quick, until
+from tests.tui.app.screens.board.test_oracle import quick, until
 from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, Player, PlayScreen, keys, player
 from tui.app.input.guard import AUTO_REPEAT, InputGuard
 from tui.app.screens import worker

@@ -7,7 +7,7 @@ import pytest
 from levels.lecture.hall.ballot import Ballot, Option
 from tui.app.look.block_letters import block_letters
 from tui.app.widgets.wall import render_slide
-from tui.view.pages.hall.pages import HallSlide
+from tui.view.hall.pages import HallSlide
 
 ALONE = HallSlide(
     "answer", "ATTACK", "61", "of 80 of you", "marched alone", ("C is the traitor.",), right=False

@@ -8,7 +8,7 @@ from rich.cells import cell_len
 from levels.game.moves import Dispatch, Draft
 from levels.stage.tree import TimelineStep
 from tests.tui.boards import BOARDS, NEXT_STAGE, after
-from tests.tui.view.stages.panels.reading import panel
+from tests.tui.view.generals.panels.reading import panel
 from tui.view.draw.body import RenderContext, Row, drawn
 from tui.view.draw.chronicle import Chronicle, Event
 from tui.view.draw.field import Camp, Field, Road

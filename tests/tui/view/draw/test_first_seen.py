@@ -1,6 +1,6 @@
 """Each symbol is explained once, one at a time, newest first."""
 
-from tui.view.draw.signs import FirstSeen, Meaning
+from tui.view.board.glossary import FirstSeen, Meaning
 
 
 def board(*names: str) -> list[Meaning]:

@@ -11,7 +11,7 @@ from tui.view.draw.glyphs import ASCII
 from tui.view.draw.growth import Growth
 from tui.view.draw.lines import plain
 from tui.view.game_board import board_of
-from tui.view.stages.panels.growth import by_generals, by_rounds, by_traitors
+from tui.view.stage.optional.growth_charts import by_generals, by_rounds, by_traitors
 
 ARMY = Growth((by_generals("oral-messages", 7, 2), by_rounds("oral-messages", 7, 2)))
 

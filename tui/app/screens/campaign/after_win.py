@@ -18,11 +18,10 @@ from tui.app.screens.campaign.level_list import stars
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.window import Reading, titled_box
 from tui.app.widgets.selectable import cell_of
-from tui.view.draw.glyphs import spell
-from tui.view.pages.campaign import summaries
-from tui.view.pages.campaign.cards import complete, main_ids, main_path, title_of
-from tui.view.pages.campaign.navigation import listing_of, next_in_track, switch_track, track_of
-from tui.view.pages.campaign.summaries import (
+from tui.view.campaign import summaries
+from tui.view.campaign.cards import complete, main_ids, main_path, title_of
+from tui.view.campaign.navigation import listing_of, next_in_track, switch_track, track_of
+from tui.view.campaign.summaries import (
     LESSON_TITLE,
     SummaryRow,
     best_stars,
@@ -34,7 +33,8 @@ from tui.view.pages.campaign.summaries import (
     total_stars,
     unwon,
 )
-from tui.view.pages.campaign.tracks import is_on_page_track, level_after_win, next_page, pages_of, recommended
+from tui.view.campaign.tracks import is_on_page_track, level_after_win, next_page, pages_of, recommended
+from tui.view.draw.glyphs import spell
 
 if TYPE_CHECKING:
     from levels.format.campaign import Chapter, Pack

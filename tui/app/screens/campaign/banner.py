@@ -6,8 +6,8 @@ from textual.content import Content
 
 from levels.format.tracks import Track
 from tui.platform import SET_ID
+from tui.view.campaign.navigation import counted_in, track_ids
 from tui.view.draw.cells import cell_len
-from tui.view.pages.campaign.navigation import counted_in, track_ids
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack

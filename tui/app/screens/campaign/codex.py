@@ -83,7 +83,7 @@ def _growth(cells: int, ascii: bool) -> list[Content]:
     """A chart of the message count against the number of traitors."""
     from tui.view.draw.body import RenderContext
     from tui.view.draw.growth import Growth
-    from tui.view.stages.panels.growth import NAMES, by_traitors
+    from tui.view.stage.optional.growth_charts import NAMES, by_traitors
 
     drawing = Growth((by_traitors(NAMES),)).draw(RenderContext(cells, glyphs=ASCII if ascii else UNICODE))
     return [styled_line(line) for line in drawing.lines]

@@ -18,11 +18,11 @@ from tui.app.screens.campaign.after_win import LessonEnd, PathEnd
 from tui.app.screens.campaign.level_list import NUMERALS
 from tui.app.screens.window import ClosesOnce
 from tui.app.stylesheets import STYLES
-from tui.view.pages.campaign import summaries
-from tui.view.pages.campaign.cards import cards, chapter_name, complete, exam_card, main_ids, main_path
-from tui.view.pages.campaign.navigation import bug_label
-from tui.view.pages.campaign.search import find_levels
-from tui.view.pages.campaign.summaries import LESSON_TITLE, lesson_won
+from tui.view.campaign import summaries
+from tui.view.campaign.cards import cards, chapter_name, complete, exam_card, main_ids, main_path
+from tui.view.campaign.navigation import bug_label
+from tui.view.campaign.search import find_levels
+from tui.view.campaign.summaries import LESSON_TITLE, lesson_won
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card

@@ -9,7 +9,7 @@ from textual.message import Message
 from textual.widgets import Static
 
 from levels.format.exam_file import EXAM
-from tui.view.pages.campaign.cards import (
+from tui.view.campaign.cards import (
     SECTIONS,
     card_of,
     complete,
@@ -20,7 +20,7 @@ from tui.view.pages.campaign.cards import (
     teaches,
     unlisted,
 )
-from tui.view.pages.campaign.tracks import level_order
+from tui.view.campaign.tracks import level_order
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Chapter, Pack

@@ -14,16 +14,9 @@ from tui.app.game_app import GameApp
 from tui.app.look.rich_text import prose
 from tui.app.screens.campaign.level_list import NUMERALS, stars
 from tui.platform import IN_BROWSER, SET_ID
-from tui.view.pages.campaign.cards import (
-    exam_card,
-    main_path,
-    next_level,
-    optional_ids,
-    optional_note,
-    title_of,
-)
-from tui.view.pages.campaign.homework import MARKING, homework_of, mark_summary, score
-from tui.view.pages.campaign.navigation import (
+from tui.view.campaign.cards import exam_card, main_path, next_level, optional_ids, optional_note, title_of
+from tui.view.campaign.homework import MARKING, homework_of, mark_summary, score
+from tui.view.campaign.navigation import (
     INTRODUCTIONS,
     bug_label,
     current_track,
@@ -31,7 +24,7 @@ from tui.view.pages.campaign.navigation import (
     next_in_track,
     preparation,
 )
-from tui.view.pages.campaign.tracks import SCORES_LEGEND, pages_of, recommended
+from tui.view.campaign.tracks import SCORES_LEGEND, pages_of, recommended
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Chapter

@@ -9,10 +9,10 @@ from levels.format.nicknames import with_names
 from levels.format.tracks import Track
 from tui.app.screens.campaign.level_list import ListLine, Road, stars
 from tui.platform import jobs_block_input, run_job, yield_to_ui
+from tui.view.campaign.cards import card_of
+from tui.view.campaign.navigation import listing_of, next_in_track, track_ids
+from tui.view.campaign.tracks import pages_of, score_cells
 from tui.view.draw.lines import wrap
-from tui.view.pages.campaign.cards import card_of
-from tui.view.pages.campaign.navigation import listing_of, next_in_track, track_ids
-from tui.view.pages.campaign.tracks import pages_of, score_cells
 
 if TYPE_CHECKING:
     from levels.format.campaign import Card, Pack

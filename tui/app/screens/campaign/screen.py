@@ -26,9 +26,9 @@ from tui.app.screens.campaign.page_list import PageList, SecondPath
 from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
-from tui.view.pages.campaign.cards import complete, main_ids, title_of
-from tui.view.pages.campaign.homework import heading, homework_of
-from tui.view.pages.campaign.navigation import (
+from tui.view.campaign.cards import complete, main_ids, title_of
+from tui.view.campaign.homework import heading, homework_of
+from tui.view.campaign.navigation import (
     counted_in,
     current_track,
     next_in_lecture,
@@ -36,7 +36,7 @@ from tui.view.pages.campaign.navigation import (
     switch_track,
     track_of,
 )
-from tui.view.pages.campaign.new_levels import mark_seen, unseen
+from tui.view.campaign.new_levels import mark_seen, unseen
 
 if TYPE_CHECKING:
     from textual.worker import Worker as Job
@@ -206,7 +206,7 @@ class CampaignScreen(GameScreen):
         self.query_one("#way").scroll_to_region(Region(0, max(0, y - 1), 1, 3), animate=False)
 
     def entry(self) -> str:
-        from tui.view.pages.campaign.codex_entry import entry_named
+        from tui.view.campaign.codex_entry import entry_named
 
         return entry_named(self._level().id)
 
@@ -341,7 +341,7 @@ class CampaignScreen(GameScreen):
 
     def do_present(self) -> None:
         from tui.app.screens.worker import Wait, Worker
-        from tui.view.pages.hall.show import NothingToVoteOn, show_for
+        from tui.view.hall.show import NothingToVoteOn, show_for
 
         game, id = self.game, self._level().id
         if id == EXAM:

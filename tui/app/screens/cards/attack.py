@@ -16,22 +16,22 @@ from engine.oracle.question import SearchLimits
 from levels.cards.attack_edits import with_lie_replaced
 from levels.cards.lie_form import LieForm, Part
 from levels.cards.outcome_table import Toggle
+from levels.cards.task import Action
 from levels.cards.tricks import Trick, nearest, why_not
 from levels.game import moves
 from levels.game.edits import moves_to_attack
 from levels.game.move_rules import Refused
 from levels.key_text import KeyText
-from levels.tasks.orders import Action
 from tui.app.look.rich_text import keys_line
 from tui.app.screens.cards.editing import OrdersMode
 from tui.app.screens.window import Dialog, titled_box
 from tui.app.widgets.selectable import cell_of
-from tui.view.board.cards.attack import EARLIER, LATER, changes_at, lies_at
-from tui.view.board.cards.crashes import Change, Focus, crash_of, crash_on_arrival, side_effect
-from tui.view.board.cards.entries import BLANKS, LETTERS, VICTIMS
+from tui.view.cards.attack import EARLIER, LATER, changes_at, lies_at
+from tui.view.cards.crashes import Change, Focus, crash_of, crash_on_arrival, side_effect
+from tui.view.cards.entries import BLANKS, LETTERS, VICTIMS
+from tui.view.cards.run import BOXES
 from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Place, fit
-from tui.view.stages.scenes.orders.run import BOXES
 
 if TYPE_CHECKING:
     from levels.stage.tree import Entry

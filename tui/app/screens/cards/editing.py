@@ -8,19 +8,19 @@ from typing import Final
 
 from engine.language.setup import HandlerId, Handlers, Line
 from levels.cards.edits import Edit, move_out
+from levels.cards.task import Action, StandingOrders, label_of
 from levels.format.orders.night import MAX_LINES
 from levels.game import moves
 from levels.key_text import KeyText
-from levels.tasks.orders import Action, StandingOrders, label_of
-from tui.app.screens.generals.display.story_line import MoveAnimations
-from tui.app.screens.generals.host import BoardHost
-from tui.app.screens.generals.keys.drafting import DraftEditor
+from tui.app.screens.board.display.story_line import MoveAnimations
+from tui.app.screens.board.host import BoardHost
+from tui.app.screens.board.keys.drafting import DraftEditor
 from tui.app.screens.worker import Finder
-from tui.view.board.cards.board import CardsBoard
-from tui.view.board.cards.orders import Card, blocks_in_order, dealt_to, other_settings, spare_cards
 from tui.view.board.scene import Scene
+from tui.view.cards.board import CardsBoard
+from tui.view.cards.listing import WRITING, line_at, place_of
+from tui.view.cards.orders import Card, blocks_in_order, dealt_to, other_settings, spare_cards
 from tui.view.draw.lines import Place
-from tui.view.stages.scenes.orders.listing import WRITING, line_at, place_of
 
 # What editing and attacking share: reading the board of standing orders, and making a move on it.
 

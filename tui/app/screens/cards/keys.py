@@ -17,6 +17,7 @@ from engine.util.cached import cache_by_identity
 from engine.util.grammar import upper
 from levels.cards.beaten import Beaten, beaten_attacks
 from levels.cards.explain.diagnosis import explain
+from levels.cards.task import CLAIM
 from levels.cards.text.writing import save, saved_text
 from levels.cards.worlds import giveaway
 from levels.format.io.errors import LevelErrors
@@ -26,23 +27,22 @@ from levels.game.fooled import FriendMessage
 from levels.game.move_rules import NOTHING_TO_UNDO, Refused
 from levels.key_text import KeyText
 from levels.stage.advice.claims import NOT_SHOWN, TOO_EARLY
-from levels.tasks.orders import CLAIM
 from tui.app.input.keymap import BY_ID
+from tui.app.screens.board.display.story_line import MoveAnimations
+from tui.app.screens.board.host import BoardHost
+from tui.app.screens.board.keys.drafting import DraftEditor
 from tui.app.screens.cards.attack import COMMANDS, TRICKS, Attacking
 from tui.app.screens.cards.editing import EDITS, Editing, OrdersMode
 from tui.app.screens.dialogs import Confirm, Notice
 from tui.app.screens.friend import ToFriend
-from tui.app.screens.generals.display.story_line import MoveAnimations
-from tui.app.screens.generals.host import BoardHost
-from tui.app.screens.generals.keys.drafting import DraftEditor
 from tui.app.screens.worker import Wait
-from tui.view.board.cards.board import CardsBoard
-from tui.view.board.cards.scene import cards_scene
 from tui.view.board.model import Board
 from tui.view.board.scene import Scene
+from tui.view.cards.beaten import beaten_scene, caption
+from tui.view.cards.board import CardsBoard
+from tui.view.cards.scene import cards_scene
 from tui.view.draw.body import Prose
 from tui.view.draw.glyphs import spell
-from tui.view.stages.scenes.orders.beaten import beaten_scene, caption
 
 _STYLES: Final = {"muted": "$muted", "network": "$network bold", "gold": "$gold"}
 _OWN: Final = frozenset((*EDITS, *TRICKS, "cycle", "last-run", "hand-over", "no-orders"))
@@ -284,7 +284,7 @@ class CardsEditor(OrdersMode):
 
     def _go_live(self) -> None:
         from levels.war_room.own_clusters import known_attack, open_cluster
-        from tui.app.screens.cluster.protocol import OrdersClusterScreen
+        from tui.app.screens.war_room.typed_cluster import OrdersClusterScreen
 
         attack = known_attack(self._screen.session.step.position)
         cluster = open_cluster(self._board.night, self._board.now.orders, attack)

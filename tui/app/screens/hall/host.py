@@ -16,8 +16,8 @@ from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.join import join_line, join_page, render_camp_slide
 from tui.app.widgets.status import StatusLine
 from tui.app.widgets.wall import render_slide
-from tui.view.pages.hall.projector import answered_fractions, page_of, replay_of, timer_of
-from tui.view.playback import Slide
+from tui.view.hall.projector import answered_fractions, page_of, replay_of, timer_of
+from tui.view.reports.playback import Slide
 
 
 class HostScreen(GameScreen):

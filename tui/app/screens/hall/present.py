@@ -20,8 +20,8 @@ from tui.app.widgets.status import StatusLine
 from tui.app.widgets.wall import render_slide, selected_cell
 from tui.view.board.scene import Scene
 from tui.view.draw.lines import Place
-from tui.view.pages.hall.presentation import MAX_COUNT, Presentation
-from tui.view.pages.hall.show import save_show
+from tui.view.hall.presentation import MAX_COUNT, Presentation
+from tui.view.hall.show import save_show
 
 COMPUTING_STATUS = "Playing your choices"
 """The status message while results are being computed."""

@@ -1,1 +1,1 @@
-"""Setting up a scenario of your own."""
+"""Setting up a scenario of your own, and injecting faults into a running cluster."""

@@ -21,12 +21,12 @@ from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.selectable import Drawn
 from tui.app.widgets.status import StatusLine
 from tui.view.board.description import FEW_OPTIONS
-from tui.view.board.free_play import LABELS, board_of, story
 from tui.view.board.layout import draw_board
 from tui.view.board.scene import footer_for
-from tui.view.debugger.board.story import story_lines
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing, InkLine
+from tui.view.typed.board.story import story_lines
+from tui.view.war_room.free_play import LABELS, board_of, story
 
 _ACTIONS = {"cycle": "change", "left": "turn(-1)", "right": "turn(1)", "undo": "undo"}
 """The commands of other boards that work here, under the player's own keys."""

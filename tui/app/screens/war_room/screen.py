@@ -29,7 +29,7 @@ from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
 from tui.platform import IN_BROWSER, run_job, yield_to_ui
-from tui.view.pages.campaign.codex_entry import entry_named
+from tui.view.campaign.codex_entry import entry_named
 
 CHECKING = "Checking the settings for a large army …"
 

@@ -24,7 +24,7 @@ from tui.app.widgets.clickable_footer import KeyLine
 from tui.app.widgets.selectable import cell_of
 from tui.app.widgets.status import StatusLine
 from tui.platform import without_shell_commands
-from tui.view.pages.campaign.codex_entry import entry_named
+from tui.view.campaign.codex_entry import entry_named
 
 # What the war room's two screens share: lists that can be clicked, and resuming an unfinished game.
 

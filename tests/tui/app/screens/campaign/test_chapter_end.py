@@ -9,16 +9,16 @@ from levels.certification.reference_play import follow
 from levels.format.campaign import Campaign, Chapter, shipped
 from levels.game import opening
 from levels.game.session import LevelSession
+from levels.generals.arguments.idempotency import Idempotency
 from levels.store.progress import Progress
-from levels.tasks.arguments.idempotency import Idempotency
 from tests.tui.app.screens.player import player
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.after_win import ChapterEnd
-from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame
 from tui.plain.campaign import campaign
-from tui.view.pages.campaign.cards import numbered_cards
-from tui.view.pages.campaign.summaries import summary_rows
+from tui.view.campaign.cards import numbered_cards
+from tui.view.campaign.summaries import summary_rows
 
 PACK = Campaign(
     tuple(replace(each, curious=frozenset({"secure", "who-goes-there"})) for each in shipped().chapters)

@@ -9,9 +9,9 @@ from levels.game.session import LevelSession
 from tests.earlier_levels import earlier_level
 from tests.levels.stages import win
 from tests.tui.app.screens.player import player
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.codex import CodexScreen
 from tui.app.screens.campaign.screen import CampaignScreen
-from tui.app.screens.generals.play import PlayScreen
 from tui.app.screens.help import HelpScreen
 from tui.capture.screenshots import MemoryHome, studio
 

@@ -9,13 +9,13 @@ from levels.format.campaign import FIRST_LESSON, shipped
 from levels.game import opening
 from levels.game.session import LevelSession
 from tests.soak import soak
+from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
-from tui.app.screens.generals.play import PlayScreen
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame
 from tui.plain.campaign import campaign
+from tui.view.campaign.cards import numbered_cards
 from tui.view.game_board import board_of
-from tui.view.pages.campaign.cards import numbered_cards
 
 ALL_BUT_THE_LAST = dict.fromkeys(FIRST_LESSON[:-1], 3)
 

@@ -11,9 +11,9 @@ from tests.levels.store.test_home import GO, WON, play
 from tests.soak import soak
 from tests.tui.app.screens.player import CampaignScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
-from tui.view.pages.campaign.cards import main_path
-from tui.view.pages.campaign.new_levels import SEEN_SETTING
-from tui.view.pages.campaign.summaries import mark_shown
+from tui.view.campaign.cards import main_path
+from tui.view.campaign.new_levels import SEEN_SETTING
+from tui.view.campaign.summaries import mark_shown
 
 
 @pytest.mark.soak

@@ -5,8 +5,8 @@ import pytest
 from levels.format.campaign import FIRST_LESSON, shipped
 from tui.app.widgets.status import StatusLine
 from tui.capture.screenshots import MemoryHome, studio
-from tui.view.pages.campaign.cards import optional_ids
-from tui.view.pages.campaign.tracks import recommended
+from tui.view.campaign.cards import optional_ids
+from tui.view.campaign.tracks import recommended
 
 ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not in optional_ids(chapter)]
 

@@ -18,8 +18,8 @@ from tui.app.screens.campaign.level_list import Road, foldable_ids
 from tui.capture.screenshots import MemoryHome
 from tui.plain import Ended, PlainGame
 from tui.plain.campaign import campaign
-from tui.view.pages.campaign.cards import complete, main_ids, main_path
-from tui.view.pages.campaign.search import find_levels
+from tui.view.campaign.cards import complete, main_ids, main_path
+from tui.view.campaign.search import find_levels
 from tui.web.page.buttons import buttons_of
 
 pytestmark = pytest.mark.slow

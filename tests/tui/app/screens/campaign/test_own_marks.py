@@ -9,13 +9,13 @@ from random import Random
 
 import pytest
 
+from levels.cards.task import RUN
 from levels.course.export import own_mark
 from levels.course.instructions import Access, course_instructions
 from levels.course.pack import open_pack
 from levels.format.io.toml_text import toml_text
 from levels.game import moves
 from levels.game.opening import resume
-from levels.tasks.orders import RUN
 from levels.typed.attack.words import WITHHELD
 from tests.levels.course.test_attack_marks import HINT, write
 from tests.levels.course.test_format_2 import win_stages
@@ -23,9 +23,9 @@ from tests.levels.course.test_night_marks import TWO_NIGHTS, Course
 from tests.levels.game.test_short_orders import make, write_solution
 from tests.levels.stages import win
 from tests.soak import soak
-from tests.tui.app.screens.pages import test_blank_page
 from tests.tui.app.screens.player import player
-from tui.app.screens.pages.dialogs import Victory
+from tests.tui.app.screens.typed import test_blank_page
+from tui.app.screens.typed.dialogs import Victory
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,8 @@ import pytest
 from levels.format.campaign import shipped
 from tui.app.screens.campaign.after_win import PathEnd
 from tui.capture.screenshots import MemoryHome, studio
-from tui.view.pages.campaign import summaries
-from tui.view.pages.campaign.cards import complete, main_path
+from tui.view.campaign import summaries
+from tui.view.campaign.cards import complete, main_path
 
 PACK = shipped()
 MAIN = main_path(PACK)

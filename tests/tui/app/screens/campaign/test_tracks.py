@@ -16,16 +16,16 @@ from levels.store.home import Home
 from tests.levels.typed.ids import PAGES
 from tests.paths import BOTH_PATHS
 from tests.released.data import DATA
-from tests.tui.app.screens.pages.test_blank_page import run
 from tests.tui.app.screens.player import player
+from tests.tui.app.screens.typed.test_blank_page import run
 from tests.tui.keyboard_input import Typed
 from tui.capture.screenshots import MemoryHome
 from tui.plain import Ended, PlainGame
 from tui.plain.campaign import campaign
-from tui.view.pages.campaign.cards import card_of, main_path
-from tui.view.pages.campaign.navigation import switch_track, track_ids
-from tui.view.pages.campaign.search import find_levels
-from tui.view.pages.campaign.tracks import level_after_win
+from tui.view.campaign.cards import card_of, main_path
+from tui.view.campaign.navigation import switch_track, track_ids
+from tui.view.campaign.search import find_levels
+from tui.view.campaign.tracks import level_after_win
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ import pytest
 from tests.levels.stages import at_stage
 from tests.soak import soak
 from tests.tui.app.screens.player import player
-from tui.app.screens.generals.play import PlayScreen
+from tui.app.screens.board.play import PlayScreen
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

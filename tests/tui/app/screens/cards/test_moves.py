@@ -20,11 +20,11 @@ from tests.tui.app.screens.hands import Mouse, routes
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.readable.test_evidence import open_stage
 from tui.app.input.keymap import scope_commands
-from tui.view.board.cards.attack import changes_at
-from tui.view.board.cards.entries import VICTIMS
 from tui.view.board.description import SELECT_ONLY
-from tui.view.stages.scenes.orders.listing import WRITING, line_at, place_of
-from tui.view.stages.scenes.orders.run import BOXES
+from tui.view.cards.attack import changes_at
+from tui.view.cards.entries import VICTIMS
+from tui.view.cards.listing import WRITING, line_at, place_of
+from tui.view.cards.run import BOXES
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from levels.cards.edits import edit_towards
-from levels.tasks.orders import RUN
+from levels.cards.task import RUN
 from tests.levels.game.test_short_orders import make
 from tests.tui.app.screens.cards.test_standing_orders import text
 from tests.tui.app.screens.player import PlayScreen, player

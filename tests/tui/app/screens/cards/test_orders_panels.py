@@ -3,16 +3,16 @@
 import pytest
 
 from levels.cards.explain.victory import victory_runs
+from levels.cards.task import OrdersState
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.tasks.orders import OrdersState
 from tests.tui.app.screens.player import player
-from tests.tui.view.stages.scenes.card_boards import scene_for
+from tests.tui.view.cards.card_boards import scene_for
+from tui.view.cards.picture import first_picture
+from tui.view.cards.run import NightRun
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain
-from tui.view.stages.scenes.orders.picture import first_picture
-from tui.view.stages.scenes.orders.run import NightRun
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

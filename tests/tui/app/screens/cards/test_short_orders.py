@@ -5,7 +5,7 @@ import pytest
 from levels.store.progress import Progress
 from tests.levels.game.test_short_orders import write_long_orders
 from tests.tui.app.screens.player import player
-from tui.view.pages.campaign import summaries
+from tui.view.campaign import summaries
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 

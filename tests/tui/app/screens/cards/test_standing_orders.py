@@ -19,8 +19,8 @@ from tests.tui.app.screens.orders_keys import attack
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.reference_keys import win_stage
 from tests.tui.readable.test_evidence import run_orders
-from tui.app.screens.generals.play import PlayScreen
-from tui.view.stages.scenes.orders.listing import place_of
+from tui.app.screens.board.play import PlayScreen
+from tui.view.cards.listing import place_of
 
 pytestmark = pytest.mark.slow
 

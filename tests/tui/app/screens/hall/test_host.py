@@ -23,7 +23,7 @@ from tui.app.widgets.join import join_page, qr_code, render_camp_slide
 from tui.cli.common import CommandError
 from tui.cli.entry import run
 from tui.cli.hosting import accepted_address
-from tui.view.pages.hall.projector import answered_fractions, page_of, replay_of, timer_of
+from tui.view.hall.projector import answered_fractions, page_of, replay_of, timer_of
 from tui.web.phones.address import Address
 from tui.web.phones.demo import Bot
 

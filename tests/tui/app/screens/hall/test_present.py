@@ -13,7 +13,7 @@ from tests.tui.app.screens.player import CampaignScreen, Player, player
 from tui.app.screens.dialogs import Menu
 from tui.app.screens.hall.present import PresentScreen
 from tui.cli.entry import run
-from tui.view.pages.hall.show import show_for
+from tui.view.hall.show import show_for
 
 pytestmark = pytest.mark.slow
 

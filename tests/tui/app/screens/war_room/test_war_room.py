@@ -16,7 +16,7 @@ from tui.app.screens.war_room.screen import WarRoomScreen, Write
 from tui.app.screens.war_room.situations import SituationsScreen
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.lines import plain
-from tui.view.result_pages import Typesetter
+from tui.view.results.pages import Typesetter
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("no_campaign")]
 

@@ -6,7 +6,7 @@ from threading import Event
 
 import pytest
 
-from engine.protocols.oral import eig_tree
+from engine.model import eig_tree
 from levels.war_room import example
 from tests.tui.app.screens.player import Player, PlayScreen, player
 from tests.tui.app.screens.war_room.test_war_room import sandbox
@@ -14,10 +14,10 @@ from tui.app.screens.war_room import form as war_room_changes
 from tui.app.screens.war_room.form import FormState
 from tui.app.screens.war_room.screen import CHECKING, WarRoomScreen
 from tui.app.widgets.status import StatusLine
+from tui.view import snapshot_board as boards
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain
-from tui.view.result_pages import Typesetter
-from tui.view.stages import panels as boards
+from tui.view.results.pages import Typesetter
 
 
 async def until(somebody: Player, holds: Callable[[], bool]) -> None:

@@ -1,0 +1,10 @@
+"""A page's goal is shown whole."""
+
+from tests.tui.app.screens.player import player
+from tests.tui.app.screens.typed.test_blank_page import screen_text
+
+
+async def test_the_longest_goal_is_whole_above_the_editor(tmp_path):
+    async with player(tmp_path, start="sealed-orders", size=(80, 24)) as you:
+        await you.press("enter")
+        assert "Obey one order, although two of the four may be traitors" in screen_text(you)

@@ -1,1 +1,0 @@
-"""Watching a cluster run in real time, and injecting faults."""

@@ -1,1 +1,0 @@
-"""What each tent holds and why it decides as it does: the accounts that fit several protocols."""

@@ -1,1 +1,0 @@
-"""Describes a level of cards as a scene."""

@@ -1,1 +1,0 @@
-"""Describes the stages of the protocol engine as scenes."""

@@ -1,0 +1,1 @@
+"""Draws a level of cards: the orders, a run, and the player's attack."""

@@ -1,1 +1,0 @@
-"""The picture and the panels of a running cluster."""

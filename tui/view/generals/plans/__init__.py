@@ -1,0 +1,1 @@
+"""The pictures of the task `plan`, and what its judges' views share."""

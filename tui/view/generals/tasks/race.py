@@ -1,0 +1,203 @@
+"""The view of the task "race": the public chain, the thief's secret chain, and which strategy pays."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Final
+
+from engine.model.properties import find_property
+from engine.protocols.asynchronous.longest_chain import GIVE_UP, KEEP_MINING, PUBLISH, Race
+from levels.generals.tasks.race import LEAVE, REWARD, MiningRace, Picks, RaceState
+from levels.phrases import count
+from levels.stage.snapshot import Snapshot
+from tui.view.board.letter_keys import option_row
+from tui.view.board.model import Board, Panel
+from tui.view.board.scene import Scene, scene_of
+from tui.view.draw.body import Prose, RenderContext, Row
+from tui.view.draw.exhibit import Exhibit
+from tui.view.draw.lines import Drawing, Line, Place
+from tui.view.draw.rows import Rows
+from tui.view.draw.sketch import Sketch
+from tui.view.generals.plans.props import HOUSE
+from tui.view.stage import goal
+from tui.view.stage.assemble import as_tab, assemble_board
+from tui.view.stage.task_view import TaskView
+
+HELP = "The chain that everybody sees, and yours. A block is found after each of your choices."
+STRATEGY_HELP = (
+    "A thief's average profit over honest mining, if he always gives up at the same point. Your own "
+    "point is marked."
+)
+UNSEEN = "This appears after the race."
+EXPLANATIONS: Final = {
+    KEEP_MINING: "Mine for one more block.",
+    GIVE_UP: "Your blocks earn nothing, and the payment stands.",
+    PUBLISH: "Your chain is longer, so everybody will switch to it.",
+    LEAVE: "The race is over.",
+}
+STRATEGY_COUNT: Final = 5
+_TICKS: Final = 5
+
+
+def board(scene: Snapshot, task: MiningRace) -> Board:
+    now: RaceState = scene.run.now
+    over = task.at(now.picks).over
+    panels = [
+        _chains(scene, task),
+        _strategies(task, now.picks if over else None),
+        as_tab(goal.panel(scene, None)),
+    ]
+    status = _profit_text(task, now.picks) if over else _standings(task.race(now.picks))
+    return assemble_board(scene, None, panels, status, closing="habits")
+
+
+def _standings(race: Race) -> str:
+    behind = race.public - race.secret
+    if not behind:
+        return "You are tied with the public chain."
+    return f"You are {count(abs(behind), 'block')} {'behind' if behind > 0 else 'ahead'}."
+
+
+def _profit_text(task: MiningRace, picks: Picks) -> str:
+    """Describe the average profit of the player's strategy."""
+    behind = task.held_out(picks)
+    if not behind:
+        return "The race ended before you had fallen behind."
+    gold = REWARD * task.give_up_results(behind)[-1].gain
+    does = "earns" if gold > 0 else "loses"
+    return f"A thief who quits when {count(behind, 'block')} behind {does} {abs(gold):.1f} gold on average."
+
+
+def _chains(scene: Snapshot, task: MiningRace) -> Panel:
+    now = task.race(scene.run.now.picks)
+    blocks = [" ".join(f"{block:>2}" for block in range(1, size + 1)) for size in (now.public, now.secret)]
+    if now.public >= task.machine.confirmations:
+        goods = "You have the goods. Now overtake the public chain."
+    else:
+        goods = f"The goods come after block {task.machine.confirmations}."
+    above = (
+        Line(f"public       {blocks[0]}"),
+        Line(f"yours        {blocks[1]}", "gold"),
+        Line(""),
+        Line(goods, "muted"),
+        Line(""),
+    )
+    return Panel(
+        "chains", "Two chains", Rows((), _options(scene), above), "main", HELP, first=True, plans=(38, 12)
+    )
+
+
+def _options(scene: Snapshot) -> tuple[Row, ...]:
+    rows = []
+    for place, choice in enumerate(scene.batch):
+        labels = choice.labels
+        for label in labels:
+            row = option_row((label,), place, scene.drafts.get(place, ""), labels, label, EXPLANATIONS[label])
+            rows.append(replace(row, at_once=True))
+    return tuple(rows)
+
+
+def _strategies(task: MiningRace, over: Picks | None) -> Panel:
+    lines = [Line(UNSEEN, "muted")]
+    if over is not None:
+        own = min(task.held_out(over), STRATEGY_COUNT)
+        lines = [Line("Averages over many thefts:", "muted"), Line("gives up  succeeds  profit", "muted")]
+        for strategy in task.give_up_results(STRATEGY_COUNT):
+            yours, gold = strategy.behind == own, round(REWARD * strategy.gain, 1)
+            text = (
+                f"{strategy.behind} behind  {strategy.works:>8.0%}  {gold:>+4} gold{' (you)' if yours else ''}"
+            )
+            lines.append(Line(text, "gold" if yours else "plain"))
+    news = "" if over is None else "habits"
+    return Panel(
+        "habits", "When to give up", Prose(tuple(lines)), "side", STRATEGY_HELP, plans=(36, 9), news=news
+    )
+
+
+@dataclass(frozen=True)
+class Chains(Exhibit):
+    """Two chains that fork from one block. All pairs are (public, secret).
+
+    Attributes:
+        confirmations: the public block after which the shop delivers.
+        winner: the index of the winning chain, once the race is over.
+        slides: during the animation, the distance of each chain's newest block from its final position.
+    """
+
+    lengths: tuple[int, int]
+    confirmations: int
+    winner: int | None
+    rows: tuple[Row, ...]
+    slides: tuple[int, ...] = (0, 0)
+
+    def draw(self, room: RenderContext) -> Drawing:
+        sheet = Sketch(room, max(12 + bool(self.rows), room.height))
+        top, step = max(1, (room.height - 12) // 2), 8 if room.width >= 60 else 6
+        skipped = max(0, max(self.lengths) - max(1, (room.width - 6) // step))
+
+        def column(block: int) -> int:
+            return 8 + step * (block - skipped - 1)
+
+        shop = max(5, min(column(self.confirmations), room.width - 29))
+        delivered = self.lengths[0] >= self.confirmations
+        sheet.sprite_on(shop, top + 1, HOUSE, "attack")
+        goods = "you have the goods" if delivered else f"delivery after block {self.confirmations}"
+        sheet.stamp(shop + 6, top + 1, goods, "loyal" if delivered else "muted")
+        sheet.sprite_on(2, top + 8, ("  ╭", "  │", "■━│", "  │", "  │", "  ╰"), "muted")
+        titles = ("Public chain: you paid", "Your chain: you never paid")
+        for side, length in enumerate(self.lengths):
+            y, tone = top + 3 + 5 * side, "muted" if self.winner == 1 - side else ("retreat", "gold")[side]
+            sheet.stamp(4, y, "∙ " * ((room.width - 5) // 2), "line")
+            sheet.stamp(4, y, "━" * (column(length) - 4), tone)
+            sheet.stamp(6, y + 2, titles[side] + (" (wins)" if self.winner == side else ""), tone)
+            for block in range(skipped + 1, length + 1):
+                x = column(block) + self.slides[side] * (block == length)
+                sheet.sprite_on(x, y + 1, ("▄▄▄▄▄", f"█{block:^3}█", "▀▀▀▀▀"), tone)
+        sheet.buttons(min(top + 12, sheet.height - 1), [row.cells[0] for row in self.rows])
+        return sheet.drawing()
+
+    def choices(self) -> Mapping[Place, Row]:
+        return {(index, 0): row for index, row in enumerate(self.rows)}
+
+    def ticks(self, before: Exhibit | None) -> int:
+        return _TICKS if isinstance(before, Chains) and before.lengths != self.lengths else 0
+
+    def frame(self, before: Exhibit | None, tick: int) -> Exhibit:
+        assert isinstance(before, Chains)
+        grown = (new > old for new, old in zip(self.lengths, before.lengths, strict=True))
+        return replace(self, slides=tuple((_TICKS - 1 - tick) ** 2 * grew for grew in grown))
+
+
+def build_scene(snapshot: Snapshot, task: MiningRace) -> Scene:
+    picks = snapshot.run.now.picks
+    race, run = task.race(picks), task.at(picks)
+    stolen = (
+        not find_property(task.protocol, "finality").judge(task.protocol, run.now).holds if run.over else None
+    )
+    ending = "Your chain wins: you keep the goods and the money." if stolen else _loss(task, race)
+    return scene_of(
+        Chains(
+            (race.public, race.secret),
+            task.machine.confirmations,
+            stolen,
+            tuple(replace(row, chosen=False) for row in _options(snapshot)),
+        ),
+        headline=ending if snapshot.over else "",
+        cause=ending if snapshot.over and not snapshot.holds else "",
+        story=_profit_text(task, picks) if run.over else _standings(race) if picks else "",
+        covers=("chains",),
+    )
+
+
+def _loss(task: MiningRace, race: Race) -> str:
+    """Why the payment stands."""
+    if task.machine.longer(race):
+        return "Your chain was longer, but you never published it, so the payment stands."
+    how = "The race ended" if race.found == task.machine.blocks else "You gave up"
+    if race.secret > race.public:
+        return f"{how} before the goods were delivered, so the payment stands."
+    return (
+        f"{how} with {count(race.secret, 'block')} to the public chain's {race.public}; yours had to be longer."
+    )
+
+
+VIEW = TaskView(board, build_scene=build_scene)

@@ -1,0 +1,50 @@
+"""Landing slots: which tower gave out which."""
+
+from engine.model.day import TimeoutAction
+from levels.phrases import join_names
+from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.stage.presenter import Presenter
+
+
+class SlotNarrator(Narrator):
+    """Two towers that tell each other which slots are taken."""
+
+    def action(self, deed: TimeoutAction) -> str:
+        return "a plane calls"
+
+    def notes(self, process: int) -> tuple[str, ...] | None:
+        slots = [str(slot) for slot in self.states[process].given]
+        return (
+            f"gave out slot{'s' if len(slots) > 1 else ''} {join_names(slots)}"
+            if slots
+            else "gave out no slot",
+        )
+
+    def failure(self) -> Cause | None:
+        if self.goal != "one-a-slot" or not self.day.lines:
+            return None
+        line = next((line for line in self.day.lines if line.fate != "arrives"), self.day.lines[0])
+        text, reader = f"“{self.texts[line.number]}”", self.name(line.message.receiver)
+        tower = line.message.receiver
+        calls = [deed.step for deed in self.day.deeds if deed.process == tower and deed.step > line.sent]
+        if not calls and self.states[tower].called == self.machine.planes[tower]:
+            return Cause(f"{reader} had no more planes to place, so it did not need {text}", [line])
+        if calls and line.step and line.step < calls[0] and line.fate in ("arrives", "late"):
+            return Cause(
+                f"{text} reached {reader} before its next plane called, so it skipped that slot", [line]
+            )
+        return None
+
+    def success(self) -> Evidence:
+        slots = [line.message.payload.slot for line in self.day.lines]
+        return [line for line in self.day.lines if slots.count(line.message.payload.slot) > 1]
+
+
+class SlotPresenter(Presenter):
+    columns = {
+        "gave slots": ("slots given out", "has used the slots {}"),
+        "planes circling": ("planes circling", "has {} of its planes circling"),
+    }
+
+    def narrator(self, couriers: bool) -> type[Narrator] | None:
+        return SlotNarrator if self.machine.rule == "tell" and not couriers else None

@@ -1,0 +1,1 @@
+"""What the commands show: checks, oral questions, and the slides of `--watch`."""

@@ -1,1 +1,0 @@
-"""The panels that show a run's history: log, timeline, map and process states."""

@@ -1,1 +1,0 @@
-"""The panels that show what a general can know."""

@@ -1,1 +1,0 @@
-"""The exhibits, and the drawing code that they share."""

@@ -1,1 +1,0 @@
-"""The maps for the scenes in which a general decides or accuses."""

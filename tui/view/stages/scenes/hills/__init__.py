@@ -1,1 +1,0 @@
-"""The exhibits with two hills and a road between them."""

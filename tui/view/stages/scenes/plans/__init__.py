@@ -1,1 +1,0 @@
-"""Plan pictures shared by several judges."""

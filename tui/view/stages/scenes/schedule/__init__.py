@@ -1,1 +1,0 @@
-"""Scenes about the order of events: fault schedules, crashes in rounds and step-by-step runs."""
