@@ -48,7 +48,7 @@ ROUNDS: Final = {2: (HOLDS, RULES), 3: (HOLDS, PROPOSES, RULES)}
 """What is sent in each round of a phase, by variant."""
 
 _WORDS: Final = {HOLDS: "I hold {}", PROPOSES: "I propose {}", RULES: "I, the king, say {}"}
-_SUBTITLES: Final = {HOLDS: "orders", PROPOSES: "proposals", RULES: "the king speaks"}
+_SUBTITLES: Final = {HOLDS: "votes", PROPOSES: "proposals", RULES: "king {} speaks"}
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -220,7 +220,8 @@ class PhaseKing(Machine):
         return (*facts, ("the king", "is ignored" if self.ignores_king(state) else "is obeyed"))
 
     def round_subtitle(self, round_: int) -> str:
-        return _SUBTITLES[self.kind(round_)]
+        king = self.king(round_)
+        return f"reign {king + 1}, {_SUBTITLES[self.kind(round_)].format(self.names[king])}"
 
     def fault_free_count(self, faults: Faults) -> int:
         """The loyal votes."""

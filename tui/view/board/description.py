@@ -194,6 +194,7 @@ class ShownRun:
     Attributes:
         note: follows the title of Messages.
         rounds: how many there are. Messages shows them if it has room, and always if the puzzle `needs_rounds`.
+        round_captions: a caption for each round, in place of its number. Consecutive rounds can share one.
         has_long_labels: whether labels that do not fit on their arrows may stand in a margin at the right.
         shows_latest: whether the run grows turn by turn, and its last rows are what can happen next. They stay
             in view, and the margin keeps its width.
@@ -208,6 +209,7 @@ class ShownRun:
     note: str = ""
     rounds: int = 0
     needs_rounds: bool = False
+    round_captions: tuple[str, ...] = ()
     is_scrolling: bool = False
     has_long_labels: bool = False
     shows_latest: bool = False

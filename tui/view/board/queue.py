@@ -114,11 +114,14 @@ class Queue:
 
     def _caption(self, at: int) -> str:
         number, last = self._messages[at].arrives, self._world.rounds
-        return f"round {number} of {last}" if number <= last else "after the last round"
+        if number > last:
+            return "after the last round"
+        captions = self._world.round_captions
+        return captions[number - 1] if captions else f"round {number} of {last}"
 
     def _openers(self, rows: Iterable[int]) -> dict[int, int]:
-        """The first of these rows in each round -> the lines that its caption needs above it."""
-        rounds = groupby(sorted(rows), lambda at: self._messages[at].arrives) if self._has_captions else ()
+        """The first of these rows under each caption -> the lines that the caption needs above it."""
+        rounds = groupby(sorted(rows), self._caption) if self._has_captions else ()
         firsts = (next(own) for _, own in rounds)
         return {at: any(e.x < len(self._caption(at)) + 3 for e in self._pieces[at] if e.text) for at in firsts}
 

@@ -1,5 +1,6 @@
 """Phase king: the votes of each reign, and who obeys the king."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from engine.model.orders import ATTACK, RETREAT
@@ -97,6 +98,19 @@ class PhaseKingPresenter(Presenter):
         heard = order_counts([ATTACK] * state.attacks + [RETREAT] * state.retreats, spoken)
         king = "ignores" if self.machine.ignores_king(state) else "obeys"
         return super().facts(process, now) | {"heard": heard, "the king": king}
+
+    def round_captions(self) -> tuple[str, ...]:
+        kings = map(self.machine.king, range(1, self.machine.rounds + 1))
+        return tuple(f"reign {king + 1}: {self.machine.names[king]} is king" for king in kings)
+
+    def letter_kind(self, payload: Any) -> str:
+        kind = super().letter_kind(payload)
+        return {HOLDS: "votes", RULES: "king"}.get(kind, kind)
+
+    def round_summary(self, payloads: Sequence[Any]) -> str:
+        if len(set(payloads)) != 1 or payloads[0] is None or payloads[0].kind != HOLDS:
+            return ""
+        return f"the loyal all vote {shown(payloads[0].order)}"
 
     def growth(self) -> tuple[int, ...]:
         return self.machine.faults, self.machine.variant

@@ -58,6 +58,20 @@ class Presenter:
         """The arguments of the message count charts that follow the number of generals."""
         return (self.machine.rounds - 1,)
 
+    # Messages, in a run among generals.
+
+    def round_captions(self) -> tuple[str, ...]:
+        """A caption for each round, if its number is not enough."""
+        return ()
+
+    def letter_kind(self, payload: Any) -> str:
+        """The word below a letter's sender."""
+        return str(getattr(payload, "kind", "sends"))
+
+    def round_summary(self, payloads: Sequence[Any]) -> str:
+        """A sentence that replaces the loyal generals' letters of one round, if it says all that they do."""
+        return ""
+
     # Sequence charts.
 
     def narrator(self, couriers: bool) -> type[Any] | None:

@@ -117,9 +117,13 @@ def world_of(sight: Visibility, messages: Sequence[Message], tables: Sequence[Ta
     world = ShownRun(cast, tuple(messages), tuple(tables), cast_before=lambda _: night)
     if sight.stepwise or not any(each.letters for each in messages):
         return world
-    # With seals, the rounds are what the puzzle is about.
-    rounds, is_sealed = sight.model.machine.rounds, presenter_of(sight.model.machine).signed
-    return replace(world, rounds=rounds if rounds > 1 or is_sealed else 0, needs_rounds=is_sealed)
+    # With seals or named rounds, the rounds are what the puzzle is about.
+    rounds, presenter = sight.model.machine.rounds, presenter_of(sight.model.machine)
+    captions = presenter.round_captions()
+    is_needed = presenter.signed or bool(captions)
+    return replace(
+        world, rounds=rounds if rounds > 1 or is_needed else 0, needs_rounds=is_needed, round_captions=captions
+    )
 
 
 # Turns a stage's choices into what the cursor can change: letters, dials and switches.

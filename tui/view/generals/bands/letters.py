@@ -20,6 +20,7 @@ from tui.view.board.description import (
 )
 from tui.view.draw.lines import Place
 from tui.view.generals.bands.army import PROTOCOLS
+from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import Visibility, VisibleMessage
 
 _SMALL: Final = 4
@@ -47,8 +48,7 @@ def _worded(
     machine, order = sight.model.machine, order_of(payload)
     text = SILENCE if payload is None else shown(order) if order in (*ORDERS, BOTH) else ""
     if machine.id not in PROTOCOLS:
-        kind = str(getattr(payload, "kind", "sends"))
-        return kind, text or sight.message_text(payload), ""
+        return presenter_of(machine).letter_kind(payload), text or sight.message_text(payload), ""
     if not sight.relays_orders:
         seals = [sight.name(each) for each in machine.seals(payload)] if payload is not None else []
         remark = f"seals: {', '.join(seals)}" if seals[1:] else f"{seals[0]}'s seal" if seals else ""
@@ -134,7 +134,17 @@ def rows_of(
     rows = [_open(sight, key, each, is_run) for key, each in answers.items()]
     for number, group in groupby(sorted(listed, key=lambda each: each.round), lambda each: each.round):
         rows += _of_round(sight, number, list(group), is_run)
-    return tuple(_joined(rows))
+    return tuple(_joined([*rows, *_unpaid(sight, answers)]))
+
+
+def _unpaid(sight: Visibility, answers: Mapping[Key, Answer]) -> Iterator[Message]:
+    """The letters that were never sent because the gold had run out, apart from the player's own controls."""
+    own = {key[1:4] for key in answers}
+    for entry in sight.run.journal if sight.viewers is None else ():
+        if entry.kind == "unpaid" and (entry.round, entry.process, entry.peer) not in own:
+            kind, text, _ = _worded(sight, entry.process, entry.payload, (), entry.round)
+            letter = Letter(entry.peer, text, "unsent")
+            yield Message(entry.process, kind, (letter,), "no gold", weight="pinned", arrives=entry.round)
 
 
 def _of_round(
@@ -149,8 +159,11 @@ def _of_round(
     is_many = len({(each.sender, each.path) for each in loyal}) >= _SMALL and not sight.stepwise
     # A sealed letter that is passed on can decide the run, so those are listed if there are not too many.
     is_many &= sight.model.machine.id not in PROTOCOLS or sight.relays_orders or len(loyal) >= _MOST_LISTED
-    if is_many:
-        relay = _RELAYS.get(number, "") if sight.relays_orders and sight.has_commander else ""
+    # A player who sees only some of the letters cannot know that they are all alike.
+    known = [each.payload for each in loyal] if sight.viewers is None else []
+    summary = presenter_of(sight.model.machine).round_summary(known)
+    if is_many or summary:
+        relay = _RELAYS.get(number, "") if sight.relays_orders and sight.has_commander else summary
         yield Message(
             None,
             f"← {relay or 'the loyal send ' + amount(len(loyal), 'letters')} →",

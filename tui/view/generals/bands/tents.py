@@ -20,7 +20,7 @@ from tui.view.generals.bands import army, letters, votes
 from tui.view.generals.bands.letters import place_of
 from tui.view.generals.headline import account_of, headline, shows_example, with_lies
 from tui.view.generals.panels import tricks
-from tui.view.stage.optional.purse import balance
+from tui.view.stage.optional.purse import balance, payment_notes
 from tui.view.stage.visibility import Visibility, full_visibility, run_visibility
 
 _LETTERS = ("word", "fate", "replay")
@@ -58,7 +58,10 @@ def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -
         messages = _fixed_messages(sight, {} if is_example else answers.open, is_run)
     tables = *_votes(sight, is_run or (answers.is_whole and snapshot.forecast)), army.outcome(sight, is_run)
     world = army.world_of(sight, messages, tables, is_run)
-    world = replace(world, cast=_cast(world.cast, opened, found), is_scrolling=not is_run, note=balance(played))
+    cast = list(_cast(world.cast, opened, found))
+    for general, note in payment_notes(played).items():
+        cast[general] = cast[general]._replace(notes=(note,))
+    world = replace(world, cast=tuple(cast), is_scrolling=not is_run, note=balance(played))
     orders = _orders(model, opened, found)
     return Scene(
         Columns((world,), orders, side="below"),

@@ -12,45 +12,78 @@ from tui.view.draw.rows import Rows
 from tui.view.stage.visibility import Visibility
 
 HELP = (
-    "The army's budget and the cost of its letters, including those you are about to send. A letter that "
-    "cannot be paid for is not sent."
+    "The army's budget, and what each general pays in turn, including the letters that you are about to send. "
+    "A letter that cannot be paid for is not sent."
 )
 
 
 def panels(scene: Snapshot, sight: Visibility | None) -> list[Panel]:
     if sight is None or scene.task or not sight.model.faults.roads.price:
         return []
-    rows, left, gold = _account(sight)
-    space = (34, sight.model.machine.processes + 2)
-    return [Panel("purse", "Gold", Rows((), (*rows, Row((left, gold)))), "side", HELP, plans=space)]
+    network, (paid, unpaid), turns = sight.model.faults.roads, _payments(sight), _turns(sight)
+    what = "messengers" if network.paid == "packet" else "letters"
+    rows = [Row(("the army has", amount(network.purse, "gold")))]
+    for process in turns or sorted(paid | unpaid):
+        cost = f"- {paid[process] * network.price}" if process in paid | unpaid or sight.run.over else "?"
+        missing = f", {unpaid[process]} not paid" if unpaid[process] else ""
+        turn = f"{turns[process]}: " if turns else ""
+        rows.append(Row((f"{turn}{what} of {sight.name(process)}", cost + missing)))
+    rows.append(Row((_remainder(sight), amount(_gold_left(sight), "gold"))))
+    space = (39, sight.model.machine.processes + 2)
+    return [Panel("purse", "Gold", Rows((), tuple(rows)), "side", HELP, plans=space)]
 
 
 def balance(sight: Visibility) -> str:
     """Describe the gold left after the drafts; "" if messages are free."""
-    if not sight.model.faults.roads.price:
-        return ""
-    _, left, gold = _account(sight)
-    return f"The army has {gold} {left}."
+    network = sight.model.faults.roads
+    return f"{_gold_left(sight)} of {network.purse} gold {_remainder(sight)}" if network.price else ""
 
 
-def _account(sight: Visibility) -> tuple[list[Row], str, str]:
-    """The rows for the purse and the payments, what to call the remainder, and its amount."""
-    network, viewers = sight.model.faults.roads, sight.viewers
-    known = [e for e in _journal(sight.scene) if viewers is None or e.process in viewers]
-    sent = [
-        (e.process, e.peer, e.round, 0 if network.paid == "packet" else e.serial)
-        for e in known
-        if e.kind == "sent"
-    ]
-    paid = Counter(process for process, *_ in dict.fromkeys(sent))
-    unpaid = Counter(e.process for e in known if e.kind == "unpaid")
-    what = "messengers" if network.paid == "packet" else "letters"
-    rows = [Row(("the army has", amount(network.purse, "gold")))]
-    for process in sorted(paid | unpaid):
-        missing = f", {unpaid[process]} not paid" if unpaid[process] else ""
-        rows.append(Row((f"{what} of {sight.name(process)}", f"- {paid[process] * network.price}{missing}")))
-    left = "left" if viewers is None else "left for other letters"
-    return rows, left, amount(network.purse - network.price * paid.total(), "gold")
+def payment_notes(sight: Visibility) -> dict[int, str]:
+    """For each general, his turn to pay and what he has paid, as far as the player knows; {} if nobody pays."""
+    price = sight.model.faults.roads.price
+    if not price:
+        return {}
+    (paid, unpaid), notes = _payments(sight), {}
+    for process, turn in _turns(sight).items():
+        has_paid = process in paid | unpaid or sight.run.over
+        notes[process] = f"{turn}: {paid[process] * price} gold" if has_paid else f"pays {turn}"
+    return notes
+
+
+def _turns(sight: Visibility) -> dict[int, str]:
+    """Each general's turn to pay, such as "2nd", in that order; {} if it would give a traitor away.
+
+    A commander has the first round to himself. In any round, the loyal pay by seat, and then the traitors.
+    """
+    traitors = set(sight.ahead.now.traitors)
+    if sight.viewers is not None and not (traitors and traitors == set(sight.seats)):
+        return {}
+    commander = [0] if sight.has_commander else []
+    others = sorted(sight.processes[len(commander) :], key=lambda process: process in traitors)
+    return {process: _ordinal(turn) for turn, process in enumerate([*commander, *others], 1)}
+
+
+def _ordinal(number: int) -> str:
+    suffixes = {} if 10 < number % 100 < 20 else {1: "st", 2: "nd", 3: "rd"}
+    return f"{number}{suffixes.get(number % 10, 'th')}"
+
+
+def _payments(sight: Visibility) -> tuple[Counter[int], Counter[int]]:
+    """How many letters or messengers each general has paid for, and for how many there was no gold."""
+    is_per_trip = sight.model.faults.roads.paid == "packet"
+    known = [e for e in _journal(sight.scene) if sight.viewers is None or e.process in sight.viewers]
+    sent = {(e.process, e.peer, e.round, 0 if is_per_trip else e.serial) for e in known if e.kind == "sent"}
+    return Counter(process for process, *_ in sent), Counter(e.process for e in known if e.kind == "unpaid")
+
+
+def _gold_left(sight: Visibility) -> int:
+    network, (paid, _) = sight.model.faults.roads, _payments(sight)
+    return network.purse - network.price * paid.total()
+
+
+def _remainder(sight: Visibility) -> str:
+    return "left" if sight.viewers is None else "left for other letters"
 
 
 def _journal(snapshot: Snapshot) -> list[Entry]:
