@@ -5,6 +5,7 @@ from typing import Any
 
 from engine.model.day import TimeoutAction
 from engine.protocols.middleware.group.messages import Copy, News
+from levels.phrases import join_names
 from tui.view.generals.bands.chart_rows import Step
 from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
 from tui.view.stage.presenter import Notes, Presenter
@@ -34,12 +35,14 @@ class GroupNarrator(Narrator):
             return Cause("no survivor ever got the message, so nobody cut a share", ())
         if len({self.result(step) for step in cuts}) > 1:
             return Cause("the group split up, and only those who stay on each other's lists count", cuts)
-        when = "before" if cuts[0].after.log[0][0] == 1 else "after"
         readers = self.names(sorted(step.process for step in cuts))
+        if all(len(self.states[step.process].views) == 1 for step in cuts):
+            return Cause(f"{readers} got the message in time, so no list changed, and the shares match", cuts)
+        when = "before" if cuts[0].after.log[0][0] == 1 else "after"
         return Cause(f"{readers} got the message {when} the list changed, so the shares match", cuts)
 
     def success(self) -> Evidence:
-        return [*self.turning_points(), *self.timeouts()]
+        return [*self.turning_points(), *self.timeouts(), *(step for step, _ in self.work())]
 
 
 class GroupPresenter(Presenter):
@@ -55,6 +58,12 @@ class GroupPresenter(Presenter):
     def facts(self, process: int, now: Any, spoken: bool = False) -> dict[str, str]:
         state = now.states[process]
         return super().facts(process, now) | ({"view": f"{state.view} (ending)"} if state.flushing else {})
+
+    def work(self, step: Step) -> str:
+        """A change of a member's list."""
+        before, after = step.before.members, step.after.members
+        gone = [self.machine.names[member] for member in before if member not in after]
+        return f"crosses off {join_names(gone)}: list of {len(after)}" if gone else ""
 
     def narrator(self, couriers: bool) -> type[Narrator] | None:
         return GroupNarrator if sum(self.machine.programme) == 1 and not couriers else None

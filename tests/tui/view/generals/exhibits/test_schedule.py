@@ -359,3 +359,12 @@ def test_a_day_that_does_not_fit_still_shows_its_refusals_and_results(level):
             assert all(each in text or each in unwrapped for each in decisive), text
             seen |= decisive
     assert any(re.search("refused|commits", each) for each in seen)
+
+
+def test_a_change_of_a_list_is_shown_where_it_happens():
+    board = played("the-choir", "crash 0 before 2", "delay 3", "end the day")
+    text = picture(board.scene, 80, 24)
+    assert text.index("cuts 1/3") < text.index("crosses off Anna: list of 2") < text.index("cuts 1/2")
+    day = next(panel for panel in board.panels if panel.id == "day")
+    assert [row.cells[1] for row in day.body.rows if "crosses off" in row.cells[3]] == ["Dora", "Bruno"]
+    assert "no list changed" in played("the-choir", "end the day").scene.cause
