@@ -64,11 +64,12 @@ def test_an_army_is_billed_for_the_letters_of_a_real_run() -> None:
     assert Troop(10, 3).letters == [9, 72, 504, 3_024]
 
 
-def test_any_traitor_works_except_the_one_next_to_the_burnt_bridge() -> None:
+def test_it_takes_both_a_burnt_bridge_and_a_liar_on_a_route() -> None:
     task = plan("one-bridge-burns")
-    for bridge, liar in product(range(4), range(1, 6)):
+    for bridge, liar in product(range(4), range(6)):
         picks = (bridge, *(int(p == liar) for p in range(1, 6)))
-        assert task.outcome(picks).holds == (bridge not in (0, liar)), picks
+        # Without the road C-L2, no route passes through L2.
+        assert task.outcome(picks).holds == (bridge > 0 and liar > 0 and (bridge, liar) != (2, 2)), picks
 
 
 def connected(camps: set[int], roads: list[set[int]]) -> bool:

@@ -18,14 +18,19 @@ from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.fast_dataclasses import replace
 
 
-def max_link_load(machine: OralMessages) -> int:
-    """The maximum number of messages on one link in one direction in a round, whatever traitors do.
+def link_loads(machine: OralMessages) -> tuple[int, ...]:
+    """For each round, the number of messages in one direction on a link that it uses, if nobody is silent.
 
-    In round r a general relays one message for each chain of r - 2 intermediaries from the commander:
-    (n-3)(n-4)... messages. Traitors cannot add more, since each message is about one such chain.
+    Round 1 has the commander's order. In round r a lieutenant relays one message for each chain of r - 2
+    intermediaries: (n-3)(n-4)... messages. Traitors cannot add more, since each is about one such chain.
     """
     others = max(0, machine.processes - 3)
-    return max((perm(others, round_ - 2) for round_ in range(2, machine.rounds + 1)), default=1)
+    return 1, *(perm(others, round_ - 2) for round_ in range(2, machine.rounds + 1))
+
+
+def max_link_load(machine: OralMessages) -> int:
+    """The maximum number of messages on one link in one direction in a round, whatever traitors do."""
+    return max(link_loads(machine))
 
 
 def without_capacity_limit(plan: Plan, adversary: Adversary) -> Plan:

@@ -15,6 +15,7 @@ from levels.phrases import number_word, order_of, upper
 from tui.view.generals.plans.army_map import Army, Camp, Pair, SignedDelivery
 from tui.view.generals.plans.knobs import Dial, Draft
 from tui.view.generals.plans.report import Report
+from tui.view.generals.plans.road_loads import loads_of
 from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import decisions_of, full_visibility
 
@@ -126,6 +127,7 @@ def build(draft: Draft) -> Army | None:
         ),
         harm=tuple((ends, word) for ends, word in harm.items() if max(ends) < len(camps)),
         machines=machines,
+        loads=loads_of(draft.setting),
         torches=tuple(torch for dial, knob in knobs for torch in _torches(dial, knob, roads) if knobs[1:]),
         rides=_rides(run) if run and offers("edges") and presenter_of(scenario.machine).signed else (),
         **fields,

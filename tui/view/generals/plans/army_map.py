@@ -13,9 +13,10 @@ from levels.phrases import initial, shown
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place, wrap
 from tui.view.draw.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point, Sketch, between
-from tui.view.generals.plans import props, road_map
+from tui.view.generals.plans import props, road_loads, road_map
 from tui.view.generals.plans.knobs import Dial, PlanView
 from tui.view.generals.plans.report import Block, Leg
+from tui.view.generals.plans.road_loads import HUB, RoadLoads
 from tui.view.generals.plans.road_map import MIN_MAP, Column, RoadMap, paint_evidence
 
 Pair = tuple[int, int]
@@ -63,6 +64,7 @@ class Army(PlanView):
         routes: the legs by which orders reached the marked tent.
         marked: the tent that went wrong, or else came closest to it.
         evidence: the blocks of text about the run. Those that do not fit are left out.
+        loads: the letters on each road, if its capacity is limited.
     """
 
     LISTS_ANSWERS: ClassVar[bool] = True
@@ -81,6 +83,7 @@ class Army(PlanView):
     evidence: tuple[Block, ...] = ()
     routes: tuple[Leg, ...] = ()
     torches: tuple[tuple[Dial, int, Pair], ...] = ()
+    loads: RoadLoads | None = None
 
     @property
     def _signposts(self) -> dict[int, list[tuple[Dial, int]]]:
@@ -132,6 +135,8 @@ class Army(PlanView):
     def min_height(self, width: int) -> int:
         left, knobs = self._column.place(width)
         lines = road_map.min_height(len(self.camps)) if self.roads else 2 * self._levels
+        if self._fans_out(left - 1 if left else width):
+            lines = len(self.camps) + 1
         return (max(lines, knobs) if left else lines + knobs) + self._answers
 
     def choices(self) -> Mapping[Place, Row]:
@@ -151,12 +156,47 @@ class Army(PlanView):
     def paint(self, sheet: Sketch) -> None:
         (left, knobs), bottom = self._column.place(sheet.width), sheet.height - self._answers
         width, height = (left - 1, bottom) if left else (sheet.width, bottom - knobs)
-        (self._paint_map if self.roads else self._paint_ring)(sheet, width, height)
+        if self._fans_out(width):
+            self._paint_fan(sheet, height)
+        else:
+            (self._paint_map if self.roads else self._paint_ring)(sheet, width, height)
         self._column.paint(sheet, left, 0 if left else height)
-        if left and self._over:
-            paint_evidence(sheet, self.evidence, left, range(knobs + bool(knobs), bottom))
+        if left:
+            evidence = self.evidence if self._over else ()
+            if self.loads:
+                has_legend = self._fans_out(width) and not self.evidence
+                legend = road_loads.legend(sheet, self.camps[HUB].name) if has_legend else ()
+                evidence = (self.loads.summary, legend, *evidence)
+            paint_evidence(sheet, evidence, left, range(knobs + bool(knobs), bottom))
         if self._answers:
             props.answers(sheet, bottom, self.dials[0])
+
+    def _fans_out(self, width: int) -> bool:
+        """Whether the picture is that of one lieutenant's roads, with their loads."""
+        is_small = len(self.camps) <= road_loads.MOST_CAMPS and all(len(each.name) < 4 for each in self.camps)
+        return self.loads is not None and is_small and not self.links and width >= road_loads.MIN_WIDTH
+
+    def _paint_fan(self, sheet: Sketch, height: int) -> None:
+        """Draw the roads of one lieutenant, and the camp at the end of each."""
+        assert self.loads is not None
+        lines = road_loads.paint_roads(sheet, self.loads, len(self.camps), height)
+        for index, camp in enumerate(self.camps):
+            (style, word), y = self._state(index, True), lines[index]
+            x = road_loads.HUB_LEFT if index == HUB else road_loads.CAMPS_LEFT
+            marked = index == self.marked and self._over
+            if index == HUB:
+                sheet.sprite(x + 3, y, LARGE_TENT[1:], style)
+                y += 1
+            else:
+                sheet.sprite(x + 2, y, TENT, style)
+                x += 6
+            sheet.write(x, y, camp.name, "gold bold" if marked else style)
+            x += len(camp.name) + 1
+            if dial := next((dial for dial, seat in self.bribes if seat == index), None):
+                text, word = "bribed" if dial.on else dial.price or "bribe", "" if dial.on else word
+                dial.draw(sheet, x + (len(text) + 2) // 2, y, text, "lie" if dial.on else "muted")
+                x += len(text) + 3
+            sheet.write(x, y, word, f"{style} bold chosen" if marked else style)
 
     def _paint_ring(self, sheet: Sketch, width: int, height: int) -> None:
         """Draw an army in which everybody can write to everybody."""
@@ -180,7 +220,8 @@ class Army(PlanView):
         built = [ends for dial, ends in self.links if dial.on]
         offers = [ends for dial, ends in self.links if dial.selected(sheet) and not (dial.on or self.headline)]
         roads, legs = (*self.roads, *built, *offers), self.routes if self._over else ()
-        land = RoadMap(sheet, _clockwise_order(len(self.camps), self.roads), roads, (width, height))
+        clockwise = _clockwise_order(len(self.camps), self.roads)
+        land = RoadMap(sheet, clockwise, roads, (width, height), road_map.bypassed_camps(clockwise, self.roads))
         broken = dict.fromkeys(self.burnt, "burnt") | dict.fromkeys(self.cut, "cut")
         for a, b in roads:
             if (a, b) in broken or (b, a) in broken:
@@ -192,10 +233,11 @@ class Army(PlanView):
         for sender, receiver, order in legs:
             land.draw(sender, receiver, f"{order} bold", arrow=True)
         for (a, b), word in broken.items():
-            land.label(a, b, f"{sheet.glyphs.cross} {word}", "lie bold")
+            if word == "cut" or all((a, b) != road for _, _, road in self.torches):
+                land.label(a, b, f"{sheet.glyphs.cross} {word}", "lie bold")
         for dial, index, (a, b) in self.torches:
             lit = dial.value == dial.options[index]
-            text, style = (f"{sheet.glyphs.cross} burnt", "lie bold") if lit else ("burn", "muted")
+            text, style = ("burnt", "lie bold") if lit else ("burn", "muted")
             if spot := land.label_spot(a, b):
                 dial.draw(sheet, *spot, text, style, index)
         for index in land.camps:
@@ -359,8 +401,8 @@ def _free_spot(sheet: Sketch, start: Point, end: Point, width: int) -> Point | N
 
 
 def _clockwise_order(count: int, roads: tuple[Pair, ...]) -> list[int]:
-    """Order the generals clockwise: along one path from the commander, then the rest on the way back."""
+    """Order the generals clockwise: from the commander along the roads that are listed first, then the rest."""
     order = [0]
-    while onward := {end for road in roads if order[-1] in road for end in road} - set(order):
-        order.append(min(onward))
+    while onward := [end for road in roads if order[-1] in road for end in road if end not in order]:
+        order.append(onward[0])
     return order + [index for index in reversed(range(count)) if index not in order]

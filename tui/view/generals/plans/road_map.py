@@ -1,6 +1,6 @@
 """The parts of an army's picture: its road map, and the column with the knobs, the total and the evidence."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from heapq import heappop, heappush
@@ -29,16 +29,43 @@ def min_height(count: int) -> int:
     return 3 * max(1, (count - 1) // 2) + 3 - count % 2
 
 
-class RoadMap:
-    """A map on a sheet. `order` lists the camps clockwise. A road is never moved by those listed after it."""
+def bypassed_camps(order: Sequence[int], roads: Iterable[Point]) -> tuple[int, ...]:
+    """The camps at the top and the bottom whose roads would cross the road between their two neighbours."""
+    count, known = len(order), {frozenset(road) for road in roads}
+    poles = (0,) if count % 2 else (0, count // 2)
+    return tuple(
+        order[pole]
+        for pole in poles
+        if count > 5
+        and {order[pole - 1], order[pole + 1]} in known
+        and any({order[pole], order[(pole + step) % count]} in known for step in range(2, count - 1))
+    )
 
-    def __init__(self, sheet: Sketch, order: Sequence[int], roads: Iterable[Point], size: Point) -> None:
-        points = _ring(len(order), *size)
+
+class RoadMap:
+    """A map on a sheet. `order` lists the camps clockwise. A road is never moved by those listed after it.
+
+    A `bypassed` camp is level with its two neighbours, and the road between them leads around it.
+    """
+
+    def __init__(
+        self,
+        sheet: Sketch,
+        order: Sequence[int],
+        roads: Iterable[Point],
+        size: Point,
+        bypassed: Collection[int] = (),
+    ) -> None:
+        ring, poles = _ring(len(order), *size), [order.index(camp) for camp in bypassed]
+        points = tuple((x, ring[at + 1][1] if at in poles else y) for at, (x, y) in enumerate(ring))
+        fixed = {ends: path for pole in poles for ends, path in _roads_at(points, pole)}
+        self._bypassed, self._top = bypassed, order[0]
         self.sheet, self.camps, self._middle = sheet, dict(zip(order, points, strict=True)), points[0][0]
         self.paths: dict[Point, Path] = {}
         laid: tuple[Path, ...] = ()
         for a, b in roads:
-            if (a, b) not in self.paths and (path := _route(points, order.index(a), order.index(b), laid)):
+            ends = order.index(a), order.index(b)
+            if (a, b) not in self.paths and (path := fixed.get(ends) or _route(points, *ends, laid)):
                 laid += (path,)
                 self.paths[a, b], self.paths[b, a] = path, path[::-1]
 
@@ -67,12 +94,19 @@ class RoadMap:
         if not (middle := self.along(start, end, 0.5)):
             return None
         xs = [x for x, y in self.paths[start, end][1:-1] if y == middle[1]]
-        return (min(xs) + max(xs)) // 2, middle[1]
+        return (min(xs) + max(xs) + 1) // 2, middle[1]
 
     def captions(self, camp: int, texts: Sequence[str]) -> Iterator[Point]:
         """Where each text starts: outside the ring, where no road runs. An empty one takes no space."""
         x, y = self.camps[camp]
         right = x + 4
+        if camp in self._bypassed:
+            # They share the line between the camp and the road around it.
+            right = x - cell_len(" ".join(filter(None, texts))) // 2
+            for text in texts:
+                yield right, y - 1 if camp == self._top else y + 2
+                right += cell_len(text) + 1 if text else 0
+            return
         for index, text in enumerate(texts):
             left = x - 3 - cell_len(text)
             if x != self._middle:
@@ -93,6 +127,25 @@ def _ring(count: int, width: int, height: int) -> tuple[Point, ...]:
     return (middle, 0), *((middle + reach, y) for y in ys), *south, *((middle - reach, y) for y in ys[::-1])
 
 
+def _roads_at(camps: tuple[Point, ...], pole: int) -> Iterator[tuple[Point, Path]]:
+    """The roads from a bypassed camp to its neighbours, and the one around it, each in both directions."""
+    west, east = sorted(((pole - 1) % len(camps), pole + 1), key=camps.__getitem__)
+    (left, y), (middle, _), (right, _) = camps[west], camps[pole], camps[east]
+    turn, outwards = (y + 3, (y + 1, y + 2)) if pole else (y - 2, (y, y - 1))
+    around = (
+        *((left, line) for line in outwards),
+        *((x, turn) for x in range(left, right + 1)),
+        *((right, line) for line in outwards[::-1]),
+    )
+    for start, end, path in (
+        (west, pole, tuple((x, y + 1) for x in range(left, middle))),
+        (pole, east, tuple((x, y + 1) for x in range(middle + 1, right))),
+        (west, east, around),
+    ):
+        yield (start, end), path
+        yield (end, start), path[::-1]
+
+
 @lru_cache(maxsize=256)
 def _route(camps: tuple[Point, ...], start: int, end: int, others: tuple[Path, ...]) -> Path:
     """The cheapest path between two camps of a ring that has the `others` already; () if there is none."""
@@ -103,11 +156,12 @@ def _route(camps: tuple[Point, ...], start: int, end: int, others: tuple[Path, .
         for dx in range(-reach, reach + 1)
     }
     (left, _), (right, _), bottom = min(camps), max(camps), max(y for _, y in camps) + len(camps) % 2
-    ground = {(x, y) for x in range(left - 1, right + 2) for y in range(1, bottom + 1)} - tents.keys()
+    top = camps[0][1] + 1
+    ground = {(x, y) for x in range(left - 1, right + 2) for y in range(top, bottom + 1)} - tents.keys()
     used = {at: symbol for path in others for at, symbol in _symbols(path)}
     if (start - end) % len(camps) in (1, len(camps) - 1):
         # Roads between neighbours run along the edge, and the others keep clear of it.
-        ground = {(x, y) for x, y in ground if x in (left, right) or y in (1, bottom)}
+        ground = {(x, y) for x, y in ground if x in (left, right) or y in (top, bottom)}
     else:
         used |= {(x, y): "│" for x, y in ground if x in (left, right)}
 

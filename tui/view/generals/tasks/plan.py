@@ -26,6 +26,7 @@ from tui.view.generals.plans import army, post
 from tui.view.generals.plans import bands as plan_bands
 from tui.view.generals.plans import roads as two_generals
 from tui.view.generals.plans.knobs import Draft
+from tui.view.generals.plans.road_loads import loads_of
 from tui.view.stage import goal
 from tui.view.stage import messages as messages_panel
 from tui.view.stage.assemble import as_tab, assemble_board
@@ -118,7 +119,10 @@ def _knobs(scene: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:
         text = ("[x]" if label == TICK[1] else "[ ]") if knob.tick else shown(label)
         why = f"{upper(knob.title)}: {shown(label)}."
         rows.append(choice_row((knob.title, text, _price(task, knob)), place, label, knob.labels, why, open_))
-    body = Rows((), tuple(rows), above=tuple(Line(fact) for fact in known_facts(task.judge_)))
+    facts = list(known_facts(task.judge_))
+    if loads := loads_of(task.setting(current)):
+        facts += loads.summary
+    body = Rows((), tuple(rows), above=tuple(map(Line, facts)))
     # Reserve room for the longest label, because truncated options can look the same.
     longest = tuple(
         row

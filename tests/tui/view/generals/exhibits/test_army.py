@@ -9,6 +9,7 @@ from levels.game.run_moves import displaced_draft
 from levels.game.session import LevelSession
 from levels.generals.judges.oracle import enemy_of
 from tests.tui.view.generals.exhibits.look import picture
+from tui.view.board.as_text import panel_lines
 from tui.view.draw.glyphs import ASCII
 from tui.view.game_board import board_of
 
@@ -46,7 +47,7 @@ def test_a_broken_plan_shows_the_votes_of_its_run() -> None:
         ("the-long-road", {0: "yes"}, "L2 stays silent: L3 does not get the order in time"),
         ("never-changing", {2: "yes"}, "The road C-L1 is cut: L1 does not get the order in time"),
         ("endless", {2: "2"}, "each road loses 2 of 4 letters, but L1 still counts four of six votes"),
-        ("one-bridge-burns", {0: "C-L1", 1: "yes"}, "No letter passes through L1"),
+        ("one-bridge-burns", {0: "C-L2", 2: "yes"}, "No letter passes through L2"),
     ],
 )
 def test_the_cause_names_the_fault_and_the_tent(level: str, drafts: dict[int, str], cause: str) -> None:
@@ -76,3 +77,16 @@ def test_a_purchase_replaces_another_only_if_the_budget_never_covers_two(
     level: str, move: Draft | None
 ) -> None:
     assert displaced_draft(1, drafted(level, {0: "yes", 1: "yes"}).step.position) == move
+
+
+@pytest.mark.parametrize("recruits", range(4))
+def test_narrow_roads_are_drawn_with_the_loads_of_the_run(recruits: int) -> None:
+    session = drafted("endless", {2: str(recruits)})
+    board, task = board_of(session), session.turns.model
+    journal = task.example((0, 0, recruits)).journal
+    kinds = [entry.kind for entry in journal if (entry.round, entry.process, entry.peer) == (3, 2, 1)]
+    gauge = "■" * kinds.count("delivered") + "×" * kinds.count("lost")
+    assert picture(board.scene).count(f"─{gauge}─") == 3 + recruits
+    plan = next(panel for panel in board.panels if panel.id == "plan")
+    for text in (picture(board.scene), " ".join(panel_lines(plan))):
+        assert f"round 3: {kinds.count('sent')} letters" in text

@@ -13,7 +13,7 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.sketch import Sketch
 from tui.view.game_board import board_of
 from tui.view.generals.plans.army_map import _clockwise_order
-from tui.view.generals.plans.road_map import RoadMap, min_height
+from tui.view.generals.plans.road_map import RoadMap, bypassed_camps, min_height
 
 
 @pytest.mark.parametrize("level", ["one-bridge-burns", "the-long-road", "never-changing"])
@@ -24,7 +24,8 @@ def test_roads_share_a_cell_only_where_they_cross_at_a_right_angle(level):
         for bought in (for_sale[:3], for_sale[2:5], for_sale[-3:]):
             roads = [*army.roads, *bought]
             sheet = Sketch(RenderContext(47, 12), 12)
-            land = RoadMap(sheet, _clockwise_order(len(army.camps), army.roads), roads, (47, 12))
+            order = _clockwise_order(len(army.camps), army.roads)
+            land = RoadMap(sheet, order, roads, (47, 12), bypassed_camps(order, army.roads))
             paths = [land.paths[road] for road in roads]
             for (a, b), path in zip(roads, paths, strict=True):
                 for camp, (x, y) in ((a, path[0]), (b, path[-1])):
@@ -55,11 +56,11 @@ def test_the_selected_road_is_dashed_until_it_is_built():
 def test_a_route_changes_colour_at_the_traitor():
     session = drafted("one-bridge-burns", {0: "C-L1", 5: "yes"})
     scene = board_of(session.play(Dispatch())).scene
-    true = [(0, 2), (2, 4), (4, 1), (0, 3), (3, 5)]
-    assert set(scene.exhibit.routes) == {*((a, b, "attack") for a, b in true), (5, 1, "retreat")}
+    true = [(0, 2), (2, 5), (0, 3)]
+    assert set(scene.exhibit.routes) == {*((a, b, "attack") for a, b in true), (5, 3, "retreat")}
     spans = [span for line in scene.draw(RenderContext(80, 15)).lines for span in line]
     heads = [style for text, style in spans for char in text if char in "←→↑↓"]
-    assert sorted(heads) == ["attack bold"] * 5 + ["retreat bold"]
+    assert sorted(heads) == ["attack bold"] * 3 + ["retreat bold"]
 
 
 def test_a_road_for_sale_is_a_button_at_one_of_its_camps():
@@ -72,3 +73,13 @@ def test_a_road_for_sale_is_a_button_at_one_of_its_camps():
 
 def test_roads_with_different_prices_are_listed_with_them():
     assert "[C-L3]   4 gold" in picture(board_of(at_stage("never-changing", 1)).scene)
+
+
+@pytest.mark.parametrize("height", [9, 12, 15, 26])
+def test_a_road_leads_around_a_camp_instead_of_crossing_its_roads(height):
+    army = board_of(at_stage("one-bridge-burns", 1)).scene.exhibit
+    order, sheet = _clockwise_order(len(army.camps), army.roads), Sketch(RenderContext(47, height), height)
+    land = RoadMap(sheet, order, army.roads, (47, height), bypassed_camps(order, army.roads))
+    cells = [cell for road in army.roads for cell in land.paths[road][1:-1]]
+    assert len(cells) == len(set(cells))
+    assert all(0 <= y < height for _, y in cells)
