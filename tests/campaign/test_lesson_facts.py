@@ -312,10 +312,17 @@ def test_all_bottom_rows_are_equal_and_all_five_attack() -> None:
 
 def test_a_wrong_cell_is_not_enough() -> None:
     at = playing("columns-of-truth")
-    run = at.dispatch(at.begin(), {1: RETREAT, 2: RETREAT, 3: ATTACK})
+    right = dict(enumerate((ATTACK, ATTACK, RETREAT, ATTACK, ATTACK, ATTACK), 1))
+    run = at.dispatch(at.begin(), right | {1: RETREAT})
     assert isinstance(run.now, TableState)
     assert (run.now.right, run.now.checks) == (False, 1)
-    assert at.judge(at.dispatch(run, {1: ATTACK, 2: RETREAT, 3: ATTACK})).reached
+    assert at.judge(at.dispatch(run, right)).reached
+
+
+def test_the_majority_of_every_column_is_blank() -> None:
+    columns = table("columns-of-truth", 0)
+    blank = {cell.voter for cell in columns.blanks if cell.kind == "majority"}
+    assert blank == set(columns.root.voters) - {columns.of}
 
 
 # another-round

@@ -11,7 +11,7 @@ from engine.protocols.asynchronous.longest_chain import best_theft, exact, theft
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from levels.format.campaign import shipped
 from levels.generals.tasks.plan import Plan
-from levels.generals.tasks.race import MiningRace
+from levels.generals.tasks.race import LEAVE, MiningRace, RaceState
 from levels.stage.playable import PlayableStage
 from tui.view.generals.judges import gates as gates_view
 from tui.view.generals.judges import slots as slots_view
@@ -176,6 +176,38 @@ def test_giving_up_two_blocks_behind_is_the_best_strategy_for_horses() -> None:
     assert isinstance(stage.model, MiningRace)
     gold = [round(10 * habit.gain, 1) for habit in stage.model.give_up_results(5)]
     assert gold == [-0.5, 2.7, 2.2, -0.7, -4.6]
+
+
+def nights_of_a_thief(behind: int) -> tuple[tuple[int, ...], bool | None]:
+    """The gain of each night, and the verdict, for a thief who gives up when this many blocks behind."""
+    stage = PlayableStage(shipped().level("honest-for-profit").stages[0])
+    task, run = stage.model, stage.begin()
+    assert isinstance(task, MiningRace)
+    while batch := stage.batch(run):
+        race, first = task.race(run.now), batch[0].labels[0]
+        gives_up = first != LEAVE and race.public - race.secret >= behind
+        run = stage.dispatch(run, {0: "give up" if gives_up else first})
+    return task.gains(run.now), stage.judge(run).reached
+
+
+def test_the_three_nights_reward_the_strategies_that_pay_on_average() -> None:
+    assert nights_of_a_thief(2) == ((-10, -20, 60), True)
+    assert nights_of_a_thief(99) == ((-40, -40, 60), False), "only pressing enter must lose"
+    assert [nights_of_a_thief(behind)[1] for behind in range(1, 6)] == [False, True, True, False, False]
+
+
+def test_the_chance_to_win_matches_all_sequences_of_blocks() -> None:
+    task = PlayableStage(shipped().level("honest-for-profit").stages[0]).model
+    assert isinstance(task, MiningRace)
+    for now in (RaceState(), RaceState((0, 0)), RaceState((0,), gains=(-10,))):
+        race, chance = task.race(now), 0.0
+        for mine in product((0, 1), repeat=10 - race.found):
+            ends = (
+                (race.secret + sum(mine[:n]), race.public + n - sum(mine[:n])) for n in range(len(mine) + 1)
+            )
+            if any(secret > public >= 3 for secret, public in ends):
+                chance += 0.3 ** sum(mine) * 0.7 ** mine.count(0)
+        assert task.chance(now) == pytest.approx(chance)
 
 
 @pytest.mark.soak

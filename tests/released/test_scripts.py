@@ -7,6 +7,8 @@ from typing import NamedTuple
 
 import pytest
 
+from levels.format.load import load
+from levels.format.upgrade.archived_levels import FOLDER
 from levels.store.home import Home
 from strategikon import moves, play, shipped, start
 from tests.released.data import DATA
@@ -17,6 +19,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 QUICK = ("march-at-dawn", "the-order")
 SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "autopilot", "flight-computers", "three-scribes")
+CHANGED = {"columns-of-truth": "6fa5f52c235ed4c5", "honest-for-profit": "d0e92c245d946a4b"}
+"""The levels that now need other moves, as the changelog says, and their versions in the archive."""
 
 
 class Win(NamedTuple):
@@ -47,12 +51,13 @@ def move_of(word):
 @pytest.mark.parametrize("id", CASES)
 def test_random_wins_still_win(id, tmp_path, monkeypatch):
     """Only the API still starts a retired level."""
+    level = load(FOLDER / f"{id}.{CHANGED[id]}.toml") if id in CHANGED else shipped().level(id)
     for win in WINS[id]:
-        position = start(shipped().level(id))
+        position = start(level)
         for move in map(move_of, win.moves):
             position = play(position, move).position
         assert position.status == "won"
-        if id not in shipped().successors:
+        if id not in shipped().successors and id not in CHANGED:
             monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / str(win.seed)))
             monkeypatch.setattr(
                 "sys.stdin", io.StringIO("".join(f"{e.removeprefix('?')}\n" for e in win.lines))

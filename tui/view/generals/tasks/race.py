@@ -4,10 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
-from engine.model.properties import find_property
 from engine.protocols.asynchronous.longest_chain import GIVE_UP, KEEP_MINING, PUBLISH, Race
-from levels.generals.tasks.race import LEAVE, REWARD, MiningRace, Picks, RaceState
-from levels.phrases import count
+from levels.generals.tasks.race import LEAVE, REWARD, MiningRace, RaceState
+from levels.phrases import count, format_sentence
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import option_row
 from tui.view.board.model import Board, Panel
@@ -24,10 +23,10 @@ from tui.view.stage.task_view import TaskView
 
 HELP = "The chain that everybody sees, and yours. A block is found after each of your choices."
 STRATEGY_HELP = (
-    "A thief's average profit over honest mining, if he always gives up at the same point. Your own "
-    "point is marked."
+    "A thief's average profit over honest mining, if he always gives up at the same point. After "
+    "a single race, your own point is marked."
 )
-UNSEEN = "This appears after the race."
+UNSEEN = "This appears after the last race."
 EXPLANATIONS: Final = {
     KEEP_MINING: "Mine for one more block.",
     GIVE_UP: "Your blocks earn nothing, and the payment stands.",
@@ -40,13 +39,13 @@ _TICKS: Final = 5
 
 def board(scene: Snapshot, task: MiningRace) -> Board:
     now: RaceState = scene.run.now
-    over = task.at(now.picks).over
+    over = task.at(now).over
     panels = [
         _chains(scene, task),
-        _strategies(task, now.picks if over else None),
+        _strategies(task, now if over and task.is_last_night(now) else None),
         as_tab(goal.panel(scene, None)),
     ]
-    status = _profit_text(task, now.picks) if over else _standings(task.race(now.picks))
+    status = _result(task, now) if over else _standings(task.race(now))
     return assemble_board(scene, None, panels, status, closing="habits")
 
 
@@ -57,9 +56,35 @@ def _standings(race: Race) -> str:
     return f"You are {count(abs(behind), 'block')} {'behind' if behind > 0 else 'ahead'}."
 
 
-def _profit_text(task: MiningRace, picks: Picks) -> str:
-    """Describe the average profit of the player's strategy."""
-    behind = task.held_out(picks)
+def _ledger(task: MiningRace, now: RaceState) -> str:
+    """Which night it is, and the profit so far; "" if there is only one race."""
+    if not task.nights[1:]:
+        return ""
+    return f"Night {len(now.gains) + 1} of {len(task.nights)}. Profit: {sum(task.gains(now))} gold"
+
+
+def _odds(task: MiningRace, now: RaceState) -> str:
+    """What the player needs in order to decide; "" if only one race counts, or if it is over."""
+    if not task.nights[1:] or task.at(now).over:
+        return ""
+    race, chance = task.race(now), task.chance(now)
+    percent = "under 1%" if 0 < chance < 0.01 else f"{chance:.0%}"
+    left = count(task.machine.blocks - race.found, "block")
+    return f"At stake: {REWARD * race.secret} gold. Chance to win: {percent}, with {left} left tonight."
+
+
+def _ending(task: MiningRace, now: RaceState) -> str:
+    if task.is_stolen(now):
+        return "Your chain wins: you keep the goods and the money."
+    return _loss(task, task.race(now))
+
+
+def _result(task: MiningRace, now: RaceState) -> str:
+    """How tonight's race ended or, if it is the only one, the average profit of the player's strategy."""
+    if task.nights[1:]:
+        gain = task.gains(now)[-1]
+        return f"{_ending(task, now)} You {'gain' if gain > 0 else 'lose'} {abs(gain)} gold."
+    behind = task.held_out(now)
     if not behind:
         return "The race ended before you had fallen behind."
     gold = REWARD * task.give_up_results(behind)[-1].gain
@@ -68,7 +93,7 @@ def _profit_text(task: MiningRace, picks: Picks) -> str:
 
 
 def _chains(scene: Snapshot, task: MiningRace) -> Panel:
-    now = task.race(scene.run.now.picks)
+    now = task.race(scene.run.now)
     blocks = [" ".join(f"{block:>2}" for block in range(1, size + 1)) for size in (now.public, now.secret)]
     if now.public >= task.machine.confirmations:
         goods = "You have the goods. Now overtake the public chain."
@@ -79,6 +104,7 @@ def _chains(scene: Snapshot, task: MiningRace) -> Panel:
         Line(f"yours        {blocks[1]}", "gold"),
         Line(""),
         Line(goods, "muted"),
+        *(Line(text) for text in (_ledger(task, scene.run.now), _odds(task, scene.run.now)) if text),
         Line(""),
     )
     return Panel(
@@ -96,11 +122,14 @@ def _options(scene: Snapshot) -> tuple[Row, ...]:
     return tuple(rows)
 
 
-def _strategies(task: MiningRace, over: Picks | None) -> Panel:
+def _strategies(task: MiningRace, over: RaceState | None) -> Panel:
     lines = [Line(UNSEEN, "muted")]
     if over is not None:
-        own = min(task.held_out(over), STRATEGY_COUNT)
-        lines = [Line("Averages over many thefts:", "muted"), Line("gives up  succeeds  profit", "muted")]
+        own = 0 if task.nights[1:] else min(task.held_out(over), STRATEGY_COUNT)
+        lines = [
+            Line("Averages, with no limit on blocks:", "muted"),
+            Line("gives up  succeeds  profit", "muted"),
+        ]
         for strategy in task.give_up_results(STRATEGY_COUNT):
             yours, gold = strategy.behind == own, round(REWARD * strategy.gain, 1)
             text = (
@@ -120,6 +149,7 @@ class Chains(Exhibit):
     Attributes:
         confirmations: the public block after which the shop delivers.
         winner: the index of the winning chain, once the race is over.
+        ledger, odds: the lines above and below the chains, if there are several races.
         slides: during the animation, the distance of each chain's newest block from its final position.
     """
 
@@ -127,11 +157,16 @@ class Chains(Exhibit):
     confirmations: int
     winner: int | None
     rows: tuple[Row, ...]
+    ledger: str = ""
+    odds: str = ""
     slides: tuple[int, ...] = (0, 0)
 
     def draw(self, room: RenderContext) -> Drawing:
-        sheet = Sketch(room, max(12 + bool(self.rows), room.height))
-        top, step = max(1, (room.height - 12) // 2), 8 if room.width >= 60 else 6
+        extra = bool(self.ledger)
+        sheet = Sketch(room, max(12 + 2 * extra + bool(self.rows), room.height))
+        top, step = max(1 + extra, (room.height - 12) // 2), 8 if room.width >= 60 else 6
+        sheet.centre(room.width // 2, top - 2, self.ledger, "gold")
+        sheet.centre(room.width // 2, top + 11, self.odds)
         skipped = max(0, max(self.lengths) - max(1, (room.width - 6) // step))
 
         def column(block: int) -> int:
@@ -159,7 +194,7 @@ class Chains(Exhibit):
         return {(index, 0): row for index, row in enumerate(self.rows)}
 
     def ticks(self, before: Exhibit | None) -> int:
-        return _TICKS if isinstance(before, Chains) and before.lengths != self.lengths else 0
+        return _TICKS if isinstance(before, Chains) and sum(before.lengths) < sum(self.lengths) else 0
 
     def frame(self, before: Exhibit | None, tick: int) -> Exhibit:
         assert isinstance(before, Chains)
@@ -168,22 +203,22 @@ class Chains(Exhibit):
 
 
 def build_scene(snapshot: Snapshot, task: MiningRace) -> Scene:
-    picks = snapshot.run.now.picks
-    race, run = task.race(picks), task.at(picks)
-    stolen = (
-        not find_property(task.protocol, "finality").judge(task.protocol, run.now).holds if run.over else None
-    )
-    ending = "Your chain wins: you keep the goods and the money." if stolen else _loss(task, race)
+    now: RaceState = snapshot.run.now
+    race, is_over = task.race(now), task.at(now).over
+    ending = format_sentence(task.judge(now, True).why) if task.nights[1:] else _ending(task, now)
+    story = _standings(race) if now.picks or now.gains else ""
     return scene_of(
         Chains(
             (race.public, race.secret),
             task.machine.confirmations,
-            stolen,
+            task.is_stolen(now) if is_over else None,
             tuple(replace(row, chosen=False) for row in _options(snapshot)),
+            _ledger(task, now),
+            _odds(task, now),
         ),
         headline=ending if snapshot.over else "",
         cause=ending if snapshot.over and not snapshot.holds else "",
-        story=_profit_text(task, picks) if run.over else _standings(race) if picks else "",
+        story=_result(task, now) if is_over else story,
         covers=("chains",),
     )
 

@@ -222,11 +222,17 @@ def test_a_safe_wait_is_told_if_it_is_too_long(hours: str, too_long: bool) -> No
 
 def test_a_thief_who_gives_up_has_paid() -> None:
     assert "you paid (wins)" in picture(play("honest-for-profit", Draft(0, "give up"), GO))
-    lost = play(
-        "honest-for-profit", *(Draft(0, "go on"), GO) * 2, Draft(0, "give up"), GO, Draft(0, "go home"), GO
-    )
+    lost = play("honest-for-profit", *(Draft(0, "go on"), GO) * 2, Draft(0, "give up"), GO)
     assert lost.exhibit.lengths == (3, 1)
-    assert lost.cause == "You gave up with 1 block to the public chain's 3; yours had to be longer."
+    assert lost.story.startswith("You gave up with 1 block to the public chain's 3; yours had to be longer.")
+
+
+def test_a_thief_sees_the_stake_the_chance_and_the_profit() -> None:
+    night = Draft(0, "give up"), GO, Draft(0, "go home"), GO
+    text = picture(play("honest-for-profit", *night))
+    assert "Night 2 of 3. Profit: -10 gold" in text
+    assert "At stake: 10 gold. Chance to win: 21%, with 9 blocks left tonight." in text
+    assert play("honest-for-profit", *night * 3).cause == "You made 30 gold less than an honest miner."
 
 
 def test_a_partial_capture_is_not_called_all_and_not_drawn_as_a_letter_number() -> None:
