@@ -17,8 +17,9 @@ from engine.checker.search.rounds.forgery import situations
 from engine.judge.driver import Options, check
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.certification.audits.mutants import mutants
-from levels.format.campaign import page_topics, shipped
+from levels.format.campaign import shipped
 from levels.format.page.page import Page, page_of
+from levels.format.tracks import page_topics
 from levels.typed.rulings import LONGER, read, tidied
 from tests.engine.simulator import deep_bugs
 from tests.levels.typed.service import samples as chronicle

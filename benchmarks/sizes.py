@@ -12,7 +12,7 @@ from contextlib import nullcontext
 from benchmarks.report import Figure
 from engine.checker.search.verdicts import Verdict
 from engine.judge.sizes import sizes_in
-from levels.format.campaign import page_topics
+from levels.format.tracks import page_topics
 from levels.typed.rulings import read, rule, tidied
 from tests.engine.simulator import sized
 from tests.levels.typed.samples import page_for

@@ -14,8 +14,9 @@ from typing import Final
 from benchmarks.compare import unpacked
 from benchmarks.report import Figure
 from benchmarks.verdict_cost import Cost, measured
-from levels.format.campaign import page_topics, shipped
+from levels.format.campaign import shipped
 from levels.format.page.page import page_of
+from levels.format.tracks import page_topics
 
 RELEASE: Final = "7be87469"
 TIMES_THE_STEPS: Final = 10

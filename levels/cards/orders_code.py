@@ -19,7 +19,7 @@ OWN_LEVEL = "a code works only for a built-in level, which your friend's game ha
 def _versions(id_: str) -> Iterator[Level]:
     """A level of the campaign, and then its earlier versions."""
     shipped = campaign.shipped()
-    if id_ in shipped.ids or id_ in shipped.successors:
+    if id_ in shipped.all_ids:
         yield shipped.level(id_)
         yield from earlier_versions(id_)
 

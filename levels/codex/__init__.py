@@ -18,9 +18,6 @@ from levels.key_text import fill_keys
 
 FOLDER = Path(__file__).parent
 
-# These entries link to levels that are explained in entries of their own.
-_OVERVIEWS = ("heterogeneity", "platform-goals", "kinds-of-middleware")
-
 
 @dataclass(frozen=True, slots=True)
 class Paper:
@@ -47,7 +44,7 @@ class Entry:
         after: the IDs of the levels that must be won before `theorem` and `real` are shown.
         or_after: the IDs of optional levels that together unlock them too.
         formerly_after: the levels that unlocked them in an earlier release, and still do.
-        levels: the IDs of the levels that teach it.
+        levels: the IDs of the listed levels that teach it, with those of the main path first.
         panels: the IDs of the related board panels.
     """
 
@@ -92,7 +89,7 @@ def _entries(tables: dict[str, Any]) -> Iterator[Entry]:
                 table.get("theorem", "").strip(),
                 table.get("real", "").strip(),
                 tuple(table.get("after", ())),
-                tuple(table.get("levels", ())),
+                _levels_of(table["id"]),
                 tuple(table.get("protocols", ())),
                 tuple(known[key] for key in table.get("papers", ())),
                 tuple(table.get("panels", ())),
@@ -101,14 +98,25 @@ def _entries(tables: dict[str, Any]) -> Iterator[Entry]:
             )
 
 
+@cache
+def _entries_by_level() -> dict[str, tuple[str, ...]]:
+    return {level: ids for chapter in shipped().chapters for level, ids in chapter.codex}
+
+
+def _levels_of(entry: str) -> tuple[str, ...]:
+    pack, named = shipped(), _entries_by_level()
+    levels = [id for id in pack.ids if entry in named.get(id, ())]
+    return tuple(sorted(levels, key=lambda id: (id in pack.chapter_of(id).curious, named[id][0] != entry)))
+
+
 def entry_about(level: str = "", protocol: str = "", panel: str = "") -> Entry | None:
-    """The first entry that names this panel, else this level, else this protocol; None if none does.
+    """The first entry of this panel, else of this level, else of this protocol; None if they have none.
 
     A retired level has the entry of its successor.
     """
-    level = shipped().successors.get(level, level)
+    named = _entries_by_level().get(shipped().successors.get(level, level), ())
     by_panel = (entry for entry in entries() if panel in entry.panels)
-    by_level = (entry for entry in entries() if level in entry.levels and entry.id not in _OVERVIEWS)
+    by_level = (entry for entry in entries() if entry.id in named[:1])
     by_protocol = (entry for entry in entries() if protocol in entry.protocols)
     return next(by_panel, None) or next(by_level, None) or next(by_protocol, None)
 

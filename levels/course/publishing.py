@@ -19,9 +19,7 @@ from levels.format.upgrade.formats import NEWEST_PACK, PackFormat
 DATA: Final = {
     "engine": ("simulator/js/**/*.js",),
     "levels": (
-        "pages.toml",
         "tracks.toml",
-        "unnumbered.toml",
         "format/art/*.toml",
         "campaign/*/*.toml",
         "archive/**/*.toml",

@@ -5,7 +5,7 @@ when a level is opened, because importing them takes half of the start-up time.
 """
 
 import os
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
@@ -17,7 +17,7 @@ from levels.format.exam_file import exam_seed, exam_text, short_level, today_day
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
 from levels.format.nicknames import has_nicknames, labelled_data, with_labels
-from levels.format.tracks import extras, listings
+from levels.format.tracks import extras, track_lines
 from levels.format.upgrade.formats import SPLIT_FROM
 
 if TYPE_CHECKING:
@@ -95,7 +95,8 @@ class Chapter:
             is in no list, but still plays and grades by its ID.
         won_after: the ID of each level that has an encore, with the number of nights that win it.
         featured: the IDs of the extras: the optional levels that the title screen offers.
-        repeats: unused.
+        unlisted: the file of each level that only opens by its ID, with the ID of a better one on its topic.
+        codex: the ID of each level, even an unlisted one, with the IDs of its codex entries.
     """
 
     number: int
@@ -109,7 +110,8 @@ class Chapter:
     retired: "tuple[tuple[Traversable, str], ...]" = ()
     won_after: tuple[tuple[str, int], ...] = ()
     featured: frozenset[str] = frozenset()
-    repeats: tuple[tuple[str, str], ...] = ()
+    unlisted: "tuple[tuple[Traversable, str], ...]" = ()
+    codex: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
     @cached_property
     def cards(self) -> tuple[Card, ...]:
@@ -124,7 +126,7 @@ class Chapter:
 
     @cached_property
     def names(self) -> tuple[str, ...]:
-        """The IDs of its levels: the file names without `.toml`."""
+        """The IDs of its listed levels: the file names without `.toml`."""
         return tuple(map(_id, self.sources))
 
     @cached_property
@@ -132,10 +134,17 @@ class Chapter:
         """The ID of each retired level -> that of the level that has replaced it."""
         return {_id(source): successor for source, successor in self.retired}
 
+    @cached_property
+    def files(self) -> "Mapping[str, Traversable]":
+        """The file of each of its levels by ID, including the archived ones."""
+        archived = (source for source, _ in (*self.unlisted, *self.retired))
+        return {_id(source): source for source in (*self.sources, *archived)}
+
     def card(self, id: str) -> Card | None:
-        """The card of a level of this chapter, even a retired one."""
-        retired = (_card(source) for source, _ in self.retired if _id(source) == id)
-        return next((each for each in self.cards if each.id == id), None) or next(retired, None)
+        """The card of a level of this chapter, even an archived one."""
+        if id in self.names:
+            return self.cards[self.names.index(id)]
+        return _card(self.files[id]) if id in self.files else None
 
 
 class Pack:
@@ -155,18 +164,32 @@ class Pack:
 
     @property
     def ids(self) -> tuple[str, ...]:
-        """The IDs of all levels, in order, taken from the file names."""
+        """The IDs of the listed levels, in order, taken from the file names."""
         return tuple(name for chapter in self.chapters for name in chapter.names)
 
     @property
+    def all_ids(self) -> tuple[str, ...]:
+        """The IDs of all levels that have a file, including the archived ones."""
+        return tuple(id for chapter in self.chapters for id in chapter.files)
+
+    @property
     def levels(self) -> "tuple[Level, ...]":
-        """All levels, in order. Raises `LevelErrors` if any is invalid."""
+        """The listed levels, in order. Raises `LevelErrors` if any is invalid."""
         return tuple(level for chapter in self.chapters for level in chapter.levels)
 
     @property
     def successors(self) -> Mapping[str, str]:
         """See `Chapter.successors`."""
         return {old: new for chapter in self.chapters for old, new in chapter.successors.items()}
+
+    @property
+    def unlisted(self) -> Mapping[str, str]:
+        """The ID of each unlisted level -> that of a better level on its topic."""
+        return {_id(source): better for chapter in self.chapters for source, better in chapter.unlisted}
+
+    def listed_id(self, id: str) -> str:
+        """The level to point to instead of an archived one. Any other ID stays as it is."""
+        return self.successors.get(id) or self.unlisted.get(id, id)
 
     def versions(self, id: str) -> tuple[str, ...]:
         """The ID of a level, and then those of the retired levels that it has replaced, newest first."""
@@ -181,12 +204,11 @@ class Pack:
         if id not in self._loaded:
             from levels.format.load import read
 
-            self._loaded[id] = read(next(each for each in _files(self.chapter_of(id)) if _id(each) == id))
+            self._loaded[id] = read(self.chapter_of(id).files[id])
         return self._loaded[id]
 
     def source(self, id: str) -> "Traversable | None":
-        files = (source for chapter in self.chapters for source in _files(chapter))
-        return next((file for file in files if file.name == f"{id}.toml"), None)
+        return next((chapter.files[id] for chapter in self.chapters if id in chapter.files), None)
 
     def unknown_level_message(self, name: str, what: str = "level", others: tuple[str, ...] = ()) -> str:
         """The error message for an unknown level. It suggests a similar id, of a level or from `others`."""
@@ -197,7 +219,7 @@ class Pack:
         return f"there is no {what} “{clean(name, 80)}”" + (f"; did you mean “{near[0]}”?" if near else "")
 
     def has(self, id: str) -> bool:
-        return id in self.ids or id in self.successors
+        return any(id in chapter.files for chapter in self.chapters)
 
     def has_exactly(self, level: "Level") -> bool:
         """Whether this is one of the pack's levels, unchanged."""
@@ -206,7 +228,7 @@ class Pack:
     def chapter_of(self, id: str) -> Chapter:
         """The chapter that contains a level. Raises `KeyError` if there is none."""
         for chapter in self.chapters:
-            if id in chapter.names or id in chapter.successors:
+            if id in chapter.files:
                 return chapter
         raise KeyError(id)
 
@@ -250,10 +272,6 @@ def _id(source: "Traversable") -> str:
     return source.name.removesuffix(".toml")
 
 
-def _files(chapter: Chapter) -> "tuple[Traversable, ...]":
-    return *chapter.sources, *(source for source, _ in chapter.retired)
-
-
 def _is_generated(id: str) -> bool:
     """Whether a level is generated from its ID instead of being read from a file."""
     return exam_seed(id) is not None or today_day(id) is not None
@@ -277,53 +295,48 @@ def file_of(name: str) -> str:
 
 @cache
 def shipped() -> Campaign:
-    """The campaign that comes with the game. Only the `chapter.toml` files are read here.
+    """The campaign that comes with the game. Only the files that list its levels are read here.
 
     They are not checked, since the tests do that.
     """
-    return Campaign(tuple(_shipped_chapters(FOLDER)))
+    return Campaign(tuple(_shipped_chapters()))
 
 
-@cache
-def page_topics() -> Mapping[str, str]:
-    """The ID of each shipped blank page -> the field's name for its topic."""
-    return read_tables(FOLDER.with_name("pages.toml"))
+def _shipped_chapters() -> Iterator[Chapter]:
+    archive = read_tables(ARCHIVE / "index.toml")
+    for chapter_file in sorted(FOLDER.glob(f"*/{CHAPTER_FILE}")):
+        yield _chapter(chapter_file.parent, read_tables(chapter_file), archive)
 
 
-def _shipped_chapters(folder: "Traversable") -> Iterator[Chapter]:
-    for inner in sorted(folder.iterdir(), key=lambda entry: entry.name):
-        chapter_file = inner / CHAPTER_FILE
-        if inner.is_dir() and chapter_file.is_file():
-            tables = read_tables(chapter_file)
-            title, slides, summary = (
-                clean(tables[name], lines=True).strip() for name in ("title", "slides", "summary")
-            )
-            replaced = tables.get("retired", {})
-            retired = tuple((ARCHIVE / "retired" / f"{old}.toml", new) for old, new in replaced.items())
-            sources = in_order(inner, tables["order"])
-            curious = frozenset(tables.get("curious", ()))
-            closing = Closing.of(tables["closing"]) if "closing" in tables else None
-            yield Chapter(
-                int(tables["number"]),
-                title,
-                slides,
-                summary,
-                sources,
-                curious,
-                closing,
-                curious.difference(extras(), listings()),
-                retired,
-                won_after=tuple(tables.get("won_after", {}).items()),
-                featured=curious.intersection(extras()),
-            )
+def _chapter(folder: Path, tables: Mapping[str, Any], archive: Mapping[str, Any]) -> Chapter:
+    """The main path comes first, then the levels of the tracks, and then the exercises."""
+    files = {_id(source): source for source in level_files(folder) if _id(source) not in archive["unlisted"]}
+    main = [id for id, line in tables["levels"].items() if line.get("main")]
+    tracked = {id: line for id, line in track_lines().items() if id in files}
+    sources = tuple(files[id] for id in dict.fromkeys((*main, *tracked, *tables["levels"], *files)))
+    optional = frozenset(files).difference(main)
 
-
-def in_order(folder: "Traversable", order: Sequence[str]) -> "tuple[Traversable, ...]":
-    """The level files of a folder: first those named in `order`, then the others by name."""
-    found = {_id(source): source for source in level_files(folder)}
-    names = [id for id in order if id in found]
-    names += [name for name in found if name not in names]
-    return tuple(found[name] for name in names)
+    unlisted = {id: line for id, line in archive["unlisted"].items() if line["chapter"] == tables["number"]}
+    retired = {id: line for id, line in archive["retired"].items() if line["successor"] in files}
+    lines = [each for table in (tables["levels"], tracked, unlisted, retired) for each in table.items()]
+    title, slides, summary = (
+        clean(tables[name], lines=True).strip() for name in ("title", "slides", "summary")
+    )
+    return Chapter(
+        int(tables["number"]),
+        title,
+        slides,
+        summary,
+        sources,
+        curious=optional,
+        closing=Closing.of(tables["closing"]) if "closing" in tables else None,
+        exercises=optional.difference(tracked),
+        retired=tuple((ARCHIVE / f"retired/{id}.toml", line["successor"]) for id, line in retired.items()),
+        won_after=tuple((id, line["won_after"]) for id, line in lines if "won_after" in line),
+        featured=optional.intersection(extras()),
+        unlisted=tuple((folder / f"{id}.toml", line["better"]) for id, line in unlisted.items()),
+        codex=tuple((id, tuple(line["codex"])) for id, line in lines if "codex" in line),
+    )
 
 
 def level_files(folder: "Traversable") -> "tuple[Traversable, ...]":

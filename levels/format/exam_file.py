@@ -69,21 +69,37 @@ PATH_EXAMS: Final = range(1_000_000, 2_000_000)
 
 PREFIX: Final = "today-"
 
-WEEKEND_LEVELS: Final = (
-    "twenty-envoys",
-    "one-may-fall",
-    "retreat-to-be-safe",
-    "the-tired-city",
-    "cowards-not-liars",
-    "acting-on-the-ack",
-    "the-fourth-general",
-    "one-bad-day",
-    "the-pedlar",
-    "live-with-it",
-    "keep-them-guessing",
-    "three-tents",
-)
-"""The weekend levels, in rotation. Keep this order, so that everybody gets the same level."""
+ROTATIONS: Final = {
+    date.min: (
+        "twenty-envoys",
+        "one-may-fall",
+        "retreat-to-be-safe",
+        "the-tired-city",
+        "cowards-not-liars",
+        "acting-on-the-ack",
+        "the-fourth-general",
+        "one-bad-day",
+        "the-pedlar",
+        "live-with-it",
+        "keep-them-guessing",
+        "three-tents",
+    ),
+    date(2027, 2, 1): (
+        "twenty-envoys",
+        "one-administrator",
+        "ask-them-twice",
+        "the-directory",
+        "echo-ready",
+        "never-changing",
+        "the-fourth-general",
+        "the-receipt",
+        "four-computers",
+        "duelling-proposers",
+        "three-all",
+        "change-of-view",
+    ),
+}
+"""The first day of each rotation -> its weekend levels. Never edit a released one: dates keep their levels."""
 
 _TODAY_FILE: Final = '''\
 format = 1
@@ -129,8 +145,14 @@ def today_day(id: str) -> date | None:
 
 def short_level(day: date) -> str:
     """The ID of the campaign level for this date; "" on weekdays."""
+    return next(iter(short_levels(day)), "")
+
+
+def short_levels(day: date) -> list[str]:
+    """That level, and then those that releases with only the earlier rotations give on this date."""
     week, weekday = divmod(day.toordinal() - 1, 7)
-    return WEEKEND_LEVELS[(2 * week + weekday - 5) % len(WEEKEND_LEVELS)] if weekday >= 5 else ""
+    begun = [levels for first, levels in reversed(ROTATIONS.items()) if first <= day and weekday >= 5]
+    return [levels[(2 * week + weekday - 5) % len(levels)] for levels in begun]
 
 
 def day_in_words(day: date) -> str:

@@ -137,8 +137,10 @@ def closing_text(level: Level, stage: int, won: bool) -> str:
 
 
 def _title(id: str) -> str:
-    cards = (card for chapter in shipped().chapters if id in chapter.names for card in chapter.cards)
-    return next((card.title for card in cards if card.id == id), "")
+    """The title of the listed level to play for an exam's question."""
+    listed = shipped().listed_id(id)
+    card = shipped().chapter_of(listed).card(listed) if listed in shipped().ids else None
+    return card.title if card else ""
 
 
 def _contains_idea(text: str, idea: str) -> bool:

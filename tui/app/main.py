@@ -27,7 +27,7 @@ from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.stylesheets import STYLES
 from tui.platform import jobs_block_input, run_job, yield_to_ui
 from tui.view.campaign.cards import card_of, chapter_name
-from tui.view.campaign.navigation import retirement
+from tui.view.campaign.navigation import archive_notice
 from tui.view.campaign.new_levels import begin
 from tui.view.campaign.tracks import choose_track
 
@@ -215,7 +215,7 @@ class StrategikonApp(Preferences, OrderedInput, GameApp):
                 self.show_board(session)
             else:
                 self.show_screen(BriefingScreen(session))
-            if notice := retirement(self.pack, level):
+            if notice := archive_notice(self.pack, level):
                 self.call_after_refresh(lambda: self.notices.show(self.screen, notice, "gold"))
 
         load_game(self, make, show, slow=slow)
@@ -286,7 +286,11 @@ class StrategikonApp(Preferences, OrderedInput, GameApp):
 
     def show_board(self, session: "Session") -> None:
         """Show the board of a game, or its briefing if no bet has been placed yet."""
-        if session.level and not session.level.is_page and session.level.id in self.pack.ids:
+        if (
+            session.level
+            and not session.level.is_page
+            and session.level.id in (*self.pack.ids, *self.pack.unlisted)
+        ):
             choose_track(self.pack, self.home, pages=False)
         if session.status == "betting":
             from tui.app.screens.board.briefing import BriefingScreen

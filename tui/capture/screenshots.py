@@ -423,11 +423,11 @@ async def _draw_documentation(folder: Path) -> None:
         svg = await app.picture()
         (folder / f"{name}.svg").write_text(svg, encoding="utf-8", newline="\n")
 
-    # A player who has won the lesson and the main path of two chapters, missing only two stars.
+    # A player who has won the lesson and the main path of two chapters, missing only one star.
     pack = campaign.shipped()
     ids = [card.id for card in cards(pack)]
     won = dict.fromkeys([*campaign.FIRST_LESSON, *main_ids(pack.chapters[0]), *main_ids(pack.chapters[1])], 3)
-    won |= {"three-worlds": 2, "rule-forge": 2}
+    won |= {"three-worlds": 2}
     async with studio(home=MemoryHome(won, **{SEEN_SETTING: " ".join(ids)})) as app:
         await save("campaign", app)
         await app.board(three_against_three())

@@ -34,11 +34,12 @@ from tui.plain.level_lists import (
     choose_page,
     query_in,
 )
+from tui.plain.menu_numbers import numbered_cards
 from tui.plain.present import pick_and_present
 from tui.view.campaign import summaries
-from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, numbered_cards, title_of
+from tui.view.campaign.cards import chapter_name, exam_card, main_path, next_level, title_of
 from tui.view.campaign.homework import MARKING, heading, homework_of, score_summary
-from tui.view.campaign.navigation import next_in_track, retirement, switch_track
+from tui.view.campaign.navigation import archive_notice, next_in_track, switch_track
 from tui.view.campaign.path_attack import is_path_attack, record_attack
 from tui.view.campaign.summaries import (
     LESSON_TITLE,
@@ -61,7 +62,7 @@ _PAGE_LISTS = {"bugs": Track.REAL_BUGS, "protocols": Track.WRITE_PROTOCOLS, "pag
 
 def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
     """Play a level, offering to resume an unfinished game. Returns "won" or "lost", or raises `Ended`."""
-    if notice := retirement(pack, level):
+    if notice := archive_notice(pack, level):
         game.say(notice)
     left = next((play for play in home.progress().unfinished if play.level_id == level.id), None)
     if left is not None:
@@ -137,16 +138,16 @@ def campaign(
         game.say(" · ".join((homework.title, *heading(homework, home.student))))
     stale: set[Path] = set()
     # In a script's menu, no level is marked as optional.
-    main = (*pack.ids, *pack.successors) if game.scripted else main_path(pack)
+    main = pack.all_ids if game.scripted else main_path(pack)
     while True:
         progress = _marked_progress(game, home) if home in SELECTED else home.progress()
         game.warn()
         every, newer = numbered_cards(pack, game.scripted)
-        texts = [_menu_line(level, progress, main, game.scripted) for level in every]
+        texts = [_menu_line(pack, level, progress, main, game.scripted) for level in every]
         exam = exam_card(pack)
         if exam is not None:
             texts.append(f"{exam.title}: ten questions, different each time")
-        known = {*(level.id for level in (*every, *newer)), *pack.successors}
+        known = pack.all_ids
         before = len(texts)
         unfinished = [
             play
@@ -163,7 +164,7 @@ def campaign(
             texts.append("present a level to a class")
             texts.append("read the codex: the ideas, their levels and papers")
         last = len(texts) - 1
-        texts += (_menu_line(level, progress, main, game.scripted) for level in newer)
+        texts += (_menu_line(pack, level, progress, main, game.scripted) for level in newer)
         sent: list[Level] = []
         daily = "today for the question of the day, or " if pack.exams else ""
         question = f"Which level? Or type w for the war room, {daily or 'or '}the line that a friend sent you."
@@ -197,7 +198,10 @@ def campaign(
             if not wanted:
                 continue
         if wanted := pack.successors.get(wanted, wanted):
-            if _play_new(game, matches, home, pack, student, pack.level(wanted)) == "won":
+            chosen = pack.level(wanted)
+            if notice := archive_notice(pack, chosen):
+                game.say(notice)
+            if _play_new(game, matches, home, pack, student, chosen) == "won":
                 _print_summaries(game, home, pack, wanted)
             continue
         if picked < before:
@@ -363,7 +367,10 @@ def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str
         game.say(f"Next: {title_of(pack, following)}.")
 
 
-def _menu_line(level: Card, progress: Progress, main: Collection[str], scripted: bool) -> str:
+def _menu_line(pack: Pack, level: Card, progress: Progress, main: Collection[str], scripted: bool) -> str:
+    """An unlisted level has a line only to show the stars that it has earned."""
+    if level.id in pack.unlisted and not progress.won(level.id):
+        return ""
     title = level.title if level.id in main else f"{level.title} (optional)"
     mark = (marks_of(progress) or {}).get(level.id)
     if mark and not (scripted and mark.solved):

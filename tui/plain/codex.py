@@ -6,7 +6,7 @@ from levels.game.session import Session
 from levels.store.home import Home
 from levels.store.progress import on_path
 from tui.plain.console import Console
-from tui.view.campaign.cards import UNNUMBERED
+from tui.plain.menu_numbers import ANOTHER_ENTRY, codex_choices
 from tui.view.campaign.codex_entry import entry_of
 from tui.view.campaign.codex_text import page_lines
 
@@ -32,11 +32,11 @@ def read_codex(voice: Console, home: Home, pack: Pack) -> str:
         _print_page(voice, shown)
         if not shown.levels:
             continue
-        newer = [level for level in shown.levels if pack.versions(level.id)[-1] in UNNUMBERED]
-        choices = [*(level for level in shown.levels if level not in newer), None, *newer]
-        texts = [f"play {level.title}" if level else "another entry" for level in choices]
-        if wanted := choices[voice.number("What next?", texts)]:
-            return wanted.id
+        offered = {level.id: f"play {level.title}" for level in shown.levels}
+        choices = codex_choices(pack, shown.entry.id, offered)
+        texts = ["another entry" if id == ANOTHER_ENTRY else offered.get(id, "") for id in choices]
+        if (wanted := choices[voice.number("What next?", texts)]) != ANOTHER_ENTRY:
+            return wanted
 
 
 def _print_page(voice: Console, shown: ShownEntry) -> None:

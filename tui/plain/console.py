@@ -228,10 +228,14 @@ class Console:
     def choose_from(
         self, question: str, texts: list[str], other: Callable[[str], bool] | None, first: Container[int] = ()
     ) -> int:
-        """The options at the indexes `first` are shown even if the others do not fit."""
+        """The options at the indexes `first` are shown even if the others do not fit.
+
+        An option without a text is not shown, but keeps its number and can be chosen.
+        """
         with self.ranked(Rank.PROMPT):
             self.say(question)
-        for is_first, part in groupby(enumerate(texts), lambda each: each[0] in first):
+        shown = [(at, text) for at, text in enumerate(texts) if text]
+        for is_first, part in groupby(shown, lambda each: each[0] in first):
             with self.ranked(Rank.REPLY if is_first else Rank.CHOICES, "choices"):
                 for at, text in part:
                     self.item(f"  {at + 1}  ", text)

@@ -11,7 +11,8 @@ from levels.game.best_scores import best_scores
 from levels.store.home import Home
 from levels.store.progress import Progress
 from tui.plain.game import PlainGame
-from tui.view.campaign.cards import card_of, chapter_name, main_path, teaches, title_of, unlisted
+from tui.plain.menu_numbers import numbered_pages
+from tui.view.campaign.cards import absent_from_lecture, card_of, chapter_name, main_path, teaches, title_of
 from tui.view.campaign.navigation import INTRODUCTIONS, bug_label, listing_of, preparation, track_ids
 from tui.view.campaign.search import find_levels
 from tui.view.campaign.tracks import SCORES_LEGEND, level_order, pages_of, score_cells
@@ -19,7 +20,7 @@ from tui.view.campaign.tracks import SCORES_LEGEND, level_order, pages_of, score
 
 def choose_from_lecture(game: PlainGame, pack: Pack, progress: Progress) -> str:
     """Offer the main path, the extras and the exam. Returns an id, or "" to go back."""
-    absent = unlisted(pack, progress)
+    absent = absent_from_lecture(pack, progress)
     return _choose(game, pack, progress, [*(id for id in level_order(pack) if id not in absent), EXAM])
 
 
@@ -91,7 +92,7 @@ def choose_page(game: PlainGame, home: Home, pack: Pack, following: str, _track:
     Without a track, all pages are listed, with the numbers that they have always had.
     """
     progress, limits = home.progress(), game.progress_limits("Replaying your games for their scores …")
-    ids = track_ids(pack, _track) if _track else pages_of(pack)
+    ids = track_ids(pack, _track) if _track else numbered_pages(pack, pages_of(pack))
     cards = [card for id in ids if (card := card_of(pack, id))]
     texts = {}
     for card in cards:

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from levels.store.home import Home
 from tui.plain.console import Console, Ended, Rank, parse_number
-from tui.view.campaign.cards import numbered_cards
+from tui.plain.menu_numbers import numbered_cards
 
 if TYPE_CHECKING:
     from levels.format.campaign import Pack
@@ -17,7 +17,8 @@ def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
     from tui.view.hall.show import NothingToVoteOn, show_for
 
     every = [card for part in numbered_cards(pack, voice.scripted) for card in part]
-    level = pack.level(every[voice.number("Which level?", [card.title for card in every])].id)
+    titles = ["" if card.id in pack.unlisted else card.title for card in every]
+    level = pack.level(every[voice.number("Which level?", titles)].id)
     try:
         show = show_for(level, home)
     except NothingToVoteOn as why:

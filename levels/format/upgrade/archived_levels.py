@@ -22,7 +22,7 @@ from typing import Any, Final
 import tomli
 
 from levels.format import campaign
-from levels.format.exam_file import short_level, today_day
+from levels.format.exam_file import short_level, short_levels, today_day
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level, Prediction
 from levels.format.load import load, loads
@@ -46,7 +46,17 @@ def played_version(level: Level, digest: str) -> Level | None:
     if play == level.play_digest:
         return level
     copy = _load_version(FOLDER / file_name(_campaign_id(level.id), play), level.id)
-    return copy or next((each for each in released_versions(level) if each.play_digest == play), None)
+    found = copy or next((each for each in released_versions(level) if each.play_digest == play), None)
+    return found or _in_earlier_rotation(level.id, digest)
+
+
+def _in_earlier_rotation(id: str, digest: str) -> Level | None:
+    """The level of the day as it was played in a release that did not know this date's rotation."""
+    day = today_day(id)
+    for earlier in short_levels(day)[1:] if day else ():
+        if version := played_version(campaign.shipped().level(earlier), digest):
+            return replace(version, id=id)
+    return None
 
 
 def version_for_game(level: Level, digest: str, play: str) -> Level | None:

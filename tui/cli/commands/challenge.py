@@ -23,7 +23,7 @@ def is_level(name: str) -> bool:
     from levels.format.campaign import shipped
 
     return name.lower() not in CHALLENGES and (
-        name in (*shipped().ids, *shipped().successors) or name.lower().endswith((".toml", ".pack"))
+        name in shipped().all_ids or name.lower().endswith((".toml", ".pack"))
     )
 
 

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from levels.format.exam_file import BEFORE, EXAM, exam_seed, short_level, today_day
-from levels.format.tracks import Track, earlier_paths, extras, listings, unnumbered
+from levels.format.tracks import Track, earlier_paths, extras, listings
 from levels.store.progress import on_path
 
 if TYPE_CHECKING:
@@ -14,26 +14,9 @@ if TYPE_CHECKING:
 SECTIONS = ("", "optional", "exercises")
 """The headings within a chapter's list of levels. The main path has none."""
 
-UNNUMBERED = unnumbered()
-"""Levels that are newer than plain mode's menus. They come last there, since scripts rely on the numbers."""
-
 
 def cards(pack: "Pack") -> "list[Card]":
     return [card for chapter in pack.chapters for card in chapter.cards]
-
-
-def numbered_cards(pack: "Pack", scripted: bool = False) -> "tuple[list[Card], list[Card]]":
-    """The cards that have always had their number in plain mode, and the others.
-
-    A retired level gives its number to its successor, except for a script, which was written for it.
-    """
-    successors = pack.successors
-    current = dict.fromkeys(successors.get(id, id) for id in UNNUMBERED)
-    ids = UNNUMBERED if scripted else [id for id in current if pack.versions(id)[-1] in UNNUMBERED]
-    newer = [card for id in ids if pack.exams and (card := card_of(pack, id))]
-    numbered = {new: card_of(pack, old) for old, new in successors.items() if old not in UNNUMBERED}
-    listed = ((scripted and numbered.get(card.id)) or card for card in cards(pack))
-    return [card for card in listed if card not in newer], newer
 
 
 def exam_card(pack: "Pack") -> "Card | None":
@@ -49,7 +32,7 @@ def exam_card(pack: "Pack") -> "Card | None":
 
 def card_of(pack: "Pack", id: str) -> "Card | None":
     """Return a level's card, or None for an unknown level. Reads only the files of its chapter."""
-    return pack.chapter_of(id).card(id) if id in pack.ids or id in pack.successors else None
+    return pack.chapter_of(id).card(id) if id in pack.all_ids else None
 
 
 def title_of(pack: "Pack", id: str) -> str:
@@ -62,7 +45,7 @@ def title_of(pack: "Pack", id: str) -> str:
 def chapter_name(pack: "Pack", id: str) -> str:
     """A level's chapter as the header names it ("3 · Notes and Votes"); "" for a level file."""
     for chapter in pack.chapters:
-        if id in chapter.names or id in chapter.successors:
+        if id in chapter.files:
             return f"{chapter.number} · {chapter.title}" if chapter.number else ""
     day = today_day(id) if pack.exams else None
     # An exam question's own title already says that it is a question.
@@ -111,7 +94,7 @@ def complete(chapter: "Chapter", progress: "Progress", besides: str = "") -> boo
 # Which optional levels the lecture's list has, and what it says about them.
 
 
-def unlisted(pack: "Pack", progress: "Progress") -> frozenset[str]:
+def absent_from_lecture(pack: "Pack", progress: "Progress") -> frozenset[str]:
     """The levels of the other tracks, and the exercises that the player has neither won nor left unfinished."""
     begun = {each.level_id for each in progress.unfinished}
     return frozenset(

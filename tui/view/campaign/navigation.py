@@ -96,9 +96,12 @@ def preparation(pack: "Pack", id: str) -> str:
     return easier and f"Hard: “{title_of(pack, easier)}” prepares you for it."
 
 
-def retirement(pack: "Pack", level: "Level") -> str:
-    """What a retired level says when it is opened; "" for any other, even an author's with the same ID."""
-    new = pack.successors.get(level.id)
-    if new is None or level.digest != pack.level(level.id).digest:
+def archive_notice(pack: "Pack", level: "Level") -> str:
+    """What an archived level says when it is opened; "" for any other, even an author's with the same ID."""
+    other = pack.listed_id(level.id)
+    if other == level.id or level.digest != pack.level(level.id).digest:
         return ""
-    return f"This level is retired. Its successor is “{title_of(pack, new)}”, with the ID {new}."
+    title = title_of(pack, other)
+    if level.id in pack.unlisted:
+        return f"No longer listed. A better level is “{title}” ({other})."
+    return f"This level is retired. Its successor is “{title}”, with the ID {other}."

@@ -43,5 +43,4 @@ def mark_seen(home: "Home", pack: "Pack") -> None:
 
 
 def _is_new_player(pack: "Pack", progress: "Progress") -> bool:
-    ids = (*pack.ids, *pack.successors)
-    return not progress.unfinished and not any(progress.won(id) or progress.tried(id) for id in ids)
+    return not progress.unfinished and not any(progress.won(id) or progress.tried(id) for id in pack.all_ids)

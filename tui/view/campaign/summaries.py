@@ -111,13 +111,12 @@ def summary_rows(
 ) -> tuple[tuple[str, ...], list[SummaryRow]]:
     """Return the headings and rows of a chapter's summary table, which may be empty.
 
-    Rows for levels outside the chapter are omitted. The last cell is a spoiler, hidden until the level is won.
-    The level `besides` counts as won.
+    The last cell is a spoiler, hidden until the level is won. The level `besides` counts as won.
     """
     closing = getattr(chapter, "closing", None)
     if closing is None:
         return (), []
-    rows = [(level, cells) for level, cells in closing.rows if level in chapter.names]
+    rows = closing.rows
     widths = [
         max(map(len, column)) for column in zip(closing.heads, *(cells for _, cells in rows), strict=True)
     ]

@@ -4,8 +4,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
-from levels.format.campaign import page_topics
-from levels.format.tracks import Track, extras, listings
+from levels.format.tracks import Track, extras, listings, page_topics
 from levels.store.progress import on_path
 from tui.view.campaign.cards import main_path, section_of
 from tui.view.campaign.navigation import (
@@ -55,10 +54,10 @@ def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], bes
     if besides in lesson:
         at = lesson.index(besides) + 1
         order = [*lesson[at:], *lesson[:at], *main]
-    elif besides in ids:
-        # An optional level is listed last in its chapter, but leads back to that chapter's main path.
-        names = pack.chapter_of(besides).names
-        later = [*ids[ids.index(besides) :], *(() if besides in main else names)]
+    elif besides in pack.all_ids:
+        # An optional or unlisted level leads back to its chapter's main path.
+        start = [besides] if besides in main else pack.chapter_of(besides).names
+        later = ids[min(map(ids.index, start)) :]
         order = [*(id for id in main if id in later), *lesson, *main]
     else:
         order = [*lesson, *main]

@@ -11,6 +11,7 @@ from textual.widgets import Static
 from levels.format.exam_file import EXAM
 from tui.view.campaign.cards import (
     SECTIONS,
+    absent_from_lecture,
     card_of,
     complete,
     exam_card,
@@ -18,7 +19,6 @@ from tui.view.campaign.cards import (
     optional_ids,
     section_of,
     teaches,
-    unlisted,
 )
 from tui.view.campaign.tracks import level_order
 
@@ -145,7 +145,7 @@ class Road(Static):
     def set_progress(self, progress: "Progress", next_id: str, new: frozenset[str] = frozenset()) -> None:
         """Set the player's progress, the recommended level, and the levels added by an update."""
         self._progress, self.next_id, self._new = progress, next_id, new
-        self._unlisted = unlisted(self._pack, progress)
+        self._absent = absent_from_lecture(self._pack, progress)
 
     @property
     def card(self) -> "Card":
@@ -159,7 +159,7 @@ class Road(Static):
 
     @property
     def _hidden(self) -> frozenset[str]:
-        return self._unlisted - {self._here} if self.shows_optional else self.foldable
+        return self._absent - {self._here} if self.shows_optional else self.foldable
 
     @property
     def shows_optional(self) -> bool:
@@ -172,7 +172,7 @@ class Road(Static):
         if not show and here in self.foldable:
             here = next(id for id in reversed(self.ids[: self.cursor]) if id not in self.foldable)
         elif show and here != EXAM:
-            appearing = (self._hidden - self._unlisted).intersection(self._pack.chapter_of(here).names)
+            appearing = (self._hidden - self._absent).intersection(self._pack.chapter_of(here).names)
             here = next((id for id in self.ids if id in appearing), here)
         self._is_unfolded, self.cursor = show, self.ids.index(here)
 
@@ -184,7 +184,7 @@ class Road(Static):
 
     @property
     def _stops(self) -> list[ListLine]:
-        return _lines_without(self._pack, self._here, self._hidden, self._unlisted)
+        return _lines_without(self._pack, self._here, self._hidden, self._absent)
 
     def line_of(self, id: str) -> int:
         """The line number of a level. Its chapter must be expanded."""
@@ -205,7 +205,7 @@ class Road(Static):
         fresh = sum(id in self._new for id in names)
         after, tone = (f"{fresh} new", "$gold") if fresh else (f"{won} of {len(names)}", "$muted")
         if chapter.names and not names:
-            after = "next tab" if self._unlisted.issuperset(chapter.names) else f"{self.toggle_key} show"
+            after = "next tab" if self._absent.issuperset(chapter.names) else f"{self.toggle_key} show"
         if complete(chapter, self._progress):
             tone = "$holds"
         return Content.assemble(title.pad_right(max(1, 34 - title.cell_length)), (after, tone))

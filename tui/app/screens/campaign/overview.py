@@ -55,8 +55,8 @@ class Overview:
         self._game, self.progress = game, progress
         self.next = recommended(game.pack, progress, game.lesson)
         exam = exam_card(game.pack)
-        known = game.pack.ids if exam is None else (*game.pack.ids, exam.id)
-        self._is_new_player = not any(progress.won(id) for id in (*known, *game.pack.successors))
+        known = game.pack.all_ids if exam is None else (*game.pack.all_ids, exam.id)
+        self._is_new_player = not any(map(progress.won, known))
         self.saved_games = [play for play in progress.unfinished if self._entry_id(play) in known]
         self.drafted = self._newest_draft()
         """The page whose code was typed last, if it has never been run; otherwise ""."""
@@ -83,7 +83,7 @@ class Overview:
     def _entry_id(self, play: "Unfinished") -> str:
         """The id of the list entry that a saved game belongs to. All exams share one entry.
 
-        The game of a retired level belongs to its successor.
+        The game of a retired level belongs to its successor. That of an unlisted level has no entry.
         """
         shared = self._game.pack.exams and exam_seed(play.level_id) is not None
         return EXAM if shared else self._game.pack.successors.get(play.level_id, play.level_id)

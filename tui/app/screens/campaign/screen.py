@@ -120,9 +120,7 @@ class CampaignScreen(GameScreen):
     def _select_initial_level(self) -> None:
         """Select the requested level, or else the unfinished one, or else the next to play."""
         pack, home, overview = self.game.pack, self.game.home, self._overview
-        wanted = pack.successors.get(self._wanted, self._wanted) or (
-            "" if overview.latest else overview.drafted
-        )
+        wanted = pack.listed_id(self._wanted) or ("" if overview.latest else overview.drafted)
         shown = current_track(pack, home)
         if wanted in self._lecture.ids:
             shown = track_of(pack, home, wanted)

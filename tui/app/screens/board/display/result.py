@@ -72,7 +72,8 @@ class Result:
             record_streak(game, self._session.step.position)
         if level is not None and self._session.over:
             game.finished.add(level.id)
-            self._twin = level.twin if level.twin and card_of(game.pack, level.twin) else ""
+            twin = game.pack.listed_id(level.twin or "")
+            self._twin = twin if twin != level.id and card_of(game.pack, twin) else ""
             if self.ending.won:
                 self._next = level_after_win(game.pack, game.home, game.lesson, level.id)
 
