@@ -310,7 +310,7 @@ def _shipped_chapters() -> Iterator[Chapter]:
 
 def _chapter(folder: Path, tables: Mapping[str, Any], archive: Mapping[str, Any]) -> Chapter:
     """The main path comes first, then the levels of the tracks, and then the exercises."""
-    files = {_id(source): source for source in level_files(folder) if _id(source) not in archive["unlisted"]}
+    files = {_id(source): source for source in level_files(folder)}
     main = [id for id, line in tables["levels"].items() if line.get("main")]
     tracked = {id: line for id, line in track_lines().items() if id in files}
     sources = tuple(files[id] for id in dict.fromkeys((*main, *tracked, *tables["levels"], *files)))
@@ -334,7 +334,7 @@ def _chapter(folder: Path, tables: Mapping[str, Any], archive: Mapping[str, Any]
         retired=tuple((ARCHIVE / f"retired/{id}.toml", line["successor"]) for id, line in retired.items()),
         won_after=tuple((id, line["won_after"]) for id, line in lines if "won_after" in line),
         featured=optional.intersection(extras()),
-        unlisted=tuple((folder / f"{id}.toml", line["better"]) for id, line in unlisted.items()),
+        unlisted=tuple((ARCHIVE / f"unlisted/{id}.toml", line["better"]) for id, line in unlisted.items()),
         codex=tuple((id, tuple(line["codex"])) for id, line in lines if "codex" in line),
     )
 
