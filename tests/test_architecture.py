@@ -225,7 +225,7 @@ def test_the_search_for_english_finds_words_and_patterns(code, is_found):
 
 
 def test_the_board_and_the_title_screen_name_no_level(sources):
-    ids = {each for each in (*shipped().ids, *shipped().successors) if "-" in each}
+    ids = {each for each in shipped().all_ids if "-" in each}
     found = {
         (str(file), word)
         for file, nodes in sources.items()

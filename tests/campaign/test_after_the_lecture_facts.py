@@ -1,11 +1,9 @@
 """Checks the texts of the further-reading levels against a second method."""
 
 from itertools import combinations
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pytest
-
-from tests.campaign.test_machines_facts import plan
 
 # spot-the-mutant
 
@@ -83,16 +81,3 @@ def two_are_chosen(struck: int, vote_is_answer: bool) -> bool:
 def test_paxos_as_written_needs_every_line_but_the_fourth(vote_is_answer: bool) -> None:
     """This holds whether or not a vote also counts as an answer."""
     assert [line for line in range(6) if not two_are_chosen(line, vote_is_answer)] == [0, 4]
-
-
-@pytest.mark.soak
-def test_the_engine_gives_the_same_answer_for_each_line() -> None:
-    task = plan("spot-the-mutant")
-    found = {label: task.outcome((place,)).holds for place, label in enumerate(task.knobs[0].labels)}
-    assert found == {f"line {line}": line == 4 for line in range(1, 6)}
-
-
-def test_a_plan_runs_with_the_inputs_of_the_level() -> None:
-    task: Any = plan("spot-the-mutant")
-    run = task.judge_.baseline_run(task.setting((3,)))
-    assert run.model.inputs[:2] == ("attack", "retreat")

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from itertools import combinations, islice, product
-from math import perm
 
 import pytest
 
@@ -10,51 +9,11 @@ from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
 from levels.game import moves
 from levels.game.session import LevelSession
-from levels.generals.arguments.sharding import Sharding, Troop
+from levels.generals.arguments.sharding import Troop
 from levels.generals.judges.oracle import fault_free_run
-from tests.campaign.test_machines_facts import holding, plan
+from tests.campaign.test_machines_facts import plan
 from tests.tui.view.generals.exhibits.look import boards, picture
 from tui.view.game_board import board_of
-
-
-def test_the_seventh_messenger_must_carry_a_receipt() -> None:
-    def alone(orders: int, receipts: int) -> float:
-        return float(f"{100 * (1 - 0.25**orders) * 0.25**receipts:.3g}")
-
-    assert [alone(3, 3), alone(4, 3), alone(3, 4)] == [1.54, 1.56, 0.385]
-    assert holding(plan("acting-on-the-ack")) == {("3", "4"): 7}
-
-
-def test_a_pair_of_bribes_works_only_without_the_commander() -> None:
-    task = plan("whom-do-you-bribe")
-    for pair in combinations(range(6), 2):
-        assert task.outcome(tuple(int(p in pair) for p in range(6))).holds == (0 not in pair)
-    assert task.outcome((1, 0, 0, 0, 0, 0)).why.endswith("all agree.")
-    assert task.outcome((0, 1, 0, 0, 0, 0)).why.endswith("all obey.")
-
-
-def test_only_one_affordable_army_tolerates_three_traitors() -> None:
-    assert holding(plan("the-price")) == {("10", "3"): 9 + 9 * 8 + 9 * 8 * 7 + 9 * 8 * 7 * 6}
-
-
-@pytest.mark.parametrize("series", range(3))
-def test_only_the_cheapest_safe_split_is_accepted(series: int) -> None:
-    argument = Sharding(shipped().level("the-price").stages[1])
-    for case in (argument.case(series, number) for number in range(argument.length)):
-        bills, halves = {}, set()
-        for sides in product((0, 1), repeat=6):
-            marks = frozenset(at for at, side in enumerate(sides) if side)
-            both = [[each for at, each in enumerate(case.villages) if sides[at] == side] for side in (0, 1)]
-            sizes = [(sum(v.generals for v in army), sum(v.traitors for v in army)) for army in both]
-            if all(n > 3 * m for n, m in sizes):
-                bills[marks] = sum(perm(n - 1, hops) for n, m in sizes for hops in range(1, m + 2))
-                halves |= {marks} if sizes[0][0] == sizes[1][0] else set()
-            assert (not case.objection(marks)) == (marks in bills and bills[marks] <= case.budget)
-        cheap = {marks for marks, bill in bills.items() if bill <= case.budget}
-        assert cheap == {case.answer, frozenset(range(6)) - case.answer}
-        # Equal halves are always on offer, but are right only if the traitors divide evenly.
-        assert halves
-        assert (case.answer in halves) == (sum(each.traitors for each in case.villages) % 2 == 0)
 
 
 def test_an_army_is_billed_for_the_letters_of_a_real_run() -> None:

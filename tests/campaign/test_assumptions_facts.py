@@ -116,16 +116,6 @@ def test_only_one_affordable_army_survives_two_traitors() -> None:
     assert [tuple(labels) for labels in holding(plan("seven-tents", 1))] == [("7", "2")]
 
 
-@pytest.mark.parametrize(("stage", "road"), [(0, "C-L3"), (1, "L1-L5")])
-def test_exactly_one_road_wins_each_stage_of_the_long_road(stage: int, road: str) -> None:
-    task = plan("the-long-road", stage)
-    maps = [
-        {knob.title for knob, label in zip(task.knobs, labels, strict=True) if label == "yes"}
-        for labels in holding(task)
-    ]
-    assert maps == [{road}]
-
-
 @pytest.mark.parametrize("generals", [4, 5, 6])
 def test_signed_messages_on_a_ring_take_m_plus_d_rounds(generals: int) -> None:
     ring = [(general, (general + 1) % generals) for general in range(generals)]

@@ -114,18 +114,6 @@ def test_both_clients_are_served_in_one_history_and_only_by_a_majority():
     assert {end.picks[0] for end in wins(cluster)} >= {"write to S1", "write to S5", "cut off S1", "cut off S5"}
 
 
-@pytest.mark.soak
-def test_a_split_vote_takes_two_more_candidates_in_the_same_term():
-    others = ("time out S3", "time out S4", "time out S5")
-    expected = {(one, two) for one in others for two in others if one != two}
-    assert {end.picks for end in wins(task("split-vote", 1))} == expected
-
-
-@pytest.mark.soak
-def test_one_crash_only_works_after_a_leader_has_lined_up_the_timers():
-    assert [end.picks for end in wins(task("split-vote", 2))] == [("wait", "crash S4")]
-
-
 @pytest.mark.parametrize("number", [soak(1), 2])
 def test_equal_timeouts_repeat_the_tie_forever(number):
     """One timeout later, only the terms have changed. Raft only compares terms, so that goes on."""

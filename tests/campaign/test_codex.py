@@ -30,6 +30,7 @@ def said(*, won: frozenset[str] = frozenset(), words: str = "", **given: bool) -
 
 def test_every_level_and_protocol_has_an_entry() -> None:
     assert {id for id in shipped().ids if entry_about(id) is None} == set()
+    assert {id for chapter in shipped().chapters for _, ids in chapter.codex for id in ids} <= ENTRIES.keys()
     assert {id for id in PROTOCOLS if entry_about(protocol=id) is None} == set()
 
 
@@ -38,7 +39,8 @@ def test_entries_are_short_and_their_references_exist(entry: Entry) -> None:
     assert len(f"{entry.text} {entry.theorem} {entry.real}".split()) <= 100
     assert set(entry.protocols) <= set(PROTOCOLS)
     assert set(entry.levels) <= LEVELS
-    assert {*entry.after, *entry.or_after} <= LEVELS
+    assert set(entry.after) <= LEVELS
+    assert set(entry.or_after) <= set(shipped().all_ids)
     # What levels prove is only told once they are won.
     assert bool(entry.after) == bool(entry.theorem or entry.real)
 
@@ -66,11 +68,11 @@ def test_a_page_hides_spoilers_for_levels_not_yet_won() -> None:
 
 
 def test_a_page_reveals_more_once_all_its_levels_are_won() -> None:
-    entry, won = ENTRIES["good-enough"], {"live-with-it"}
+    entry, won = ENTRIES["common-knowledge"], {"march-at-dawn"}
     before = page(entry, shipped(), won.__contains__)
-    assert before.missing == ("Twenty messengers",)
-    assert [bool(level.idea) for level in before.levels] == [True, False]
-    after = page(entry, shipped(), (won | {"twenty-envoys"}).__contains__)
+    assert before.missing == ("One last letter",)
+    assert [bool(level.idea) for level in before.levels] == [True]
+    after = page(entry, shipped(), (won | {"one-last-letter"}).__contains__)
     assert (after.missing, after.theorem, after.real) == ((), entry.theorem, entry.real)
 
 
@@ -133,15 +135,15 @@ def test_a_title_finds_its_own_entry() -> None:
 @pytest.mark.parametrize(
     ("term", "level"),
     [
-        ("timeout", "crashed-or-slow"),
-        ("retry", "reliable"),
-        ("idempotency", "reliable"),
-        ("at-least-once", "reliable"),
+        ("timeout", "two-emperors"),
+        ("retry", "payday"),
+        ("idempotency", "payday"),
+        ("at-least-once", "payday"),
         ("TTL", "the-directory"),
-        ("lease", "the-bridge"),
-        ("fencing token", "the-bridge"),
-        ("replay attack", "secure"),
-        ("quorum", "spot-the-mutant"),
+        ("lease", "granary-key"),
+        ("fencing token", "granary-key"),
+        ("replay attack", "who-goes-there"),
+        ("quorum", "north-or-south"),
     ],
 )
 def test_searching_for_a_term_leads_to_its_level(term: str, level: str) -> None:
@@ -183,7 +185,7 @@ def test_plain_mode_lists_newer_levels_after_the_released_choices() -> None:
     number = entries().index(ENTRIES["remote-calls"]) + 1
     out = io.StringIO()
     assert read_codex(Console(io.StringIO(f"{number}\n4\n"), out), MemoryHome(), shipped()) == "payday"
-    assert "  1  play The receipt\n  2  play Until a receipt comes\n  3  another entry\n" in out.getvalue()
+    assert "  1  play The receipt\n  3  another entry\n" in out.getvalue()
 
 
 @pytest.mark.parametrize(

@@ -316,10 +316,13 @@ def no_planes(day, tower, slot):
     assert max(day.states[day.who(tower)].given) < int(slot)
 
 
+FIXTURES = ("two-towers", "the-crier", "the-bridge", "no-keeper", "the-scribe-who-slept", "written-in-pencil")
+"""Archived levels, for the causes that no listed level shows."""
+
 # Ben-Or's days have a scene of their own.
 STAGES = [
     (level.id, number)
-    for level in shipped().levels
+    for level in map(shipped().level, (*shipped().ids, *FIXTURES))
     for number, stage in enumerate(level.stages, 1)
     if isinstance(stage.task, DayTask) and stage.scenario.protocol != "ben-or"
 ]

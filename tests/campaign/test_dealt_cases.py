@@ -5,6 +5,7 @@ from hashlib import sha256
 
 from levels.format.campaign import shipped
 from levels.generals.tasks.cases import Cases, CasesState, CasesTask
+from tests.paths import RELEASED_IDS
 
 DIGESTS = {
     "one-last-letter 4": "18dd72c8",
@@ -52,7 +53,7 @@ DIGESTS = {
 
 def digests() -> Iterator[tuple[str, str]]:
     """A digest of the targets and answers of the first series, and of the case that follows a mistake."""
-    for id in (*shipped().ids, *shipped().successors):
+    for id in sorted(RELEASED_IDS):
         for number, stage in enumerate(shipped().level(id).stages, 1):
             if isinstance(stage.task, CasesTask) or (stage.claim and stage.claim.play):
                 task = Cases.from_stage(stage, None)
@@ -64,7 +65,7 @@ def digests() -> Iterator[tuple[str, str]]:
 
 def test_every_stage_deals_the_cases_that_saved_games_answered():
     assert dict(digests()) == DIGESTS, (
-        "The cases have changed, so saved games may no longer replay. If you added or changed a stage, update "
-        "its line in DIGESTS. Otherwise fix the argument: it must deal the same cases on every Python version "
-        "and with every PYTHONHASHSEED. To deal other cases, add an argument with a new name."
+        "The cases have changed, so saved games may no longer replay. If you released or changed a stage, "
+        "update its line in DIGESTS. Otherwise fix the argument: it must deal the same cases on every Python "
+        "version and with every PYTHONHASHSEED. To deal other cases, add an argument with a new name."
     )

@@ -45,42 +45,21 @@ def test_the_fallacies_use_the_standard_wording_in_lecture_order() -> None:
     assert chapter.closing is not None
     rows = chapter.closing.rows
     assert [cells[0] for _, cells in rows] == list(FALLACIES)
-    ids = [id for id, _ in rows]
-    assert [id for id in shipped().ids if id in ids] == ids
-    for number, (id, fallacy) in enumerate(zip(ids, FALLACIES, strict=True), 1):
-        assert shipped().level(id).subtitle == f"Fallacy {number} of 8: {fallacy.lower()}"
+    for number, ((id, _), fallacy) in enumerate(zip(rows, FALLACIES, strict=True), 1):
+        if id in chapter.exercises:
+            assert shipped().level(id).subtitle == f"Fallacy {number} of 8: {fallacy.lower()}"
 
 
-@pytest.mark.parametrize("fallacy", soak_except(FALLACIES, *FALLACIES[:2]))
-def test_the_first_page_of_a_win_names_the_fallacy(fallacy: str) -> None:
-    closing = shipped().chapters[6].closing
-    assert closing is not None
-    session = LevelSession(shipped().level(closing.rows[FALLACIES.index(fallacy)][0]))
+@pytest.mark.parametrize("id", soak_except(("endless", "one-administrator", "free", "never-changing"), "free"))
+def test_the_first_page_of_a_win_names_the_fallacy(id: str) -> None:
+    fallacy, *_ = dict(shipped().chapter_of(id).closing.rows)[id]
+    session = LevelSession(shipped().level(id))
     follow(session)
     first, *_ = pages(ending(session.step), None, RenderContext(78, text_height(Size(80, 22))), 21)
     assert fallacy.lower() in " ".join(" ".join(first.text()).split())
 
 
 # reliable
-
-
-def payments(tries: int, listed: bool, lost: int) -> set[int]:
-    """How often the bank may pay: an impatient clerk sends up to `tries` letters, of which some are lost."""
-    found = set()
-    for sent in range(1, tries + 1):
-        for arrived in range(max(0, sent - lost), sent + 1):
-            if arrived or sent == tries:  # he does not give up before the last
-                found.add(min(arrived, 1) if listed else arrived)
-    return found
-
-
-def test_deduplication_and_enough_retries_pay_exactly_once() -> None:
-    good = {
-        (str(tries), "yes" if listed else "no"): tries + 2 * listed
-        for tries, listed in product(range(1, 5), (False, True))
-        if payments(tries, listed, lost=2) == {1}
-    }
-    assert holding(earlier_plan("reliable")) == good == {("3", "yes"): 5, ("4", "yes"): 6}
 
 
 # instant
@@ -131,16 +110,6 @@ def test_a_lone_attack_takes_two_late_orders_and_a_late_retreat_to_the_eager_lie
     assert not lone_attacks(eager=None)
 
 
-@pytest.mark.soak
-def test_the_earlier_plan_needs_six_generals_or_three_hours() -> None:
-    # Two rounds, 5 gold an hour, 1 a letter. Only three hours wait for every letter.
-    assert holding(earlier_plan("instant")) == {
-        (str(generals), f"{hours} hour{'s' if hours > 1 else ''}"): (generals - 1) ** 2 + 10 * hours
-        for generals, hours in product(range(4, 7), range(1, 4))
-        if generals == 6 or hours == 3
-    }
-
-
 # by-hand
 
 
@@ -153,19 +122,6 @@ def obeys(me: int, strangers: set[int], roads: set[frozenset[int]]) -> bool:
     # A note on an order that was misread is right again for somebody who misreads the note.
     votes = [misread(0, me), *(misread(0, you) != misread(you, me) for you in {1, 2, 3} - {me})]
     return votes.count(False) >= 2
-
-
-def test_interpreters_on_three_of_the_four_roads_between_two_countries_are_enough() -> None:
-    task = plan("by-hand", 1)
-    cheapest = min(holding(task).values())
-    good = {picks for picks, cost in holding(task).items() if cost == cheapest}
-    roads = [frozenset(int(name.strip("CL") or 0) for name in knob.title.split(" - ")) for knob in task.knobs]
-    expected = set()
-    for three in combinations(roads, 3):
-        if all(obeys(me, {2, 3}, set(three)) for me in (1, 2, 3)):
-            expected.add(tuple("yes" if road in three else "no" for road in roads))
-    assert (cheapest, len(good)) == (3, 4)
-    assert good == expected
 
 
 def test_the_third_lieutenant_is_misled_if_both_foreigners_read_the_order_correctly() -> None:
@@ -221,31 +177,6 @@ def test_limited_bandwidth_lets_one_traitor_break_ten_generals() -> None:
 
 
 # secure
-
-
-@pytest.mark.soak
-def test_only_the_date_stops_a_replay() -> None:
-    prices = (12, 6, 2)
-    good = {
-        ticks: sum(price for price, tick in zip(prices, ticks, strict=True) if tick == "yes")
-        for ticks in product(("no", "yes"), repeat=3)
-        if ticks[2] == "yes"
-    }
-    assert holding(earlier_plan("secure")) == good
-
-
-def test_one_replayed_letter_makes_all_three_retreat() -> None:
-    model = PlayableStage(shipped().level("secure").stages[0]).model
-    for tent in range(3):
-        run = Run(model)
-        for place in range(3):
-            choice = run.pending
-            assert choice is not None
-            brought = [
-                at for at, option in enumerate(choice.options) if option.label.startswith("bring RETREAT")
-            ]
-            run.extend(brought[0] if place == tent else 0)
-        assert run.finish_honestly().now.decisions == ("attack", "retreat", "retreat", "retreat")
 
 
 # free

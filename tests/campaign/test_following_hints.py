@@ -17,32 +17,23 @@ from tui.view.game_board import board_of
 
 MAX_HINTS = 150
 SAMPLE = (
-    ("the-pedlar", 2),
+    ("one-last-letter", 2),
+    ("three-worlds", 2),
     ("seven-tents", 1),
-    ("dominoes", 2),
-    ("three-tents", 2),
-    ("rule-forge", 1),
-    ("twin-worlds", 2),
+    ("columns-of-truth", 1),
+    ("payday", 1),
+    ("payday", 3),
     ("the-fourth-general", 1),
-    ("who-lied", 1),
-    ("count-the-notes", 1),
-    ("seal-and-wax", 2),
     ("honest-for-profit", 1),
-    ("by-hand", 2),
     ("duelling-proposers", 1),
     ("figure-eight", 1),
     ("change-of-view", 1),
-    ("paymaster", 1),
-    ("paymaster", 3),
 )
 """One stage of each kind."""
 
 FAILED_RUNS = {
-    **dict.fromkeys([("urn", 3), ("urn", 4)], 2),
-    **dict.fromkeys([("the-urn", 3), ("the-urn", 4)], 2),
     **dict.fromkeys([("vote-again", 4), ("vote-again", 5)], 2),
     **{("the-voting-urn", night): 1 for night in (2, 3, 4)},
-    **{("pay-once", night): 2 for night in (1, 2, 3, 4)},
 }
 """An impossible night needs two defeats, and a futile attack one. Those tries still count in the next."""
 

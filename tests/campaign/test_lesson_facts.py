@@ -5,7 +5,7 @@ uses it; if you change a text, update its test.
 """
 
 from collections.abc import Iterator
-from itertools import combinations, permutations
+from itertools import permutations
 from typing import Any
 
 import pytest
@@ -14,16 +14,14 @@ from engine.model.configuration import Configuration
 from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Faults, Model
-from engine.oracle.epistemic.worlds import behaviours, refuting_world
+from engine.oracle.epistemic.worlds import behaviours
 from engine.oracle.oral.solver import fewest_lies
 from engine.protocols.oral.oral_messages import OralMessages
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.upgrade.archived_levels import released_versions
-from levels.generals.tasks.dawn import Dawn
 from levels.generals.tasks.law import VIEWS, WORLDS, LawState, LawWorld, cell, surviving_laws
 from levels.generals.tasks.table import Table, TableState
 from levels.stage.playable import PlayableStage
@@ -43,24 +41,10 @@ def table(id: str, number: int) -> Table:
     return model
 
 
-def dawn() -> Dawn:
-    model = playing("three-tents", 1).model
-    assert isinstance(model, Dawn)
-    return model
-
-
 def predicted(id: str) -> str:
     """The answer to the level's prediction, which only an audience may still be asked."""
     (prediction,) = level(id).predictions or next(released_versions(level(id))).predictions
     return prediction.answer
-
-
-def walked(at: PlayableStage, script: Script) -> Run[Any]:
-    """The run of a stage in which the player follows a script."""
-    run = at.begin()
-    while (pending := run.pending) is not None:
-        run = at.settle(run.then(script.pick(run, pending)))
-    return run
 
 
 def struck(at: PlayableStage, run: Run[Any], law: tuple[Any, ...], world: LawWorld) -> Run[Any]:
@@ -75,85 +59,10 @@ def struck(at: PlayableStage, run: Run[Any], law: tuple[Any, ...], world: LawWor
 # the-last-word
 
 
-@pytest.mark.parametrize("number", [0, 1])
-def test_only_losing_the_last_letter_splits_the_armies(number: int) -> None:
-    at = playing("the-last-word", number)
-    length = at.stage.scenario.depth
-    assert length == 1 + number
-    ends = {taken: walked(at, Script.of(capture=[taken])) for taken in range(1, length + 1)}
-    alone = {taken: end.now.decisions for taken, end in ends.items() if at.judge(end).reached}
-    # First Belisarius marches alone, then Narses.
-    assert alone == {length: (RETREAT, ATTACK) if number == 1 else (ATTACK, RETREAT)}
-    assert [ends[taken].now.decisions for taken in range(1, length)] == [(RETREAT, RETREAT)] * number
-    assert at.begin().finish_honestly().now.decisions == (ATTACK, ATTACK)
-
-
-def test_the_last_three_letters_of_the_cunning_plan_are_decoys() -> None:
-    at = playing("last-word", 2)
-    ends = [walked(at, Script.of(capture=[taken])).now.decisions for taken in range(1, 7)]
-    assert ends == [*[(RETREAT, RETREAT)] * 2, (ATTACK, RETREAT), *[(ATTACK, ATTACK)] * 3]
-    assert predicted("last-word") == "Narses", "with two letters"
-
-
-def test_only_one_pair_of_captures_beats_the_spare_copies() -> None:
-    at = playing("the-last-word", 2)
-    tries = [taken for count in (0, 1, 2) for taken in combinations(range(1, 12), count)]
-    ends = {taken: walked(at, Script.of(capture=taken)).now.decisions for taken in tries}
-    assert {taken: end for taken, end in ends.items() if end[0] != end[1]} == {(3, 7): (RETREAT, ATTACK)}
-    assert {end for taken, end in ends.items() if len(taken) < 2} == {(ATTACK, ATTACK)}, "any one can be spared"
-
-
 # the-order
 
 
-def test_the_order_takes_four_letters_and_retreat_violates_both_properties() -> None:
-    at = playing("the-order")
-    start = at.begin()
-    letters = [entry for entry in start.journal if entry.kind == "delivered"]
-    assert len(letters) == 4
-    assert {entry.payload.order for entry in letters} == {ATTACK}
-    end = at.dispatch(start, {0: RETREAT})
-    assert end.now.decisions == (ATTACK, RETREAT, ATTACK)
-    assert isinstance(at.model, Model)
-    assert not find_property(at.model, "agreement").judge(at.model, end.now).holds
-    assert not find_property(at.model, "validity").judge(at.model, end.now).holds
-
-
 # three-tents
-
-
-def test_both_decisions_fail_on_the_same_view() -> None:
-    tents = dawn()
-    view = tents.dealt.view(1)
-    assert [[m.payload.order for m in event.inbox] for event in view[1:]] == [[ATTACK], [RETREAT]]
-    attacked = refuting_world(tents.worlds, 1, ATTACK)
-    retreated = refuting_world(tents.worlds, 1, RETREAT)
-    assert attacked
-    assert retreated
-    # C lied: L2 was told RETREAT, held a tie, and stayed.
-    assert attacked.traitors == (0,)
-    assert attacked.run.now.decisions[2] == RETREAT
-    heard = [e.payload.order for e in attacked.run.journal if e.kind == "delivered" and e.peer == 2]
-    assert sorted(heard) == [ATTACK, RETREAT]
-    # L2 lied, and the order was ATTACK.
-    assert (retreated.traitors, retreated.order) == ((2,), ATTACK)
-    assert attacked.run.view(1) == retreated.run.view(1) == view
-    assert predicted("three-tents") == "neither"
-    # In every world one of the two is a traitor, and the rule would retreat.
-    assert all(world.traitors for world in tents.worlds)
-    assert tents.rule == RETREAT
-
-
-def test_repeating_one_decision_for_five_nights_misses_the_goal() -> None:
-    at = playing("three-tents", 1)
-    for order in ORDERS:
-        run = at.begin()
-        nights = 0
-        while not run.over:
-            run = at.dispatch(run, {0: order})
-            nights += 1
-        assert nights == 5
-        assert at.judge(run).reached is False
 
 
 # retreat-to-be-safe and the-fourth-general
@@ -223,24 +132,6 @@ def test_one_cell_would_need_both_values() -> None:
 
 
 # count-the-notes
-
-
-def test_with_four_generals_a_lieutenants_own_vote_decides() -> None:
-    notes = table("count-the-notes", 0)
-    assert notes.root.votes == (ATTACK, ATTACK, RETREAT)
-    assert notes.dealt.now.decisions[1] == ATTACK
-    others = [vote for voter, vote in zip(notes.root.voters, notes.root.votes, strict=True) if voter != 1]
-    assert majority(others, RETREAT) == RETREAT
-    assert sorted(others) == [ATTACK, RETREAT]
-
-
-def test_with_five_generals_one_lieutenant_gets_a_tie() -> None:
-    notes = table("count-the-notes", 1)
-    assert notes.root.votes == (ATTACK, ATTACK, RETREAT, RETREAT)
-    assert notes.dealt.now.decisions[1:4] == (ATTACK, ATTACK, RETREAT)
-    attacks = [notes.protocol.machine.ballots(p, notes.dealt.now.states[p])[0].attacks for p in (1, 2, 3)]
-    assert attacks == [3, 3, 2]
-    assert predicted("count-the-notes") == "no"
 
 
 # three-all
@@ -328,28 +219,7 @@ def test_the_majority_of_every_column_is_blank() -> None:
 # another-round
 
 
-def test_the_chain_needs_the_deciding_note_split_and_then_tipped() -> None:
-    at = playing("another-round", 1)
-
-    def wins(writer: int, misled: int, tipped: bool) -> bool:
-        lie = RETREAT if writer == 6 else ATTACK
-        says = [Says(writer, (0,), to, lie) for to in range(1, misled + 1)]
-        says += [Says(11 - writer, (0, writer), 1, lie)] * tipped
-        return bool(at.judge(walked(at, Script.of(says))).reached)
-
-    plans = [(writer, misled, tipped) for writer in (5, 6) for misled in range(4) for tipped in (False, True)]
-    assert [plan for plan in plans if wins(*plan)] == [(6, 2, True)]
-
-
 def test_two_rounds_of_notes_never_tolerate_a_chain_of_three() -> None:
     for generals in range(5, 11):
         model = Rounds(OralMessages(generals, 2), (ATTACK, *(None,) * (generals - 1)), Faults((0, 1, 2)))
         assert fewest_lies(model).verdict == "winnable"
-
-
-def test_no_two_levels_share_their_orders() -> None:
-    ids = ("three-all", "another-round", "count-the-notes", "columns-of-truth")
-    orders = [
-        tuple((line.to, line.order) for line in level(id).stages[-1].cast["traitor:0"].says) for id in ids
-    ]
-    assert len(set(orders)) == len(ids)

@@ -9,7 +9,7 @@ import pytest
 from levels.certification.reference_play import follow
 from levels.codex import entries
 from levels.explain.story import Story
-from levels.format.campaign import FIRST_LESSON, SCRIPTED_LESSON, shipped
+from levels.format.campaign import FIRST_LESSON, shipped
 from levels.format.io.sanitize import is_clean
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
@@ -98,16 +98,7 @@ def test_a_level_has_at_most_one_prediction_and_asks_it_at_the_start_of_a_later_
         assert [type(prediction.after) for prediction in each.predictions] in ([], [int]), each.id
 
 
-def test_possible_and_impossible_twins_look_alike() -> None:
-    one, other = level("retreat-to-be-safe"), level("the-fourth-general")
-    assert (one.twin, other.twin) == (other.id, one.id)
-    first = one.stages[0].text
-    assert first
-    assert (first.lost, first.rules) == (other.text.lost, other.text.rules)
-    assert one.stages[0].claim == other.stages[0].claim
-    assert one.text.before.split(". ")[-1] == other.text.before.split(". ")[-1]
-    assert one.stages[0].goal.do == other.stages[0].goal.do
-    assert one.predictions == other.predictions == ()
+def test_the_possible_and_impossible_stages_of_a_level_look_alike() -> None:
     from_l7, *chosen = level("three-all").stages
     assert from_l7.claim
     assert [stage.claim for stage in chosen] == [from_l7.claim] * 2
@@ -118,23 +109,13 @@ def test_possible_and_impossible_twins_look_alike() -> None:
 
 
 VERDICTS = {
-    "last-word": [("winnable", 1)] * 3,
     "one-last-letter": [("winnable", 1), ("winnable", 1), ("winnable", 1), ("impossible", None)],
-    "the-last-word": [("winnable", 1), ("winnable", 1), ("winnable", 2)],
-    "chain-of-worlds": [("impossible", None)],
-    "retreat-to-be-safe": [("winnable", 1), ("winnable", None)],
-    "three-tents": [("winnable", None)] * 3,
-    "the-three-tents": [("winnable", None), ("winnable", 1), ("winnable", 3)],
-    "crashed-or-slow": [("impossible", None), ("winnable", None)],
     "the-fourth-general": [("impossible", None)],
-    "who-lied": [("winnable", None)] * 3,
-    "seal-and-wax": [("winnable", None)] * 3,
-    "dominoes": [("winnable", 1), ("winnable", 2), ("impossible", None)],
     "seven-tents": [("winnable", 3), ("winnable", 156), ("impossible", None)],
 }
 
 
-@pytest.mark.parametrize("id", soak_except(VERDICTS, *SCRIPTED_LESSON))
+@pytest.mark.parametrize("id", soak_except(VERDICTS, "the-fourth-general"))
 def test_the_oracle_agrees_and_the_reference_earns_every_star(id: str) -> None:
     certificate = certify(level(id))
     assert certificate.findings == ()
@@ -146,7 +127,6 @@ QUICK_NIGHTS = {
     "two-traitors": 1,
     "wolves-or-sheep": 2,
     "count-the-seals": 2,
-    "flight-computers": 1,
     "granary-key": 3,
     "north-or-south": 2,
 }
@@ -160,10 +140,10 @@ SLOW_TO_WIN = (
     *("catching-up", "lost-entry", "forked-chain", "the-fast-track"),
 )
 SLOW_TO_CERTIFY = (
-    *("the-directory", "spot-the-mutant", "split-brain", "one-bridge-burns", "instant", "buried-alive"),
-    *("three-all", "twin-worlds", "the-stolen-seal", "twenty-envoys", "figure-eight", "duelling-proposers"),
-    *("all-the-kings", "the-crier", "two-towers", "split-vote", "honest-for-profit"),
-    *("count-the-seals", "the-urn", "treaty", "wolves-or-sheep", "granary-key", "chat-by-post"),
+    *("the-directory", "split-brain", "one-bridge-burns", "buried-alive"),
+    *("three-all", "twenty-envoys", "figure-eight", "duelling-proposers"),
+    *("all-the-kings", "honest-for-profit"),
+    *("count-the-seals", "treaty", "wolves-or-sheep", "granary-key", "chat-by-post"),
 )
 """Proving a par or refuting every wrong design of these is slow, so outside `make soak` they are only won."""
 
@@ -209,8 +189,8 @@ def assert_failures_are_told_truly(page: Page) -> None:
     "id",
     [
         soak(id) if id in (*SLOW_TO_WIN, *SLOW_TO_CERTIFY, *QUICK_NIGHTS) else id
-        for id in (*shipped().ids, "ballot-after-ballot")
-        if id not in SCRIPTED_LESSON
+        for id in shipped().ids
+        if id != "the-fourth-general"
     ],
 )
 def test_every_level_passes_certification(id: str) -> None:

@@ -2,7 +2,7 @@
 
 from fractions import Fraction
 from functools import cache
-from itertools import combinations, product
+from itertools import product
 
 import pytest
 
@@ -13,8 +13,6 @@ from levels.format.campaign import shipped
 from levels.generals.tasks.plan import Plan
 from levels.generals.tasks.race import LEAVE, MiningRace, RaceState
 from levels.stage.playable import PlayableStage
-from tui.view.generals.judges import gates as gates_view
-from tui.view.generals.judges import slots as slots_view
 
 
 def plan(id: str, number: int = 0) -> Plan:
@@ -69,78 +67,7 @@ def test_one_radio_lie_votes_out_a_healthy_computer_and_two_leave_no_majority() 
 # live-with-it
 
 
-def safe(riders: list[frozenset[str]]) -> bool:
-    gates = {gate for way in riders for gate in way}
-    return all(any(not way & {*two} for way in riders) for two in combinations(sorted(gates), 2))
-
-
-def test_four_couriers_are_cheaper_than_three_with_separate_gates() -> None:
-    task = plan("live-with-it", 1)
-    fees = [knob.buy["fees"] for knob in task.knobs]
-    ways = [frozenset(knob.add["riders"][0]) for knob in task.knobs]
-    found = {}
-    for size in range(1, 8):
-        for who in combinations(range(7), size):
-            if safe([ways[place] for place in who]):
-                found[who] = sum(fees[place] for place in who)
-    assert len(found) == 25
-    assert sorted(found.values())[:2] == [8, 11]
-    assert found[0, 4, 5, 6] == 8
-    assert {who: cost for who, cost in found.items() if len(who) == 3} == {(0, 2, 3): 12}
-    labels = {tuple("yes" if place in who else "no" for place in range(7)): cost for who, cost in found.items()}
-    assert holding(task) == {team: cost for team, cost in labels.items() if cost <= task.terms.purse}
-    assert len(holding(task)) == 1
-
-
-def test_one_gate_is_beaten_only_by_three_couriers_who_share_gates_in_pairs() -> None:
-    task = plan("live-with-it")
-    ways = [frozenset(knob.add["riders"][0]) for knob in task.knobs]
-    assert all(one & other for one, other in combinations(ways, 2))
-    assert set(holding(task)) == {("yes", "yes", "yes", "no"), ("no", "yes", "yes", "yes")}
-    assert ways[0] & ways[1] & ways[3] == {"Tunnel"}
-
-
-def test_failure_rate_of_the_cheapest_choice() -> None:
-    gates = ("Bridge", "Ford", "Mill", "Pass", "Port", "Tower")
-    task = plan("live-with-it", 1)
-    ways = [frozenset(task.knobs[place].add["riders"][0]) for place in (0, 4, 5, 6)]
-    lost = Fraction(0)
-    for shut in product((True, False), repeat=6):
-        closed = {gate for gate, down in zip(gates, shut, strict=True) if down}
-        if all(way & closed for way in ways):
-            lost += Fraction(1, 10) ** len(closed) * Fraction(9, 10) ** (6 - len(closed))
-    assert lost == Fraction(133, 25_000)
-    outcome = task.outcome((1, 0, 0, 0, 1, 1, 1))
-    text = " ".join(gates_view.result(outcome.details, outcome).text())
-    assert f"fails one evening in {round(1 / lost)}" in text
-    assert f"your team one in {round(1 / lost)}" in shipped().level("live-with-it").text.won
-
-
 # two-towers
-
-
-@pytest.mark.soak
-def test_only_five_slots_for_north_are_safe_without_a_radio() -> None:
-    task = plan("two-towers", 1)
-    expected = {
-        ("each from its own slots", str(north)): 0
-        for north in range(3, 8)
-        if all(max(0, one - north) + max(0, other - 8 + north) <= 1 for one, other in ((6, 2), (4, 4)))
-    }
-    assert expected == {("each from its own slots", "5"): 0}
-    assert holding(task) == expected
-
-
-@pytest.mark.soak
-def test_planes_sent_and_left_circling_under_each_rule() -> None:
-    task = plan("two-towers", 1)
-    table = {}
-    for picks in ((0, 1), (1, 1), *((2, north) for north in range(5))):
-        outcome = task.outcome(picks)
-        rows = [line.split() for line in slots_view.result(outcome.details, outcome).text()]
-        table[picks] = task.cost(picks), max(int(row[-2]) for row in rows), any(row[5] != "0" for row in rows)
-    shares = {(2, place): (0, circle, False) for place, circle in enumerate((3, 2, 1, 2, 3))}
-    assert table == {(0, 1): (8, 0, True), (1, 1): (8, 4, False), **shares}
 
 
 # honest-for-profit

@@ -12,7 +12,6 @@ from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.game.moves import Dispatch, Draft, NextStage
 from levels.game.session import LevelSession
-from levels.generals.judges.offices import inject_fault
 from levels.generals.tasks.day import DayState, FaultInjectionTask
 from tests.campaign.test_machines_facts import holding, plan
 from tui.view.generals.tasks.day_narrator import narrator
@@ -79,25 +78,7 @@ def test_a_slow_directory_needs_short_answers_before_and_after_the_move(
 # one-bad-day
 
 
-def test_each_repair_stops_the_old_fault_and_three_let_another_in() -> None:
-    before, after = (plan("one-bad-day", stage).terms.worlds for stage in (0, 1))
-    for old, new, fault in zip(before[:4], after, ("crashes", "captures", "captures", "delays"), strict=True):
-        promise = "at-most-once" if fault == "crashes" else old["promise"]
-        extra = {key: old[key] for key in ("publishers", "answers") if key in old}
-        assert inject_fault({**old, "promise": promise}, fault)[0]
-        assert not inject_fault({**new, **extra, "promise": promise}, fault)[0]
-    weak = [[fault for fault in ("captures", "delays") if inject_fault(new, fault)[0]] for new in after]
-    assert weak == [["captures"], ["delays"], [], ["captures"]]
-
-
 # written-in-pencil
-
-
-def test_careful_voters_allow_erasing_only_an_order_without_a_copy() -> None:
-    to_bruno, to_clara = Fault(5, "capture"), Fault(6, "capture")
-    assert task("written-in-pencil", 0).reached(frozenset({to_bruno}))[0]
-    assert "refused to elect Bruno" in causes("written-in-pencil", 1, to_bruno)
-    assert task("written-in-pencil", 1).reached(frozenset({to_bruno, to_clara}))[0]
 
 
 # the-crier
@@ -118,43 +99,7 @@ def test_fifo_and_total_order_each_allow_one_anomaly_and_causal_order_none() -> 
     assert found == {"fifo": [[3], []], "total": [[], [1]], "causal": [[], []]}
 
 
-def test_a_letter_lists_what_its_writer_has_written_too_as_the_rule_says() -> None:
-    stage: Any = shipped().level("the-crier").stages[2]
-    model = build(stage.scenario.with_keys({"letters": 2}).with_faults(captures=0))
-    sent = {line.message.payload.ident: line.message.payload for line in day(model).lines}
-    assert (sent[1, 1].stamp[0], sent[1, 2].stamp[0]) == (1, 2)
-    assert "read or written" in stage.text.rules
-
-
-def test_small_talk_blocks_the_answer_only_if_bruno_reads_it_first_and_the_guard_never_does() -> None:
-    found = task("the-crier", 2)
-    won = winning(found)
-    assert {min(mishaps) for mishaps in won} == {Fault(1, "delay"), Fault(2, "delay")}
-    for mishaps in won:
-        *_, bruno, guard = found.day(mishaps).run.now.states
-        assert (bruno.read, guard.read) == (((2, 1), (1, 1)), ((1, 1),))
-    assert "must get the question" in causes("the-crier", 2, Fault(3, "capture"))
-    assert "nothing to hold back" in causes("the-crier", 2, Fault(5, "capture"))
-    assert "only for “Open?”," in causes("the-crier", 2, Fault(8, "capture"))
-
-
 # the-bridge
-
-
-def test_anna_blocks_only_if_bruno_asks_first_and_crashes_holding_the_lock() -> None:
-    won = winning(task("the-bridge", 0))
-    assert len(won) == 3
-    assert all(Fault(1, "delay") in mishaps and len(mishaps) == 2 for mishaps in won)
-
-
-def test_without_late_entries_only_a_late_lock_lets_a_stale_entry_come_last() -> None:
-    assert winning(task("the-bridge", 1)) == {frozenset({Fault(3, "delay")})}
-
-
-def test_a_warning_stops_a_stale_entry_unless_it_is_late_too() -> None:
-    lock, warning = Fault(3, "delay"), Fault(4, "delay")
-    assert winning(task("the-bridge", 2)) == {frozenset({lock, warning})}
-    assert "reached Anna in time" in causes("the-bridge", 2, lock)
 
 
 # the-last-hand
@@ -214,13 +159,3 @@ def test_gossip_shows_the_suspicion_and_its_denial() -> None:
 
 
 # no-keeper
-
-
-def test_the_crash_of_any_friend_can_block_the_bridge() -> None:
-    assert {crash.process for (crash,) in winning(task("no-keeper", 0))} == {0, 1, 2}
-
-
-def test_frida_blocks_the_bridge_only_by_crashing_before_she_reaches_it() -> None:
-    found = task("no-keeper", 1)
-    ends: list[Any] = [found.day(mishaps).run.now.states[4] for mishaps in winning(found)]
-    assert {frida.entered for frida in ends} == {0}

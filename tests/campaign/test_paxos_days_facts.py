@@ -1,7 +1,7 @@
 """The last stages of the Paxos levels need more than the trick of their first."""
 
 from engine.model.day import Fault
-from engine.protocols.paxos.messages import Accept, Prepare
+from engine.protocols.paxos.messages import Accept
 from levels.format.campaign import shipped
 from levels.generals.tasks.day import FaultInjectionTask
 from levels.stage.playable import PlayableStage
@@ -28,11 +28,3 @@ def test_delaying_annas_calls_to_vote_works_only_while_she_is_alone() -> None:
     assert wins(alone, "delay", (Accept(1, "attack"), 1), (Accept(2, "attack"), 1))
     assert not wins(duel, "delay", (Accept(1, "attack"), 2), (Accept(3, "retreat"), 2))
     assert wins(duel, "delay", (Accept(2, "retreat"), 2), (Accept(3, "attack"), 2))
-
-
-def test_the_scribe_with_notes_must_crash_before_he_votes() -> None:
-    first, last = day("the-scribe-who-slept", 0), day("the-scribe-who-slept", 1)
-    assert wins(first, "crash", (Prepare(3), 3))
-    assert not wins(last, "crash", (Prepare(3), 2), (Prepare(3), 3))
-    assert not wins(last, "crash", (Accept(2, "retreat"), 2), (Prepare(3), 3))
-    assert wins(last, "crash", (Accept(2, "retreat"), 3), (Prepare(3), 2))

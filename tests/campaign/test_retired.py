@@ -9,7 +9,7 @@ from levels.store.home import Home
 from levels.store.progress import Progress
 from tests.tui.app.screens.player import player
 from tui.app.screens.board.replay import ReplayScreen
-from tui.view.campaign.cards import UNNUMBERED, chapter_name, complete, numbered_cards, title_of
+from tui.view.campaign.cards import chapter_name, complete, title_of
 
 pytestmark = pytest.mark.slow
 
@@ -27,26 +27,6 @@ def test_a_retired_level_is_found_only_by_its_name(old, new):
 
 def test_a_level_that_was_replaced_twice_lists_its_oldest_version_last():
     assert PACK.versions("bad-sensor") == ("bad-sensor", "flight-computers", "autopilot")
-
-
-def test_scripts_keep_the_numbers_of_retired_levels():
-    people, scripts = ([card.id for card in numbered_cards(PACK, each)[1]] for each in (False, True))
-    originals = [id for id in UNNUMBERED if id == PACK.versions(PACK.successors.get(id, id))[-1]]
-    assert scripts == list(UNNUMBERED)
-    assert set(scripts) == {*originals, *(id for new in PACK.ids for id in PACK.versions(new)[:-1])}
-    # Half of a split level is nobody's successor, so it has no number to inherit.
-    halves = ("seventh-general", "ink-and-pencil", "one-man-one-vote", "law-books")
-    *released, newest = dict.fromkeys(PACK.successors.get(id, id) for id in originals)
-    assert (people, newest) == ([*released, *halves, newest], "vote-again")
-    assert set(people) <= set(PACK.ids)
-
-
-def test_a_retired_level_that_had_a_number_keeps_it_for_scripts():
-    people, scripts = ([card.id for card in numbered_cards(PACK, each)[0]] for each in (False, True))
-    assert scripts == [
-        {"one-last-letter": "last-word", "three-worlds": "three-tents"}.get(id, id) for id in people
-    ]
-    assert scripts != people
 
 
 def test_a_chapter_stays_complete():

@@ -76,9 +76,11 @@ def has_worlds(stage):
 
 
 LEVELS = [level.id for level in shipped().levels if any(map(has_worlds, level.stages))]
+FIXTURES = ("seal-and-wax", "twin-worlds")
+"""No listed level has the task `blame`, or `dawn` with seals."""
 
 
-@pytest.mark.parametrize("id", soak_except(LEVELS, "seal-and-wax", "three-worlds", "twin-worlds"))
+@pytest.mark.parametrize("id", soak_except([*LEVELS, *FIXTURES], "three-worlds", *FIXTURES))
 def test_only_traitors_lie(id):
     shown = [each for stage in shipped().level(id).stages for each in shown_worlds(PlayableStage(stage))]
     assert shown

@@ -14,17 +14,13 @@ from tui.view.board.as_text import panel_lines
 from tui.view.game_board import board_of
 
 SAMPLE = (
-    ("the-pedlar", 1),
-    ("retreat-to-be-safe", 1),
+    ("one-last-letter", 1),
     ("seven-tents", 1),
-    ("dominoes", 2),
-    ("who-lied", 1),
+    ("the-receipt", 2),
+    ("payday", 1),
+    ("payday", 4),
     ("honest-for-profit", 1),
-    ("whom-do-you-bribe", 1),
-    ("the-crier", 3),
     ("figure-eight", 1),
-    ("paymaster", 1),
-    ("paymaster", 4),
 )
 
 

@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from engine.language.setup import Handlers
+from engine.language.setup import HandlerId, Handlers, Line
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import diagnose, explain
 from levels.cards.explain.victory import victory_runs
@@ -14,13 +14,34 @@ from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.orders.stages import nights_of
-from tests.campaign.test_urn import changed, letters_to
 
 pytestmark = pytest.mark.slow
 
 SOURCE = shipped().source("the-voting-urn").read_text("utf-8")
 FOUR, TERTIUS, CAESAR, WORLDS = nights_of(shipped().level("the-voting-urn"))
 LETTERS = ("ATTACK", "RETREAT", "silence")
+
+
+def changed(night, **blocks):
+    """The solution with other lines, each a card and perhaps the index of its setting, as in "late:1"."""
+
+    def line(word):
+        card, _, setting = word.partition(":")
+        return Line(card, int(setting or 0))
+
+    return night.solution | {
+        HandlerId("lieutenant", event): tuple(map(line, words.split())) for event, words in blocks.items()
+    }
+
+
+def letters_to(name, trace):
+    world = trace.world
+    arrivals = (world.reaction(state, move) for state, move in zip(trace.states, trace.moves, strict=False))
+    return [
+        each.envelope
+        for each in arrivals
+        if each and each.envelope and world.machine.names[each.process] == name
+    ]
 
 
 def rows(night, trace, steps=None):

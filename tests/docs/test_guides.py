@@ -17,7 +17,7 @@ from levels.format.stage_tables import RUN_ROLES
 from levels.format.task_tables import task_forms
 from levels.format.tracks import extras
 from tests.docs.pages import GUIDES, ROOT, File, example_levels, save, steps, text
-from tests.paths import SECOND_PATH
+from tests.paths import RELEASED_IDS, SECOND_PATH
 from tests.soak import soak
 from tests.tui.test_app import settled
 from tui.app.screens.base import GameScreen
@@ -99,8 +99,8 @@ def test_the_examples_work(guide, tmp_path, monkeypatch, capsys, request):
 def test_the_readme_and_the_guide_to_playing_describe_the_campaign():
     main, readme = main_path(shipped()), " ".join(text("README.md").split())
     assert f"The main path has {len(main)} levels" in readme
-    exercises = sum(len(chapter.exercises) for chapter in shipped().chapters)
-    assert f"{len(extras())} extras, and {exercises} exercises" in readme
+    exercises = sum(len(chapter.exercises & RELEASED_IDS) for chapter in shipped().chapters)
+    assert f"{len(RELEASED_IDS & extras().keys())} extras, and {exercises} exercises" in readme
     assert f"a second path of {len(SECOND_PATH)} levels" in readme
     assert (
         re.findall(r"^\| `([\w-]+)`", text("docs/playing.md").partition("### Real systems")[2], re.M)[:10]

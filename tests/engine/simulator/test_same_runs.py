@@ -17,8 +17,9 @@ from engine.simulator import schedule
 from engine.simulator.compiled import greeting_for
 from engine.simulator.translation.program import translated
 from engine.simulator.wire import decoded, path_from, setup_data
-from levels.format.campaign import page_topics, shipped
+from levels.format.campaign import shipped
 from levels.format.page.page import page_of
+from levels.format.tracks import page_topics
 from levels.typed.rulings import read, situations, tidied
 from tests.engine.simulator.observer import observed
 from tests.levels.typed.samples import NAMES, page_for, text_of

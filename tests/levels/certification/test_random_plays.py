@@ -61,7 +61,7 @@ def two_rounds() -> Level:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("id", [id for id in shipped().ids if id != "rule-forge"])
+@pytest.mark.parametrize("id", shipped().ids)
 @pytest.mark.usefixtures("shared_answers")
 @quick_wins()
 def test_a_correct_level_has_no_findings(id: str) -> None:

@@ -9,14 +9,15 @@ import pytest
 from levels.course.instructions import Access, course_instructions
 from levels.course.pack import open_pack
 from levels.course.shipped_weeks import weeks
-from levels.format.campaign import page_topics, shipped
+from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
+from levels.format.tracks import page_topics
 from levels.game.opening import open_session
 from levels.store.home import Home
 from tests.docs.pages import text
 from tests.levels.course.grading.plays import solve, win
 from tests.levels.course.samples import ACCEPT_SOLUTIONS
-from tests.paths import BOTH_PATHS
+from tests.paths import BOTH_PATHS, RELEASED_IDS
 from tests.soak import soak_except
 from tui.cli.entry import run
 
@@ -55,7 +56,16 @@ def test_the_guide_lists_each_week_as_it_ships_and_every_other_page_once():
         assert pack.title == f"Week {row[1].strip()}: {row[2].strip()}"
     listed = re.findall(r"`([\w-]+)`", "".join(row[3] + row[7] for row in rows))
     pages = [id for id in listed if shipped().level(id).is_page]
-    assert sorted(pages) == sorted(page_topics())
+    assert len(set(pages)) == len(pages)
+    assert set(pages) >= RELEASED_IDS & page_topics().keys()
+
+
+def test_the_guide_offers_every_extra_and_exercise_once_as_practice():
+    table = text("docs/course-plan.md").partition("| optional practice |")[2].partition("\n\n")[0]
+    offered = re.findall(r"`([\w-]+)`", "".join(row.split("|")[8] for row in table.splitlines()[2:]))
+    practice = {id for chapter in shipped().chapters for id in chapter.exercises | chapter.featured}
+    assert len(set(offered)) == len(offered)
+    assert practice & RELEASED_IDS <= set(offered) <= practice
 
 
 @pytest.mark.timeout(1800)

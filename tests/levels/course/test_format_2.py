@@ -210,7 +210,7 @@ def has_cases(stage):
 WITH_CASES = [level.id for level in shipped().levels if any(map(has_cases, level.stages))]
 
 
-@pytest.mark.parametrize("id", soak_except(WITH_CASES, "chain-of-worlds", "crashed-or-slow", "secure"))
+@pytest.mark.parametrize("id", soak_except(WITH_CASES, "one-last-letter", "one-administrator", "endless"))
 def test_students_get_different_cases_that_are_equally_hard(id):
     level = shipped().level(id)
     for number in (number for number, stage in enumerate(level.stages) if has_cases(stage)):

@@ -17,20 +17,17 @@ from levels.stage.advice.solver import solve_within_limits
 from levels.stage.playable import PlayableStage, stage_agents
 from tests.earlier_levels import earlier_level
 from tests.levels.course.samples import SEVEN
+from tests.paths import RELEASED_IDS
 from tests.soak import soak
 
 pytestmark = pytest.mark.slow
 
 KEY = b"0123456789abcdef"
 VARIED = (
-    "one-of-three", "twin-worlds", "the-order", "third-round", "seventh-general", "own-medicine",
-    "your-own-lies", "who-lied", "ask-them-twice", "hold-the-line", "seven-tents", "three-all",
-    "columns-of-truth", "count-the-notes", "twenty-five-notes", "another-round", "dominoes", "dead-mans-order",
-    "one-may-fall", "sealing-wax", "borrowed-seals",
-    "seal-and-wax", "shared-seals", "the-long-road", "the-stolen-seal", "broken-wax",
-    "late-letter", "endless", "by-hand", "never-changing",
+    "third-round", "seventh-general", "ask-them-twice", "seven-tents", "three-all", "columns-of-truth",
+    "dead-mans-order", "borrowed-seals", "endless", "never-changing",
 )  # fmt: skip
-"""The levels that have variants, listed so that collecting the tests builds none."""
+"""The released levels that have variants, listed so that collecting the tests builds none."""
 
 
 @pytest.fixture
@@ -41,10 +38,8 @@ def level(id: str) -> Level:
 @pytest.mark.soak
 def test_levels_with_variants_and_without():
     assert len(variants(campaign.shipped().level("seven-tents"))) == 6
-    levels = campaign.shipped().levels
-    retired = {"one-of-three", "your-own-lies", "sealing-wax", "own-medicine"}
-    listed = [id for id in VARIED if id not in retired]
-    assert [level.id for level in levels if len(variants(level)) > 1] == listed
+    levels = [level for level in campaign.shipped().levels if level.id in RELEASED_IDS]
+    assert {level.id for level in levels if len(variants(level)) > 1} == set(VARIED)
     # A `[hall]` question does not rule out variants: they leave it out.
     assert len(variants(earlier_level("three-tents"))) == 2
     assert all(why_no_variants(level) for level in levels if level.id not in VARIED)
@@ -55,7 +50,7 @@ def _answers(level: Level) -> list[tuple[str, int | None]]:
     return [(answer.verdict, answer.par) for answer in answers]
 
 
-SLOW = ("late-letter", "never-changing", "the-stolen-seal", "three-all", "twin-worlds")
+SLOW = ("never-changing", "three-all")
 
 
 @pytest.mark.parametrize(

@@ -159,7 +159,7 @@ def test_the_samples_have_every_kind_of_wording():
 
 @pytest.mark.parametrize(
     "id",
-    soak_except([*shipped().ids, *shipped().successors, PUZZLE, OLD_URN], "four-computers", "first-page"),
+    soak_except([*shipped().ids, PUZZLE, OLD_URN], "four-computers", "first-page"),
 )
 @pytest.mark.usefixtures("shared_answers")
 @quick_wins()
@@ -172,7 +172,7 @@ def test_rewording_an_exam_keeps_its_identity():
     assert reworded(exam, *WORDING).play_digest == exam.play_digest
 
 
-@pytest.mark.parametrize("id", soak_except(shipped().ids, "two-towers", "the-last-hand", "march-at-dawn"))
+@pytest.mark.parametrize("id", soak_except(shipped().ids, "four-computers", "the-last-hand", "march-at-dawn"))
 @pytest.mark.usefixtures("shared_answers")
 def test_a_released_game_survives_a_rewording_of_its_campaign_level(id):
     if not (file := RELEASED_GAMES / f"{id}-0001.jsonl").exists():

@@ -78,7 +78,7 @@ def graded(file, capsys):
     return result
 
 
-@pytest.mark.parametrize("stage", soak_except(SERIES, f"{LEVEL} 1", "seal-and-wax 3", "crashed-or-slow 1"))
+@pytest.mark.parametrize("stage", soak_except(SERIES, f"{LEVEL} 1", "one-last-letter 4", "one-administrator 2"))
 def test_moving_on_wins_the_stage_and_costs_the_last_star(stage):
     id, number = stage.split()
     game = one_right(at_stage(id, int(number)))

@@ -9,7 +9,7 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.format.exam_file import WEEKEND_LEVELS, short_level, today_day, today_id
+from levels.format.exam_file import ROTATIONS, short_level, today_day, today_id
 from levels.game.opening import open_session
 from levels.game.session import LevelSession
 from levels.game.today import has_begun, result_of
@@ -30,10 +30,9 @@ def answer(home: Home, day: date, wrong: int = 0) -> LevelSession:
 
 @pytest.mark.soak
 def test_a_year_of_days_has_every_kind_of_question_and_every_short_level() -> None:
-    days = [MONDAY + timedelta(n) for n in range(84)]
+    days = [max(ROTATIONS) + timedelta(n) for n in range(84)]
     levels = {short_level(day) for day in days} - {""}
-    # A retired level keeps its days, so that every release gives the same level.
-    assert levels == set(WEEKEND_LEVELS) <= {*shipped().ids, *shipped().successors}
+    assert levels == set(ROTATIONS[max(ROTATIONS)])
     for day in filter(short_level, days):
         assert shipped().level(today_id(day)).title == shipped().level(short_level(day)).title
     questions = [Today(day).questions[0] for day in days if not short_level(day)]
@@ -55,6 +54,22 @@ def test_the_question_of_a_date_stays_the_same() -> None:
     assert question.title == "What L4 knows"
     assert [ask.right for ask in question.asks] == [ask.right for ask in Today(MONDAY).questions[0].asks]
     assert short_level(date(2026, 12, 26)) == "cowards-not-liars"
+    assert short_level(date(2027, 1, 31)) == "the-tired-city"
+    assert short_level(date(2027, 2, 6)) == "echo-ready"
+
+
+def test_the_newest_rotation_has_only_listed_levels() -> None:
+    assert set(ROTATIONS[max(ROTATIONS)]) <= set(shipped().ids)
+
+
+def test_a_day_that_was_won_in_a_release_without_its_rotation_keeps_its_result(tmp_path, monkeypatch) -> None:
+    home, id = Home(tmp_path), today_id(date(2027, 2, 6))
+    with monkeypatch.context() as older:
+        older.setattr("levels.format.exam_file.ROTATIONS", {date.min: ROTATIONS[date.min]})
+        played = shipped().level(id)
+        follow(open_session(played, home=home))
+    assert shipped().level(id).title != played.title
+    assert result_of(shipped().level(id), home).line == "Strategikon, 6 February 2027: [+++]"
 
 
 def test_the_first_answer_counts_and_days_in_a_row_are_counted(tmp_path: Path) -> None:

@@ -8,6 +8,6 @@ def _has_table(id, name):
 
 
 PAGES = [id for id in shipped().ids if _has_table(id, "page")]
-ON_A_BOARD = [id for id in (*shipped().ids, *shipped().successors) if not _has_table(id, "page")]
+ON_A_BOARD = [id for id in shipped().ids if not _has_table(id, "page")]
 ATTACKS = [id for id in PAGES if _has_table(id, "attack")]
 """The pages that open with an attack."""

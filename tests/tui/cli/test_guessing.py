@@ -12,7 +12,7 @@ import pytest
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.certification.certificate import Limits
 from levels.certification.random_plays import stage_start
-from levels.format.campaign import FOLDER, shipped
+from levels.format.campaign import shipped
 from levels.game.level_game import LevelGame
 from tests.campaign.first_tries import random_win_rate
 from tests.earlier_levels import earlier_level
@@ -20,7 +20,7 @@ from tests.soak import exhaustive, soak_except
 from tui.cli.entry import run
 from tui.view.reports.certification import first_option_warnings
 
-THE_ORDER = str(FOLDER / "02-three-tents" / "the-order.toml")
+THE_ORDER = str(shipped().source("the-order"))
 MAIN_PATH = [id for chapter in shipped().chapters for id in chapter.names if id not in chapter.curious]
 
 
@@ -66,10 +66,7 @@ def test_check_and_pack_give_the_same_figure(scheme, tmp_path, capsys):
     assert figures == [[f"guessing earns {'32 of 32' if scheme else '10 of 10'} points"]] * 2
 
 
-SLOW = (
-    *("two-traitors", "watchtowers", "chain-of-seals", "flight-computers", "swordfish", "three-scribes"),
-    "who-goes-there",
-)
+SLOW = ("two-traitors", "who-goes-there")
 """Each random try needs a slow verdict."""
 
 

@@ -76,7 +76,7 @@ class Typist(Typed):
 
 
 @pytest.mark.parametrize(
-    "id", soak_except(ON_A_BOARD, *(chapter.names[0] for chapter in shipped().chapters[:5]), "flight-computers")
+    "id", soak_except(ON_A_BOARD, *(chapter.names[0] for chapter in shipped().chapters[:5]))
 )
 @pytest.mark.slow
 def test_reference_solution_wins_the_level(id: str) -> None:

@@ -29,7 +29,7 @@ from tui.view.results.ending import ending
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 ON_THE_PATHS = [id for id in ON_A_BOARD if id in BOTH_PATHS]
-BOARDS = [id for id in ON_A_BOARD if id in {*BOTH_PATHS, "own-medicine", *ON_A_BOARD[::5]} - {"scribes"}]
+BOARDS = [id for id in ON_A_BOARD if id in {*BOTH_PATHS, *ON_A_BOARD[::5]}]
 """Both paths, the level with the longest result, and a sample of the others. `scribes` takes minutes."""
 OFFER = re.compile(r"^Type rest for [\d,]+ more lines?\b", re.MULTILINE)
 EITHER_INPUT = pytest.mark.parametrize("is_typed", [True, False], ids=["typed", "piped"])

@@ -221,7 +221,7 @@ def runs_in_bands(id):
             yield position.run, scene
 
 
-@pytest.mark.parametrize("id", soak_except(OTHERS, "dominoes", "the-choir", "duelling-proposers", "instant"))
+@pytest.mark.parametrize("id", soak_except(OTHERS, "dead-mans-order", "the-choir", "duelling-proposers"))
 def test_the_runs_of_every_other_level(id):
     if (level := shipped().level(id)).has_nights:
         for night in (each for each in nights_of(level) if not each.typed):

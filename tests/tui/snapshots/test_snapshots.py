@@ -45,33 +45,15 @@ class SceneShot(Shot):
 
 
 SCENES = {
-    "Roads": ("the-tired-city", 1, failed),
-    "Evenings": ("chain-of-worlds", 1, failed),
-    "Night": ("crashed-or-slow", 1, failed),
-    "NoticeView": ("crashed-or-slow", 2, tried("4 hours")),
     "Chains": ("honest-for-profit", 1, failed),
-    "Forge": ("rule-forge", 1, None),
-    "Framing": ("twin-worlds", 1, failed),
-    "Accusation": ("who-lied", 1, failed),
-    "Proof": ("seal-and-wax", 2, tried("no", "no", "yes", "yes")),
-    "NightView": ("seal-and-wax", 3, failed),
     "Ring": ("seven-tents", 1, failed),
     "TableExhibit": ("columns-of-truth", 1, failed),
-    "Army": ("the-long-road", 1, failed),
-    "Law": ("cowards-not-liars", 1, failed),
-    "Airport": ("two-towers", 2, failed),
-    "Couriers": ("live-with-it", 2, failed),
     "ShipView": ("four-computers", 3, failed),
     "Street": ("honest-for-profit", 2, failed),
     "Post": ("the-last-hand", 1, failed),
     "Calendar": ("the-directory", 1, failed),
     "ArmiesView": ("one-administrator", 2, failed),
-    "CallsView": ("reliable", 2, failed),
-    "MusterView": ("the-price", 2, failed),
     "ValleyView": ("endless", 2, failed),
-    "LettersView": ("secure", 2, failed),
-    "Council": ("already-chosen", 1, failed),
-    "Notes": ("keep-them-guessing", 1, failed),
     "PokeExhibit": (
         "split-brain",
         2,
@@ -79,18 +61,38 @@ SCENES = {
     ),
     "HandoverExhibit": ("change-of-view", 2, failed),
     "ReceiptsExhibit": ("one-more-receipt", 2, tried("capture letter 2")),
-    "BallotExhibit": ("ballot-after-ballot", 3, failed),
 }
 """For each class of exhibit: a level, a stage and a way to fail it.
 
 Each gets three snapshots: its first board and a failed try at 80x24, and a win at 120x36.
 """
 
+ARCHIVED_SCENES = {
+    "Roads": ("the-tired-city", 1),
+    "Evenings": ("chain-of-worlds", 1),
+    "Night": ("crashed-or-slow", 1),
+    "NoticeView": ("crashed-or-slow", 2),
+    "Forge": ("rule-forge", 1),
+    "Framing": ("twin-worlds", 1),
+    "Accusation": ("who-lied", 1),
+    "Proof": ("seal-and-wax", 2),
+    "NightView": ("seal-and-wax", 3),
+    "Army": ("the-long-road", 1),
+    "Law": ("cowards-not-liars", 1),
+    "Airport": ("two-towers", 2),
+    "Couriers": ("live-with-it", 2),
+    "CallsView": ("reliable", 2),
+    "MusterView": ("the-price", 2),
+    "LettersView": ("secure", 2),
+    "Council": ("already-chosen", 1),
+    "Notes": ("keep-them-guessing", 1),
+    "BallotExhibit": ("ballot-after-ballot", 3),
+}
+"""Exhibits that authors can use, but no listed level has. An archived level shows each one's first board."""
+
 BANDS = {
     "day": ("duelling-proposers", 2, failed),
-    "crashes": ("dominoes", 1, tried("stays up")),
     "steps": ("buried-alive", 1, failed),
-    "decision": ("hold-the-line", 4, failed),
 }
 """The same for each kind of run in bands that the two paths lack."""
 LIES = board("three-all", 2, before_last_move)
@@ -104,7 +106,7 @@ NOTES = board("shared-seals", 1, before_last_move)
 SHOTS = {
     **{f"scene-{name}-first": SceneShot(board(id, at), scene=name) for name, (id, at, _) in SCENES.items()},
     **{f"scene-{name}-failed": Shot(board(*state)) for name, state in SCENES.items()},
-    "scene-Forge-failed": Shot(board("rule-forge"), "enter"),
+    **{f"scene-{name}-first": SceneShot(board(*stage), scene=name) for name, stage in ARCHIVED_SCENES.items()},
     **{f"scene-{name}-won": Shot(board(id, at, solved), size=LARGE) for name, (id, at, _) in SCENES.items()},
     "scene-RepairView-first": SceneShot(board("chain-of-worlds"), "enter", "i", scene="RepairView"),
     "scene-TowerView-first": SceneShot(board("crashed-or-slow"), "enter", "i", scene="TowerView"),
@@ -121,8 +123,6 @@ SHOTS = {
     "scene-QuorumView-first": SceneShot(board("echo-ready", 2, failed), "i", scene="QuorumView"),
     "scene-PlannedVotes-first": SceneShot(board("the-fourth-general"), "enter", "i", scene="PlannedVotes"),
     "scene-NightOfBribes-first": SceneShot(board("retreat-to-be-safe", 2), scene="NightOfBribes"),
-    "columns-seals": Shot(board("broken-wax")),
-    "columns-seats": Shot(board("retreat-to-be-safe")),
     "columns-traitor": Shot(board("third-round"), "space"),
     "columns-table": Shot(board("third-round", 2, tried("my row of notes"))),
     "columns-two-counts": Shot(board("third-round", 2, solved)),

@@ -15,9 +15,9 @@ from tui.view.hall.show import NothingToVoteOn, Show
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
 PACK = campaign.shipped()
-WITHOUT_VOTE = ("rule-forge", "one-may-fall", "duelling-proposers", "the-scribe-who-slept", "change-of-view")
+WITHOUT_VOTE = ("duelling-proposers", "change-of-view")
 """These levels have no prediction, and no choice that is small enough to vote on."""
-WITH_NIGHTS = [id for id in (*PACK.ids, *PACK.successors) if b"[[night]]" in PACK.source(id).read_bytes()]
+WITH_NIGHTS = [id for id in PACK.ids if b"[[night]]" in PACK.source(id).read_bytes()]
 """These are tested in test_nights.py."""
 WITH_VOTE = [id for id in ON_A_BOARD if id not in (*WITHOUT_VOTE, *WITH_NIGHTS)]
 
@@ -143,7 +143,7 @@ def test_levels_unsuitable_for_voting_are_refused() -> None:
         Show(loads(LEVEL.replace("[bet]", f"{written}\n[bet]")))
 
 
-QUICK = ("twin-worlds", "the-price", "keep-them-guessing", "reliable")
+QUICK = ("third-round", "twenty-envoys", "buried-alive", "one-last-letter")
 """A traitor with words, an architect, a scheduler and the city."""
 
 

@@ -33,10 +33,7 @@ from tui.view.hall.show import Show
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
-SAMPLE = (
-    "three-tents", "seven-tents", "shared-seals", "last-word", "the-receipt", "chain-of-worlds", "who-lied",
-    "the-long-road", "split-brain", "echo-ready",
-)  # fmt: skip
+SAMPLE = ("three-worlds", "seven-tents", "one-last-letter", "the-receipt", "split-brain", "echo-ready")
 every_level = pytest.mark.parametrize("id", soak_except(WITH_VOTE, *SAMPLE))
 
 

@@ -35,7 +35,7 @@ def talk_pages(talk):
     return pages
 
 
-@pytest.mark.parametrize("id", soak_except(WITH_VOTE, "four-computers", "third-round", "broken-wax"))
+@pytest.mark.parametrize("id", soak_except(WITH_VOTE, "four-computers", "third-round", "borrowed-seals"))
 def test_a_vote_offers_a_best_answer_and_every_move_that_its_page_lists(id):
     level = PACK.level(id)
     for number, stage in enumerate(level.stages):

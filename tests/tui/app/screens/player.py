@@ -130,7 +130,7 @@ class Player:
     async def play(self, id: str) -> None:
         """Open a level from the campaign. The cursor jumps there, since each arrow key costs a layout."""
         assert isinstance(self.screen, CampaignScreen)
-        if id in self.app.pack.successors:
+        if self.app.pack.listed_id(id) != id:
             self.app.select_level(id)  # It is in no list, so this stands for `strategikon play ID`.
         else:
             road = self.screen.road

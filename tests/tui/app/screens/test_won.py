@@ -13,10 +13,7 @@ from tests.tui.app.screens.reference_keys import assert_selection_is_visible, as
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
-SAMPLE = (
-    "reliable", "chain-of-worlds", "cowards-not-liars", "count-the-notes", "retreat-to-be-safe", "the-price",
-    "crashed-or-slow", "one-may-fall", "broken-wax", "live-with-it",
-)  # fmt: skip
+SAMPLE = ("twenty-envoys", "the-fourth-general", "columns-of-truth", "one-administrator", "the-receipt")
 """Short levels with different scenes. The snapshots show the start and result of every scene."""
 
 
@@ -51,9 +48,9 @@ async def test_level_is_won_with_the_keyboard_alone(id: str, tmp_path: Path) -> 
 
 async def test_after_a_win_the_campaign_shows_the_stars(tmp_path: Path) -> None:
     async with player(tmp_path) as someone:
-        await someone.play("the-order")
+        await someone.play("the-fourth-general")
         await win_stage(someone)
         await someone.press("escape")
         assert isinstance(someone.screen, CampaignScreen)
-        assert someone.screen.road.ids[someone.screen.road.cursor] == "the-order"
+        assert someone.screen.road.ids[someone.screen.road.cursor] == "the-fourth-general"
         assert "3 of 3 stars" in someone.shown()

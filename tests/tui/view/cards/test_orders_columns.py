@@ -44,7 +44,7 @@ SIZES = ((60, 14), (80, 18), (120, 30))
 NIGHTS = [
     pytest.param(night, id=f"{id}-{night.number}")
     for id in shipped().ids
-    if id not in shipped().successors and shipped().level(id).has_nights
+    if shipped().level(id).has_nights
     for night in nights_of(shipped().level(id))
 ]
 

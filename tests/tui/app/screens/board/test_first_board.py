@@ -101,7 +101,7 @@ async def check_offered_keys(you):
     assert not refused, refused
 
 
-@pytest.mark.parametrize("id", soak_except(ON_A_BOARD, "three-tents"))
+@pytest.mark.parametrize("id", soak_except(ON_A_BOARD, "three-worlds"))
 async def test_a_level_shows_its_main_panels_and_offers_keys_that_work(tmp_path, id):
     async with player(tmp_path, start=id) as you:
         await you.begin()

@@ -35,10 +35,7 @@ async def test_escape_closes_an_opened_panel_and_then_leaves(tmp_path: Path) -> 
         assert picks
         await traitor.press("escape")
         assert isinstance(traitor.screen, CampaignScreen)
-        assert traitor.screen.road.ids[traitor.screen.road.cursor] == "shared-seals"
-        # Enter goes on with it.
-        assert traitor.footer["enter"] == "resume"
-        await traitor.press("enter")
+        await traitor.press(traitor.app.keyring.key("go-on"))
         assert traitor.session.run.picks == picks
 
 

@@ -77,7 +77,7 @@ def check_arrows_and_labels(you: Player) -> None:
         assert you.panel.cursor == start
 
 
-@pytest.mark.parametrize("id", soak_except(ON_A_BOARD, "retreat-to-be-safe"))
+@pytest.mark.parametrize("id", soak_except(ON_A_BOARD, "the-fourth-general"))
 async def test_arrows_and_moves_can_be_undone_in_every_stage(id, tmp_path):
     level = shipped().level(id)
     async with player(tmp_path) as someone:

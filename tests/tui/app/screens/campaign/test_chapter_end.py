@@ -6,24 +6,20 @@ from dataclasses import replace
 import pytest
 
 from levels.certification.reference_play import follow
-from levels.format.campaign import Campaign, Chapter, shipped
+from levels.format.campaign import Chapter, shipped
 from levels.game import opening
+from levels.game.encore import before_encore
 from levels.game.session import LevelSession
-from levels.generals.arguments.idempotency import Idempotency
 from levels.store.progress import Progress
 from tests.tui.app.screens.player import player
 from tui.app.screens.board.play import PlayScreen
 from tui.app.screens.campaign.after_win import ChapterEnd
 from tui.capture.screenshots import MemoryHome, studio
-from tui.plain import Ended, PlainGame
-from tui.plain.campaign import campaign
-from tui.view.campaign.cards import numbered_cards
+from tui.plain import PlainGame
+from tui.plain import campaign as plain_campaign
 from tui.view.campaign.summaries import summary_rows
 
-PACK = Campaign(
-    tuple(replace(each, curious=frozenset({"secure", "who-goes-there"})) for each in shipped().chapters)
-)
-"""The campaign, with one optional row in the chapter that has a closing table."""
+PACK = shipped()
 
 
 def fallacies() -> Chapter:
@@ -31,14 +27,13 @@ def fallacies() -> Chapter:
 
 
 def road(but: str = "") -> dict[str, int]:
-    """Three stars for each level of its road."""
-    chapter = fallacies()
-    return {id: 3 for id in chapter.names if id not in chapter.curious and id != but}
+    """Three stars for each level in its table, except `free`."""
+    return {id: 3 for id, _ in fallacies().closing.rows if id not in ("free", but)}
 
 
 def won(id: str) -> LevelSession:
     """A level, just won by its reference."""
-    session = LevelSession(PACK.level(id))
+    session = LevelSession(before_encore(PACK, PACK.level(id)))
     follow(session)
     assert session.status == "won"
     return session
@@ -58,18 +53,17 @@ async def test_a_summary_that_is_cut_names_its_scroll_keys_and_follows_the_curso
 
 
 def test_each_level_has_a_row_that_is_ticked_once_won() -> None:
-    heads, lines = summary_rows(fallacies(), Progress((), road()), "secure")
-    assert {line.level for line in lines} == set(fallacies().names) - {"who-goes-there"}
-    assert {line.level for line in lines if line.won} == {*road(), "secure"}
+    heads, lines = summary_rows(fallacies(), Progress((), road(but="endless")), "endless")
+    assert [line.level for line in lines if not line.won] == ["free"]
     assert len({sum(map(len, cells)) for cells in (heads, *(line.cells for line in lines))}) == 1
 
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("unpainted")
 async def test_after_the_last_required_level_an_optional_one_can_be_chosen(monkeypatch) -> None:
-    async with studio((80, 24), pack=PACK, home=MemoryHome(road(but="reliable"))) as there:
+    async with studio((80, 24), pack=PACK, home=MemoryHome(road(but="who-goes-there"))) as there:
         app, pilot = there.app, there.pilot
-        app.show_board(won("reliable"))
+        app.show_board(won("who-goes-there"))
         await pilot.pause()
         await pilot.press("s")
         await pilot.pause()
@@ -88,22 +82,15 @@ async def test_after_the_last_required_level_an_optional_one_can_be_chosen(monke
 async def test_a_summary_fits_a_small_terminal(number) -> None:
     chapter = next(each for each in shipped().chapters if each.number == number)
     async with studio((80, 24)) as there:
-        await there.app.push_screen(
-            ChapterEnd(chapter, Progress((), dict.fromkeys(chapter.names, 3)), "", False)
-        )
+        await there.app.push_screen(ChapterEnd(chapter, Progress((), dict.fromkeys(PACK.ids, 3)), "", False))
         await there.settled()
         assert there.app.screen.query_one("VerticalScroll").max_scroll_y == 0
 
 
-@pytest.mark.soak
 def test_plain_mode_prints_the_summary_once() -> None:
-    out, home, pack = io.StringIO(), MemoryHome(road(but="reliable")), PACK
-    number = [card.id for card in numbered_cards(pack)[0]].index("reliable") + 1
-    audit = Idempotency(pack.level("reliable").stages[1])
-    ticks = ("".join(f"{2 * at + 2}\n" for at in audit.case(0, each).answer) for each in range(audit.length))
-    play = f"{number}\nc\nskip\nx\n" + "submit\nnext case\n".join(ticks) + "submit\n"
-    with pytest.raises(Ended):
-        campaign(PlainGame(io.StringIO(play * 2), out, opening.Refused, home=home), opening, home, pack, "")
-    text = out.getvalue()
-    assert text.count("Eight Fallacies: summary") == 1
-    assert "not won yet: In cipher" in text
+    out, home = io.StringIO(), MemoryHome({"who-goes-there": 3})
+    game = PlainGame(io.StringIO(), out, opening.Refused, home=home)
+    for _ in range(2):
+        plain_campaign._print_summaries(game, home, PACK, "who-goes-there")
+    assert out.getvalue().count("Eight Fallacies: summary") == 1
+    assert "not won yet: Nine gold" in " ".join(out.getvalue().split())

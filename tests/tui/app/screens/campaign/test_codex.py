@@ -30,11 +30,11 @@ async def test_typing_searches_and_enter_opens_a_level() -> None:
         assert codex(app).found == ()
         await pilot.press("enter", "down", "escape", *"locksx", "backspace")
         assert codex(app).found[0].id == "locks"
-        await pilot.press("enter", "down", "enter")
+        await pilot.press("enter", "enter")
         await app.workers.wait_for_complete()
         await pilot.pause()
         assert isinstance(app.screen, PlayScreen)
-        assert app.screen.session.level.id == "the-bridge"
+        assert app.screen.session.level.id == "granary-key"
 
 
 @pytest.mark.soak

@@ -14,7 +14,7 @@ from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame
 from tui.plain.campaign import campaign
-from tui.view.campaign.cards import numbered_cards
+from tui.plain.menu_numbers import numbered_cards
 from tui.view.game_board import board_of
 
 ALL_BUT_THE_LAST = dict.fromkeys(FIRST_LESSON[:-1], 3)

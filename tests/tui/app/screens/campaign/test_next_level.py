@@ -21,7 +21,7 @@ ROAD = [id for chapter in shipped().chapters for id in chapter.names if id not i
 @pytest.mark.usefixtures("unpainted", "no_campaign")
 async def test_only_main_path_levels_are_announced_as_next_on_the_path(left: str, words: str) -> None:
     async with studio((80, 24), home=MemoryHome({id: 3 for id in ROAD if id != left})) as there:
-        there.app.show_campaign("reliable")
+        there.app.show_campaign("endless")
         await there.pilot.pause()
         assert there.app.screen.query_one(StatusLine).text.startswith(words)
 

@@ -35,16 +35,18 @@ def test_the_cursor_visits_the_main_path_and_then_the_exam() -> None:
 
 async def test_a_key_or_its_button_shows_and_hides_the_optional_levels(tmp_path: Path) -> None:
     async with player(tmp_path) as you:
+        you.app.show_campaign("the-voting-urn")
+        await you.settled()
         road = you.screen.road
-        assert "1 optional level" in you.shown()
+        assert "2 optional levels" in you.shown()
         assert ("o", "optional") in buttons_of(you.app).actions
         await you.press("o")
-        assert road.card.id == "the-pedlar"
-        assert "A proof covers only what it assumes" in you.shown()
-        assert "Twenty messengers" not in you.shown()
+        assert road.card.id == "ask-them-twice"
+        assert "An extra round can weaken an army" in you.shown()
+        assert "Seven tents" not in you.shown()
         await you.press("o")
-        assert road.card.id == "one-last-letter"
-        assert "A plan with a proof" not in you.shown()
+        assert road.card.id in main_ids(shipped().chapter_of("ask-them-twice"))
+        assert "Ask them twice" not in you.shown()
 
 
 @pytest.mark.soak
@@ -70,7 +72,7 @@ def test_the_list_has_the_extras_and_the_exercises_that_are_won() -> None:
     assert visited(Progress()) == set(extras())
     assert len(extras()) <= 20
     assert max(map(len, extras().values())) <= 37
-    assert visited(Progress((), {"dominoes": 2, "wolves-or-sheep": 3})) == {*extras(), "dominoes"}
+    assert visited(Progress((), {"free": 2, "dominoes": 2, "wolves-or-sheep": 3})) == {*extras(), "free"}
 
 
 def test_every_exercise_is_still_found_by_its_id() -> None:
@@ -116,7 +118,7 @@ def test_plain_mode_marks_optional_levels_except_for_scripts(typed: bool) -> Non
     game.scripted = not typed
     with pytest.raises(Ended):
         campaign(game, opening, home, shipped(), "")
-    assert f"  4  The tired city{' (optional)' * typed}\n  5  " in out.getvalue()
+    assert f"  Twenty messengers{' (optional)' * typed}\n" in out.getvalue()
     assert f"  1  {'One last letter' if typed else 'The last word'}\n" in out.getvalue()
 
 

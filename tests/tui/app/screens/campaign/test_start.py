@@ -19,13 +19,14 @@ async def test_new_progress_is_shown_immediately(tmp_path: Path) -> None:
 
 
 async def test_early_key_press_sees_the_saved_games(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-order") as somebody:
+    async with player(tmp_path, start="the-fourth-general") as somebody:
         await somebody.begin()
-        await somebody.press("r")
+        await somebody.press("space")
+        drafts = somebody.session.drafts
     async with player(tmp_path) as somebody:
         await somebody.press("enter")
         assert isinstance(somebody.screen, PlayScreen)
-        assert somebody.session.drafts == {0: "retreat"}
+        assert somebody.session.drafts == drafts != {}
 
 
 async def test_unwritable_home_is_reported_immediately(tmp_path: Path) -> None:

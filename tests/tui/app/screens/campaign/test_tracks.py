@@ -6,9 +6,9 @@ import shutil
 import pytest
 
 from engine.oracle.question import SearchLimits
-from levels.format.campaign import FIRST_LESSON, page_topics, shipped
+from levels.format.campaign import FIRST_LESSON, shipped
 from levels.format.page.page import page_of
-from levels.format.tracks import Track, listings
+from levels.format.tracks import Track, listings, page_topics
 from levels.game import moves, opening
 from levels.game.best_scores import Best, best_scores
 from levels.game.move_rules import Refused
@@ -199,7 +199,7 @@ def test_search_puts_the_best_hits_first(query, first):
 
 def test_search_finds_each_level_by_its_id_and_nothing_for_no_words():
     assert all(find_levels(PACK, id)[0].id == id for id in PACK.ids[::9])
-    assert {"wolves-or-sheep", "keep-them-guessing"} <= {card.id for card in find_levels(PACK, "flp")}
+    assert {"wolves-or-sheep", "vote-again"} <= {card.id for card in find_levels(PACK, "flp")}
     assert find_levels(PACK, " [ ") == find_levels(PACK, "zebra") == []
 
 
@@ -238,7 +238,7 @@ def dialogue(folder, lines):
         ("bugs", "Real bug: etcd, 2014 (a key-value store) 4 The high watermark"),
         ("Write protocols", "Hard: “The chronicle” prepares you for it. 18 The senate"),
         ("pages", "16 The stale read:"),
-        ("lecture", "(optional): A proof covers only what it assumes 3 Three worlds"),
+        ("lecture", "(optional): An extra round can weaken an army 7 One bridge burns"),
         ("search Kafka", "1 The high watermark Real bug: Kafka, 2016"),
         ("protocols\n/exam", "back. 1 The exam"),
         ("lecture\nsearch real bug", "3 The stale read Real bug"),

@@ -20,10 +20,7 @@ from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.slow
 
-FORMERLY = (
-    *("one-more-receipt", "the-urn", "watchtowers", "ballot-after-ballot", "chain-of-seals"),
-    *("flight-computers", "pay-once", "granary-key", "three-scribes", "road"),
-)
+FORMERLY = ("one-more-receipt", "granary-key", "road")
 MAIN = [*main_path(shipped()), *FORMERLY]
 NIGHTS = [id for id in MAIN if shipped().level(id).has_nights]
 CLASSIC = [id for id in MAIN if id not in (*NIGHTS, *PAGES)]

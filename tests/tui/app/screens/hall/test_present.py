@@ -21,7 +21,7 @@ pytestmark = pytest.mark.slow
 async def show(lecturer: Player, level: str) -> None:
     """Open the presentation of a level from the campaign."""
     road, app = lecturer.screen.road, lecturer.app
-    if level in app.pack.successors:
+    if app.pack.listed_id(level) != level:
         # It is in no list, so this stands for `strategikon present ID`.
         app.present(show_for(app.pack.level(level), app.home))
         await lecturer.settled()
@@ -139,10 +139,10 @@ async def test_help_lists_the_keys_of_the_remote(tmp_path: Path) -> None:
 async def test_unpresentable_level_shows_the_reason(tmp_path: Path) -> None:
     async with player(tmp_path) as lecturer:
         road = lecturer.screen.road
-        lecturer.screen._move(road.ids.index("rule-forge") - road.cursor)
+        lecturer.screen._move(road.ids.index("change-of-view") - road.cursor)
         await lecturer.press("p")
         assert (
-            lecturer.sentence == "The rule forge has no bet and no single decision that a class could vote on."
+            lecturer.sentence == "The new leader has no bet and no single decision that a class could vote on."
         )
         await lecturer.press("end p")
         assert lecturer.sentence == "The exam cannot be presented to a class: choose a level."
