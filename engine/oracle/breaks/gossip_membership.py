@@ -28,6 +28,8 @@ def answer(question: Question, patience: SearchLimits = DEFAULT_LIMITS) -> Answe
         # Plan assessments have no cast. They assume that any synchronous witness is the cheapest, so they must
         # search.
         raise Unanswerable("nobody draws the ping targets")
+    if machine.has_churn:
+        raise Unanswerable("the strategy is for a fixed group")
     others_crash = faults.crashes and not question.owns("scheduler")
     if model.held or faults.max_traitors or others_crash or faults.roads != PERFECT:
         raise Unanswerable("other faults could interfere")

@@ -25,7 +25,7 @@ UNKNOWN: Final[dict[str, tuple[str, ...]]] = {
     "ben-or": ("cycle", "termination"),
     "longest-chain": ("finality",),
     "pbft": ("answered", "termination", "office"),
-    "gossip-membership": ("accuracy", "completeness"),
+    "gossip-membership": ("accuracy", "completeness", "same-members"),
     "push-gossip": ("termination",),
 }
 """What the oracle leaves open in one of the positions here. It may only become less."""

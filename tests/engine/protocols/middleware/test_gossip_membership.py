@@ -10,6 +10,7 @@ from engine.model.agents import Agent, Seeded
 from engine.model.configuration import Choice, Configuration
 from engine.model.play_out import play
 from engine.model.properties import find_property
+from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script
 from engine.model.timing.synchronous import Rounds
@@ -89,6 +90,38 @@ class TestNobodyCrashes:
     def test_two_members_need_no_random_draw(self) -> None:
         model = swim(2, periods=1)
         assert model.choice(model.initial()) is None
+
+
+class TestChurn:
+    @pytest.mark.parametrize("proxies", [0, 1])
+    @pytest.mark.parametrize(("joining", "leaving"), [(1, 0), (0, 1), (2, 2)])
+    def test_every_member_learns_who_came_and_went(self, joining: int, leaving: int, proxies: int) -> None:
+        group = [p for p in range(6) if p not in range(6 - joining - leaving, 6 - joining)]
+        model = swim(6, periods=10, proxies=proxies, joining=joining, leaving=leaving)
+        for seed in range(5):
+            now = play(model, {"nature": Seeded(seed)}).now
+            assert [now.states[p].listed for p in group] == [group] * len(group)
+            assert all(find_property(model, name).judge(model, now).holds for name in model.machine.reported())
+
+    def test_a_newcomer_asks_its_contact_until_it_is_answered(self) -> None:
+        run = play(in_turn(3, None, periods=4, proxies=0, joining=1), {"network": Cut((2,), range(1, 4))})
+        assert [(entry.round, entry.peer) for entry in sent(run, "join")] == [(1, 0), (3, 0), (5, 0)]
+        assert [entry.round for entry in sent(run, "ping") if entry.process == 2] == [7]
+
+    def test_a_member_that_has_left_is_silent_and_no_longer_pinged(self) -> None:
+        run = play(in_turn(3, periods=4, proxies=0, leaving=1), {})
+        assert [entry.payload.kind for entry in sent(run) if entry.process == 2] == ["leave"] * 2
+        assert [entry.round for entry in sent(run) if entry.peer == 2] == [1]
+
+    def test_without_its_goodbye_it_is_declared_dead_which_is_no_mistake(self) -> None:
+        model = in_turn(3, None, periods=5, proxies=0, leaving=1)
+        now = play(model, {"network": Cut((2,), range(1, 2))}).now
+        assert [standing(now, p, 2) for p in (0, 1)] == [(0, DEAD)] * 2
+        assert find_property(model, "accuracy").judge(model, now).holds
+
+    def test_two_members_must_stay(self) -> None:
+        with pytest.raises(InvalidParameters, match="neither join nor leave"):
+            swim(3, joining=1, leaving=1)
 
 
 class TestDetection:
@@ -357,7 +390,8 @@ class TestDisplay:
 
     def test_the_protocol_specification(self) -> None:
         protocol = PROTOCOLS["gossip-membership"]
-        assert protocol.promises == machine("gossip-membership", generals=2).reported()
+        assert protocol.promises == machine("gossip-membership", generals=3, joining=1).reported()
+        assert machine("gossip-membership", generals=2).reported() == ("accuracy", "completeness")
         group: Any = machine("gossip-membership", generals=3)
         assert (group.rounds, group.proxies, group.patience, group.target) == (24, 1, 2, "random")
         assert machine("push-gossip", generals=3).rounds == 8
