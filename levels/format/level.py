@@ -153,7 +153,7 @@ class StageTables(Table):
         default_factory=dict,
         max_length=31,
         description="Display names, keyed by a process's default name, or by `you` for the player. "
-        "`publish-subscribe` can also name its messages.",
+        "`publish-subscribe` can also name its messages and, with `subscriptions`, “topic 1” to “topic 3”.",
     )
     undo: bool = Field(True, description="Whether the player may undo moves.")
 

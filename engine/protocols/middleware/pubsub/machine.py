@@ -12,6 +12,7 @@ the messages, which a reader uses to hold back early arrivals:
 With any of these orders, a message is read only once. The quality levels are those of MQTT 3.1.1.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import combinations
 from typing import Any, ClassVar, Final
@@ -34,6 +35,7 @@ from engine.model.protocol_spec import (
 from engine.model.transitions import Model
 from engine.protocols.middleware.pubsub.qos import Again, ConnectionState, Hop, MessageId, Packet
 from engine.util.fast_dataclasses import replace
+from engine.util.grammar import join_names
 
 # The properties of publish-subscribe, checked against what subscribers have read.
 
@@ -46,10 +48,11 @@ PROPERTY_NAMES: Final = (
     "total-order",
 )
 UNBLOCKED: Final = "answer-unblocked"
+AS_WANTED: Final = "as-wanted"
 
 
 def service_properties(service: "PublishSubscribe") -> tuple[Property, ...]:
-    """The properties of a service, in the order of `PROPERTY_NAMES`, and one that causal order gives up."""
+    """The properties of a service, in the order of `PROPERTY_NAMES`, and two that it does not promise."""
     judge = _Readers(service)
     sentences = {
         "at-least-once": ("every subscriber reads every message on his topic", "a message is never read"),
@@ -85,7 +88,15 @@ def service_properties(service: "PublishSubscribe") -> tuple[Property, ...]:
         "somebody has read the question, but holds back the answer forever",
         promised=False,
     )
-    return (*promises, unblocked)
+    as_wanted = Property(
+        AS_WANTED,
+        "eventually",
+        judge.as_wanted,
+        "subscribers read what they want, and nothing else",
+        "a subscriber misses a wanted message, or reads an unwanted one",
+        promised=False,
+    )
+    return (*promises, unblocked, as_wanted)
 
 
 class _Readers:
@@ -112,7 +123,7 @@ class _Readers:
             if p in service.latecomers:
                 continue
             for ident in published:
-                wanted = ident[0] != p and service.topic(ident[0]) == service.topic(p)
+                wanted = ident[0] != p and service.topic(ident[0]) in service.follows(p)
                 if wanted and ident not in reader.read:
                     why = (
                         "holds it back" if any(each.ident == ident for each in reader.held) else "never got it"
@@ -133,10 +144,28 @@ class _Readers:
     def newest(self, model: Model, configuration: Configuration) -> Verdict:
         broker = configuration.states[0]
         for p, reader in self._live_readers(configuration):
-            last = broker.last[self.service.topic(p)]
-            if last is not None and last.publisher != p and last.ident not in reader.read:
-                return Verdict(False, f"{model.name(p)} does not know {self.service.title(last.ident)}")
+            for topic in self.service.follows(p):
+                last = broker.last[topic]
+                if last is not None and last.publisher != p and last.ident not in reader.read:
+                    return Verdict(False, f"{model.name(p)} does not know {self.service.title(last.ident)}")
         return Verdict(True, "everybody knows the last message on his topic")
+
+    def as_wanted(self, model: Model, configuration: Configuration) -> Verdict:
+        service = self.service
+        if not service.wants:
+            return Verdict(True, "nobody has said what they want", stated=False)
+        for p, reader in self._live_readers(configuration):
+            if p not in service.subscribers:
+                continue
+            wanted = service.wanted_by(p)
+            for ident in reader.read:
+                if ident[0] not in wanted:
+                    return Verdict(False, f"{model.name(p)} reads {service.title(ident)}, but does not want it")
+            for publisher in wanted:
+                latest = publisher, configuration.states[publisher].cried
+                if publisher not in configuration.crashed and latest not in reader.read:
+                    return Verdict(False, f"{model.name(p)} never reads {service.title(latest)}")
+        return Verdict(True, "subscribers read what they want, and nothing else")
 
     def fifo(self, model: Model, configuration: Configuration) -> Verdict:
         for p, reader in self._live_readers(configuration):
@@ -192,6 +221,7 @@ BROKER: Final = 0
 PUBLISH: Final = "cry"
 SUBSCRIBE: Final = "subscribe"
 ORDERINGS: Final = ("none", "fifo", "causal", "total")
+MAX_TOPICS: Final = 3
 
 
 # The states of the broker, the publishers and the subscribers.
@@ -258,12 +288,16 @@ class PublishSubscribe(Machine):
         tries: int = 2,
         ordering: str = "none",
         answers: bool = False,
+        subscriptions: Sequence[Sequence[int]] | None = None,
+        wants: Sequence[Sequence[int]] | None = None,
     ) -> None:
         self.publishers = range(1, publishers + 1)
         self.subscribers = range(publishers + 1, publishers + 1 + subscribers)
         self.latecomers = self.subscribers[subscribers - late :]
         self.letters = letters
         self.topics = topics
+        self.subscriptions = subscriptions
+        self.wants = wants or ()
         self.retained = retained
         self.hop = Hop(quality, tries)
         self.ordering = ordering
@@ -274,8 +308,27 @@ class PublishSubscribe(Machine):
         self.names = ("Broker", *people)
 
     def topic(self, process: int) -> int:
+        """The topic that a process gets when they are taken in turn."""
         first = 1 if process in self.publishers else self.subscribers.start
         return (process - first) % self.topics
+
+    def follows(self, reader: int) -> tuple[int, ...]:
+        """The topics that a reader subscribes to."""
+        if self.subscriptions is None or reader not in self.subscribers:
+            return (self.topic(reader),)
+        return tuple(topic - 1 for topic in self._paired_with(reader, self.subscriptions))
+
+    def wanted_by(self, subscriber: int) -> list[int]:
+        """The publishers whose messages a subscriber wants."""
+        return self._paired_with(subscriber, self.wants)
+
+    def _paired_with(self, subscriber: int, pairs: Sequence[Sequence[int]]) -> list[int]:
+        return sorted({other for number, other in pairs if self.subscribers[number - 1] == subscriber})
+
+    @property
+    def _topic_count(self) -> int:
+        """The topics in use. A subscriber may follow one on which nobody publishes."""
+        return max((self.topics, *(topic for _, topic in self.subscriptions or ())))
 
     def message_total(self, publisher: int) -> int:
         """The total number of messages that a publisher sends."""
@@ -286,7 +339,7 @@ class PublishSubscribe(Machine):
             return ClientState(0, (), (0,) * len(self.publishers))
         early = [p for p in self.subscribers if p not in self.latecomers]
         answerer = [self.answerer] if self.answerer else []
-        return Broker(tuple((p, 0) for p in sorted((*early, *answerer))), (None,) * self.topics)
+        return Broker(tuple((p, 0) for p in sorted((*early, *answerer))), (None,) * self._topic_count)
 
     def needs_timer(self, process: int, state: Any, key: Any) -> bool:
         return not isinstance(key, Again) or any(
@@ -308,14 +361,14 @@ class PublishSubscribe(Machine):
             post, commands = self.hop.on_timeout(state.post, event.key)
             return replace(state, post=post), commands
         if isinstance(event, Timeout) and event.key == SUBSCRIBE:
-            return state, (Send(BROKER, Packet("subscribe", topic=self.topic(process))),)
+            return state, (Send(BROKER, Packet("subscribe", topics=self.follows(process))),)
         if isinstance(event, Timeout):
             return self._publish(process, state)
         if not isinstance(event, Receive):
             return state, ()
         sender, packet = event.message.sender, event.message.payload
         if packet.what == "subscribe":
-            return self._subscribe(state, sender, packet.topic)
+            return self._subscribe(state, sender, packet.topics)
         post, commands, fresh = self.hop.on_packet(state.post, sender, packet)
         state = replace(state, post=post)
         more: tuple[Command, ...] = ()
@@ -340,10 +393,16 @@ class PublishSubscribe(Machine):
 
     # The broker.
 
-    def _subscribe(self, state: Broker, reader: int, topic: int) -> tuple[Broker, tuple[Command, ...]]:
+    def _subscribe(
+        self, state: Broker, reader: int, topics: tuple[int, ...]
+    ) -> tuple[Broker, tuple[Command, ...]]:
         state = replace(state, readers=tuple(sorted((*state.readers, (reader, 0)))))
-        kept = state.last[topic]
-        return self._forward(state, kept, [reader]) if self.retained and kept else (state, ())
+        commands: list[Command] = []
+        for topic in topics:
+            if self.retained and (kept := state.last[topic]):
+                state, sends = self._forward(state, kept, [reader])
+                commands += sends
+        return state, tuple(commands)
 
     def _distribute(self, state: Broker, packet: Packet) -> tuple[Broker, tuple[Command, ...]]:
         """Forward a publication to all subscribers of its topic, except its publisher."""
@@ -352,7 +411,7 @@ class PublishSubscribe(Machine):
                 return state, ()
             state = replace(state, numbered=(*state.numbered, packet.ident))
         last = (*state.last[: packet.topic], packet, *state.last[packet.topic + 1 :])
-        listening = [p for p, _ in state.readers if p != packet.publisher and self.topic(p) == packet.topic]
+        listening = [p for p, _ in state.readers if p != packet.publisher and packet.topic in self.follows(p)]
         return self._forward(replace(state, last=last), packet, listening)
 
     def _forward(self, state: Broker, packet: Packet, to: list[int]) -> tuple[Broker, tuple[Command, ...]]:
@@ -420,8 +479,13 @@ class PublishSubscribe(Machine):
             return "question" if ident == (1, 1) else "answer"
         return f"P{ident[0]}.{ident[1]}"
 
+    def topic_title(self, topic: int) -> str:
+        default = f"topic {topic + 1}"
+        return self.titles.get(default, default)
+
     def titled(self) -> tuple[str, ...]:
-        return tuple(
+        topics = () if self.subscriptions is None else tuple(f"topic {n + 1}" for n in range(MAX_TOPICS))
+        return topics + tuple(
             self._default_title((publisher, number))
             for publisher in self.publishers
             for number in range(1, self.message_total(publisher) + 1)
@@ -439,13 +503,17 @@ class PublishSubscribe(Machine):
 
     def words(self, payload: Packet) -> str:
         if payload.what == "subscribe":
-            return "subscribes" + (f" to topic {payload.topic + 1}" if self.topics > 1 else "")
+            topics = join_names([self.topic_title(topic) for topic in payload.topics]) or "nothing"
+            return (
+                f"subscribes to {topics}" if self.topics > 1 or self.subscriptions is not None else "subscribes"
+            )
         rank = f", number {payload.rank}" if payload.rank else ""
         return ("" if payload.what == "news" else f"{payload.what}: ") + self.title(payload.ident) + rank
 
     def message_text(self, payload: Packet) -> str:
         stamp = f", clock {' '.join(map(str, payload.stamp))}" if payload.stamp else ""
-        return self.words(payload) + stamp
+        shows_topic = payload.what == "news" and self.subscriptions is not None
+        return (f"{self.topic_title(payload.topic)}: " if shows_topic else "") + self.words(payload) + stamp
 
     def facts(self, process: int, state: Any) -> tuple[tuple[str, str], ...]:
         unconfirmed = str(len(state.post.out)) if state.post.out else "none"
@@ -491,7 +559,17 @@ def publish_subscribe(**parameters: Any) -> PublishSubscribe:
         )
     if service.topics > 1 and (service.ordering == "causal" or service.answerer):
         raise InvalidParameters(("topics",), "causal order and answers need a single topic")
+    _check_pairs("subscriptions", service.subscriptions or (), len(service.subscribers), "topic", MAX_TOPICS)
+    _check_pairs("wants", service.wants, len(service.subscribers), "publisher", len(service.publishers))
     return service
+
+
+def _check_pairs(key: str, pairs: Sequence[Sequence[int]], subscribers: int, other: str, most: int) -> None:
+    for place, pair in enumerate(pairs):
+        if len(pair) != 2 or not (1 <= pair[0] <= subscribers and 1 <= pair[1] <= most):
+            raise InvalidParameters(
+                (key, place), f"this must be a subscriber (1 to {subscribers}) and a {other} (1 to {most})"
+            )
 
 
 PUBLISH_SUBSCRIBE = Protocol(
@@ -503,7 +581,7 @@ PUBLISH_SUBSCRIBE = Protocol(
         Parameter.number("subscribers", "how many subscribers", 1, 4, absent=1),
         Parameter.number("letters", "how many messages each publisher sends", 1, 4, absent=1),
         Parameter.number(
-            "topics", "how many topics; publishers and subscribers take them in turn", 1, 3, absent=1
+            "topics", "how many topics; publishers and subscribers take them in turn", 1, MAX_TOPICS, absent=1
         ),
         Parameter.number("late", "how many of the subscribers, the last ones, subscribe later", 0, 4, absent=0),
         Parameter.flag(
@@ -520,6 +598,19 @@ PUBLISH_SUBSCRIBE = Protocol(
         Parameter.number("tries", "the maximum number of attempts per hop at quality 1 or 2", 1, 5, absent=2),
         Parameter.one_of("ordering", "the order in which messages are read", ORDERINGS, absent="none"),
         Parameter.flag("answers", "whether the last publisher only answers the first message", absent=False),
+        Parameter(
+            "subscriptions",
+            "pairs of a subscriber and a topic, both from 1; default: subscribers take the topics in turn",
+            "rows",
+            placeholder="in turn",
+        ),
+        Parameter(
+            "wants",
+            "pairs of a subscriber and a publisher, both from 1. For “as-wanted”, each subscriber must read the"
+            " last message of these publishers, and nothing from the others",
+            "rows",
+            placeholder="none",
+        ),
         FIFO,
         CAPTURES,
         CRASHES,
@@ -530,5 +621,5 @@ PUBLISH_SUBSCRIBE = Protocol(
     "none",
     ("network", "scheduler"),
     "MQTT 3.1.1; Birman, Schiper, Stephenson 1991; Kaashoek, Tanenbaum 1991",
-    (*PROPERTY_NAMES, UNBLOCKED),
+    (*PROPERTY_NAMES, UNBLOCKED, AS_WANTED),
 )

@@ -25,9 +25,10 @@ class Packet:
         what: `subscribe`, `news`, or part of a handshake: `receipt` (quality 1); `received`, `release` and
             `complete` (quality 2).
         publisher, number: the publication that it refers to.
-        topic: the topic of the publication or subscription.
+        topic: the topic of the publication.
         rank: with total order, the broker's sequence number for this subscriber; else 0.
         stamp: with causal order, how many messages of each publisher its author had read; else ().
+        topics: the topics of a subscription.
     """
 
     what: Literal["subscribe", "news", "receipt", "received", "release", "complete"]
@@ -36,6 +37,7 @@ class Packet:
     topic: int = 0
     rank: int = 0
     stamp: tuple[int, ...] = ()
+    topics: tuple[int, ...] = ()
 
     @property
     def ident(self) -> MessageId:

@@ -50,6 +50,33 @@ def broken(model: Asynchronous) -> set[str]:
     return {name for name in names if not all(judged(model, now, name).holds for now in finals)}
 
 
+class TestSubscriptions:
+    def test_a_subscriber_reads_exactly_its_topics_on_every_schedule(self) -> None:
+        model = market(publishers=2, subscribers=3, topics=2, subscriptions=((1, 1), (1, 2), (2, 2), (3, 3)))
+        for now in merged_ends(model)[0]:
+            assert [sorted(_read(now, p)) for p in (3, 4, 5)] == [[(1, 1), (2, 1)], [(2, 1)], []]
+            assert judged(model, now, "at-least-once").holds
+            assert judged(model, now, "up-to-date").holds
+            assert not judged(model, now, "as-wanted").stated
+
+    @pytest.mark.parametrize(
+        ("topics", "retained", "holds"), [(2, True, True), (1, True, False), (2, False, False)]
+    )
+    def test_a_latecomer_gets_one_retained_message_for_each_topic(
+        self, topics: int, retained: bool, holds: bool
+    ) -> None:
+        both = ((1, 1), (1, 2))
+        model = market(publishers=2, late=1, topics=topics, retained=retained, subscriptions=both, wants=both)
+        assert all(judged(model, now, "as-wanted").holds for now in merged_ends(model)[0]) is holds
+
+    @pytest.mark.parametrize("key", ["subscriptions", "wants"])
+    @pytest.mark.parametrize("pair", [(), (1,), (0, 1), (2, 1), (1, 0), (1, 4), (1, 1, 1)])
+    def test_a_wrong_pair_is_refused(self, key: str, pair: tuple[int, ...]) -> None:
+        with pytest.raises(InvalidParameters, match="must be a subscriber") as refused:
+            market(**{key: ((1, 1), pair)})
+        assert refused.value.place == (key, 1)
+
+
 class TestOrder:
     """Three small services, one for each anomaly, with every schedule and every order."""
 
