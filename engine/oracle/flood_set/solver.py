@@ -212,6 +212,7 @@ class CrashSearch:
         if machine.rounds < 2:
             return ()
         shorter = type(machine)(machine.processes, machine.faults, machine.rounds - 1, machine.defaults)
+        shorter.announce = machine.announce
         case = CrashSearch(self.question.at(Run(model.with_machine(shorter))), shorter)
         found = case.search(SearchLimits())
         return () if found is None else tightness_note(shorter, found[0], case.line(found[1]))
@@ -343,7 +344,9 @@ def explain_impossible(case: Case, states: int) -> tuple[Explanation, tuple[str,
         return _single_crash(machine) if lone else _explain_exhaustive_search(states)
     remaining = machine.rounds - now.round + (0 if case.fallen else 1)
     if remaining > case.left:
-        return (_crash_free_round_early if machine.early else _crash_free_round)(remaining, case.left)
+        if machine.early:
+            return _crash_free_round_early(remaining, case.left, machine.announce)
+        return _crash_free_round(remaining, case.left)
     needs = _holders(question, machine) + remaining - 1
     if case.fallen or (needs <= case.left and case.up - needs > 1):
         return _explain_exhaustive_search(states)
@@ -392,14 +395,14 @@ def _crash_free_round(rounds: int, left: int) -> tuple[Explanation, tuple[str, .
     return Explanation("a round without a crash", first), lines
 
 
-def _crash_free_round_early(rounds: int, left: int) -> tuple[Explanation, tuple[str, ...]]:
+def _crash_free_round_early(rounds: int, left: int, announce: bool) -> tuple[Explanation, tuple[str, ...]]:
     """The same proof when some processes decide before that round."""
     because, clean = _crash_free_round(rounds, left)
+    told = ", or from one who did" if announce else ""
     lines = (
         *clean[:2],
-        "A general decides early after hearing from the same generals in two rounds running, or from one who"
-        " did. Such a general knows every order that any survivor knows, so all decide from the same "
-        "orders.",
+        f"A general decides early after hearing from the same generals in two rounds running{told}."
+        " Such a general knows every order that any survivor knows, so all decide from the same orders.",
     )
     return because, lines
 

@@ -163,7 +163,7 @@ class FloodTransitions:
         for alike, count in up:
             if count:
                 common |= alike.kind.orders
-                any_decided = any_decided or (self.machine.early and alike.kind.decided != "")
+                any_decided = any_decided or alike.kind.decided != ""
         gone = zip(groups, fallen, strict=True)
         decided = tuple(sorted({alike.kind.decided for (alike, _), n in gone if n and alike.kind.decided}))
         possible = _possible_news(crashing)
@@ -202,7 +202,8 @@ class FloodTransitions:
         held = Kind(kind.orders | common.orders | news.orders, kind.default, kind.decided, early and news.some)
         if kind.decided:
             return Kind(held.orders, "", kind.decided, False)
-        sure = early and (not (kind.uneven or news.missed) or common.decided or news.decided)
+        told = self.machine.announce and (common.decided or news.decided)
+        sure = told or (early and not (kind.uneven or news.missed))
         if sure or round_ == self.machine.rounds:
             return Kind(held.orders, "", held.value, False)
         return held

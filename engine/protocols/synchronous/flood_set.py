@@ -75,6 +75,8 @@ class FloodSet(Machine):
     timing = Timing.ROUNDS
     measures = ("crashes",)
     early: ClassVar[bool] = False
+    announce = False
+    """Whether a process tells the others that it has decided, so that they decide too."""
     voting = True
 
     def __init__(
@@ -123,7 +125,7 @@ class FloodSet(Machine):
         return False
 
     def _broadcast(self, process: int, state: FloodSetState) -> tuple[Command, ...]:
-        heard = Heard(state.orders, self.early and state.decided > 0)
+        heard = Heard(state.orders, self.announce and state.decided > 0)
         return tuple(Send(p, heard) for p in self._others(process))
 
     def _others(self, process: int) -> tuple[int, ...]:
@@ -183,8 +185,8 @@ class EarlyDeciding(FloodSet):
     """FloodSet in which a process decides as soon as the crashes so far allow it.
 
     A process decides after the first round in which it heard from the same processes as in the previous round,
-    or in which another process announced a decision. Before round 1 it counts as having heard from everyone.
-    It keeps sending after its decision.
+    or, with `announce`, in which another process announced a decision. Before round 1 it counts as having heard
+    from everyone. It keeps sending after its decision, so announcements only save time.
 
     With t crashes, all survivors have decided by round t+1, and agree. A process that decides and crashes at
     once may have decided differently. Uniform agreement would take t+2 rounds.
@@ -192,6 +194,17 @@ class EarlyDeciding(FloodSet):
 
     id = "early-deciding"
     early = True
+
+    def __init__(
+        self,
+        generals: int,
+        faults: int,
+        rounds: int | None = None,
+        default: Order | tuple[Order, ...] = RETREAT,
+        announce: bool = True,
+    ) -> None:
+        super().__init__(generals, faults, rounds, default)
+        self.announce = announce
 
     def _receive(self, state: FloodSetState, inbox: tuple[Message, ...]) -> FloodSetState:
         senders = tuple(sorted({message.sender for message in inbox}))
@@ -232,7 +245,9 @@ def _promptness(model: Model, configuration: Configuration) -> Verdict:
     return Verdict(True, f"with {counted}, no survivor needed longer than round {due}")
 
 
-def _protocol(machine: type[FloodSet], sentence: str, source: str, promises: tuple[str, ...]) -> Protocol:
+def _protocol(
+    machine: type[FloodSet], sentence: str, source: str, promises: tuple[str, ...], *own: Parameter
+) -> Protocol:
     return Protocol(
         machine.id,
         sentence,
@@ -250,6 +265,7 @@ def _protocol(machine: type[FloodSet], sentence: str, source: str, promises: tup
             SHARED_INPUT,
             Parameter.number("rounds", "how many rounds; default: f+1", 1, MAX_PROCESSES, placeholder="f+1"),
             DEFAULT,
+            *own,
             CRASHES,
             CAPTURES,
             SEED,
@@ -274,4 +290,5 @@ EARLY_DECIDING = _protocol(
     "Like flood-set, but a process that hears from the same processes in two rounds running decides at once.",
     "Dolev, Reischuk, Strong 1990; Charron-Bost, Schiper 2004",
     ("agreement", "uniform-agreement", "validity", "termination", "promptness"),
+    Parameter.flag("announce", "whether a process also decides when it hears that another has", absent=True),
 )

@@ -64,6 +64,12 @@ def replays(question: Question, got: Answer) -> None:
 
 
 class TestSmall:
+    @pytest.mark.parametrize("n", [3, soak(4)])
+    def test_early_deciding_without_announcements_matches_the_search(self, n: int) -> None:
+        for rounds, inputs in product((2, 3), combinations_with_replacement((A, R), n)):
+            for about in ("agreement", "uniform-agreement", "promptness"):
+                same_as_the_search(asked(army(EARLY, inputs, 2, rounds, announce=False), about))
+
     @pytest.mark.parametrize("kind", KINDS)
     def test_every_small_model_matches_the_search(self, kind: str) -> None:
         """All inputs up to symmetry, all round and crash counts, and both truth values of every property."""

@@ -202,6 +202,22 @@ class TestFloodSet:
 
 
 class TestEarlyDeciding:
+    @pytest.mark.parametrize(("n", "attacks"), [(3, 2), *(soak(4, attacks) for attacks in range(5))])
+    def test_it_is_correct_and_prompt_without_announcements(self, n: int, attacks: int) -> None:
+        """The round limit is out of reach, so the rule about new crashes is the only one that applies."""
+        plan = machine("early-deciding", generals=n, faults=2, rounds=4, announce=False)
+        model = Rounds(plan, (R,) * (n - attacks) + (A,) * attacks, Faults(crashes=2))
+        violated = {name for names in tally(model, lambda now: broken(model, now)) for name in names}
+        assert violated == ({"uniform-agreement"} if attacks == n - 1 else set())
+
+    @pytest.mark.parametrize(("announce", "last"), [(True, 2), (False, 3)])
+    def test_an_announcement_can_save_a_round(self, announce: bool, last: int) -> None:
+        plan = machine("early-deciding", generals=4, faults=2, announce=announce)
+        script = Script.of(crash=[Crashes(3, 1, (0,)), Crashes(2, 2, ())])
+        run = play(Rounds(plan, (A, A, A, R), Faults(crashes=2)), {"scheduler": script})
+        assert [state.decided for state in run.now.states[:2]] == [1, last]
+        assert run.now.decisions[:2] == (R, R)
+
     @pytest.mark.parametrize(
         ("n", "f", "rounds", "runs", "apart"),
         [(3, 1, 2, 200, 0), (4, 1, 2, 1040, 0), (3, 2, 3, 2600, 6), soak(4, 2, 3, 38_416, 12)],
@@ -331,7 +347,8 @@ class TestProperties:
         protocol = PROTOCOLS[id]
         assert protocol.build is kind
         assert (protocol.inputs, protocol.roles) == ("inputs", ("scheduler", "network"))
-        assert protocol.built == ("generals", "faults", "rounds", "default")
+        own = ("announce",) if kind is EarlyDeciding else ()
+        assert protocol.built == ("generals", "faults", "rounds", "default", *own)
 
     def test_its_properties(self) -> None:
         flood, early = FloodSet(3, 1), EarlyDeciding(3, 1)
