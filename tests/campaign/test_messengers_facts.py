@@ -106,7 +106,7 @@ def test_fifo_and_total_order_each_allow_one_anomaly_and_causal_order_none() -> 
 
 
 def test_the_news_is_read_twice_only_if_a_receipt_and_then_the_copy_are_late() -> None:
-    found = task("the-last-hand", 1)
+    found = task("the-last-hand", 3)
     won = winning(found)
     assert {tuple(sorted(mishap.line for mishap in mishaps)) for mishaps in won} == {(2, 7), (5, 7)}
     for mishaps in won:
@@ -116,7 +116,7 @@ def test_the_news_is_read_twice_only_if_a_receipt_and_then_the_copy_are_late() -
 
 
 def test_only_retries_with_sequence_numbers_deliver_exactly_once() -> None:
-    assert holding(plan("the-last-hand")) == {("until a receipt comes, numbered",): 4}
+    assert holding(plan("the-last-hand", 2)) == {("until a receipt comes, numbered",): 4}
 
 
 # buried-alive

@@ -198,7 +198,7 @@ def test_a_failed_army_is_explained_by_a_recount(level, stage):
 
 
 def test_a_retry_is_drawn_before_the_receipt_that_would_have_prevented_it():
-    scene = submitted(at_stage("the-last-hand", 1), ["until a receipt comes"])
+    scene = submitted(at_stage("the-last-hand", 3), ["until a receipt comes"])
     drawn = picture(scene, height=18)
     assert scene.cause.startswith("Anna stops waiting for an answer and sends “the news” again.")
     assert drawn.index("again: the news") < drawn.index("receipt: the news")

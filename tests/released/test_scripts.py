@@ -19,7 +19,13 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 QUICK = ("march-at-dawn", "the-order")
 SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "autopilot", "flight-computers", "three-scribes")
-CHANGED = {"columns-of-truth": "6fa5f52c235ed4c5", "honest-for-profit": "d0e92c245d946a4b"}
+CHANGED = {
+    "buried-alive": "b8e2003bfedfda1c",
+    "columns-of-truth": "6fa5f52c235ed4c5",
+    "honest-for-profit": "d0e92c245d946a4b",
+    "the-last-hand": "3f68d68de2d2c58e",
+    "toss-a-coin": "eb66a0ce9b272eab",
+}
 """The levels that now need other moves, as the changelog says, and their versions in the archive."""
 
 

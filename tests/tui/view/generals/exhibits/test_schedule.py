@@ -179,7 +179,8 @@ def test_tokens_appear_only_with_leases():
 
 @pytest.mark.soak
 def test_gossip_shows_beliefs_and_the_day():
-    first, *_, last = scenes("buried-alive")
+    first, *later = scenes("buried-alive")
+    last = next(scene for scene in later if scene.is_run)
     assert set(notes(first)) == {("suspects nobody",)}
     assert "day 1 of 2 (round 1)" in picture(first)
     assert picture(last).count("is dead") == 1
@@ -336,7 +337,11 @@ def test_after_a_fault_the_later_letters_stay_visible():
 
 @pytest.mark.parametrize(("late", "lane"), [(("delay 5", "delay 7"), 2), (("delay 2", "delay 7"), 0)])
 def test_a_duplicate_shows_the_release_that_overtook_it(late, lane):
-    scene = played("the-last-hand", "until a receipt comes, numbered", *late, END).scene
+    session = at_stage("the-last-hand", 4)
+    for label in (*late, END):
+        session.play(Draft(0, label))
+        session.play(Dispatch())
+    scene = board_of(session).scene
     releases = [row.letters[0] for row in rows(scene) if row.is_marked and row.letters[0].text == "release"]
     assert [each.column for each in releases] == [lane]
     assert all(text in "".join(marked(scene)) for text in ("release", "forgets the news", "again"))
