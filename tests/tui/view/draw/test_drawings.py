@@ -155,7 +155,7 @@ def test_the_scribes_table_and_its_cursor():
     lines = text(body("columns-of-truth", "table"), 74, 12, (7, 0))
     assert lines[1] == "L1 says   .    any    any    any    any    any     traitor"
     assert lines[-2:] == [
-        "majority  _    A      _      A     (R)     A       (R) his own order",
+        "majority  _    _      _      _     (R)     _       (R) his own order",
         "he does  [_]",
     ]
 
