@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from benchmarks.report import Figure, timed
 from engine.model.eig_tree import values_sent
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from tests.engine.reference import random_words, recursive
 

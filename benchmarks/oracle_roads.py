@@ -5,10 +5,10 @@ from random import Random
 from typing import Any
 
 from benchmarks.report import Figure, timed
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.epistemic.knowledge import ladder
 from engine.oracle.flood_set import solver as crashes

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from benchmarks.report import Figure, timed
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.question import Question
 from engine.oracle.signed.solver import answer

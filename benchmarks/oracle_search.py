@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from benchmarks.report import Figure, timed
 from engine.model.agents import Seeded
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.minimize.shrink import shortest
 from engine.oracle.question import Question, SearchLimits

@@ -7,10 +7,10 @@ from time import perf_counter
 
 from benchmarks.report import Figure, timed
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle.ben_or.phase_graph import Graph, Rules
 from engine.oracle.possible_decisions import valences
 from engine.protocols.asynchronous.ben_or import ben_or

@@ -5,11 +5,11 @@ from typing import Any
 
 from benchmarks.report import Figure, timed
 from engine.model.agents import Agent, Flip, Loyal, Seeded
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.nearest_worlds import worlds
 from engine.oracle.epistemic.possible_traitors import consistent_sets
 from engine.oracle.two_generals.world_chain import chain

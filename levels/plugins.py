@@ -46,7 +46,7 @@ def task(kind: str) -> "type[Task[Any]]":
         case "handover":
             from levels.generals.tasks.handover import Handover as found
         case "inbox":
-            from levels.generals.tasks.inbox import Inbox as found
+            from levels.generals.inbox import Inbox as found
         case "law":
             from levels.generals.tasks.law import LawDesign as found
         case "orders":

@@ -4,12 +4,13 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from engine.model import agents, events, play_out
+    from engine.model.faults import Faults
     from engine.model.machine import Machine, Timing
-    from engine.model.properties import Property, find_property
+    from engine.model.properties import find_property
     from engine.model.run import Run
     from engine.model.timing.asynchronous import Asynchronous
     from engine.model.timing.synchronous import Rounds
-    from engine.model.transitions import Faults
+    from engine.model.verdict import Property
     from engine.oracle.ask import ask
     from engine.oracle.question import Answer, Question, SearchLimits
     from engine.protocols import PROTOCOLS, machine
@@ -30,10 +31,11 @@ else:
     _EXPORTS = {
         "engine.model": "agents events play_out",
         "engine.model.machine": "Machine Timing",
-        "engine.model.transitions": "Faults",
+        "engine.model.faults": "Faults",
         "engine.oracle.ask": "ask",
         "engine.oracle.question": "Answer Question SearchLimits",
-        "engine.model.properties": "Property find_property",
+        "engine.model.properties": "find_property",
+        "engine.model.verdict": "Property",
         "engine.protocols": "PROTOCOLS machine",
         "engine.model.run": "Run",
         "engine.model.timing.asynchronous": "Asynchronous",

@@ -3,7 +3,6 @@
 import ast
 import re
 from collections import defaultdict
-from fnmatch import fnmatchcase
 from graphlib import TopologicalSorter
 from pathlib import Path
 
@@ -30,32 +29,9 @@ def is_private(name):
     return name.startswith("_") and not name.startswith("__")
 
 
-BACK_REFERENCES = (
-    # Two types that refer to each other: an object has its rules, whose methods take that object.
-    ("engine.model.machine", "engine.model.*"),
-    ("engine.model.slots", "engine.model.transitions"),
-    ("levels.format.*", "levels.format.level"),
-    ("levels.game.position", "levels.game.game"),
-)
-"""The only imports that may close a cycle, as (importer, imported). They must be under `TYPE_CHECKING`."""
-
-
-def imports(*, for_types):
-    graph = grimp.build_graph(*LAYERS, exclude_type_checking_imports=not for_types, cache_dir=None)
-    return {(each, other) for each in graph.modules for other in graph.find_modules_directly_imported_by(each)}
-
-
 def test_there_is_no_import_cycle_even_inside_functions_or_for_types():
-    edges, order = imports(for_types=False), TopologicalSorter()
-    for_types = imports(for_types=True) - edges
-    listed = {
-        patterns: {edge for edge in for_types if all(map(fnmatchcase, edge, patterns, strict=False))}
-        for patterns in BACK_REFERENCES
-    }
-    assert [patterns for patterns, found in listed.items() if not found] == []
-    for edge in edges | for_types.difference(*listed.values()):
-        order.add(*edge)
-    order.prepare()
+    graph = grimp.build_graph(*LAYERS, cache_dir=None)
+    TopologicalSorter({name: graph.find_modules_directly_imported_by(name) for name in graph.modules}).prepare()
 
 
 def test_no_context_variable_carries_data_past_the_signatures(sources):

@@ -9,13 +9,15 @@ from typing import Any, NamedTuple
 from engine.challenge.catalog import Answers, Challenge, Heard, Payload, Question
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.faults import Faults
 from engine.model.machine import Machine, State, Timing
 from engine.model.orders import Order
 from engine.model.peer_properties import unanimity
-from engine.model.properties import Property, Verdict, agreement, consistency, find_property, validity
+from engine.model.properties import agreement, consistency, find_property, validity
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 
 
 class _Outcome(NamedTuple):

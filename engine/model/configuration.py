@@ -7,10 +7,13 @@ from typing import Any, Final, Literal
 
 from engine.model.actions import Action, Choose
 from engine.model.events import Message
-from engine.model.machine import Measure
 from engine.util.fast_dataclasses import fast_init
 
 # The role or process that answers a choice.
+
+
+Measure = Literal["lies", "captures", "letters", "crashes", "steps", "gold", "worlds", "mishaps", "none"]
+"""The unit in which faults are counted. `letters` are messages that the network delays, rewrites or replays."""
 
 
 class Owner(str):

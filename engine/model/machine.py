@@ -8,19 +8,13 @@ from abc import ABC, abstractmethod
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from enum import Enum
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal
+from typing import Any, ClassVar, Final, Literal
 
+from engine.model.configuration import Configuration, Measure
 from engine.model.events import CancelTimer, Command, Event, Message, Payload
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS, Ballot
-
-if TYPE_CHECKING:
-    from engine.model.configuration import Configuration
-    from engine.model.properties import Property
-    from engine.model.transitions import Faults, Model
-
-
-Measure = Literal["lies", "captures", "letters", "crashes", "steps", "gold", "worlds", "mishaps", "none"]
-"""The unit in which faults are counted. `letters` are messages that the network delays, rewrites or replays."""
+from engine.model.verdict import Property
 
 RULES: Final = 5
 """The current rules version. A saved game records its version and is replayed under it.
@@ -98,7 +92,7 @@ class Machine(ABC):
     def step(self, process: int, state: State, event: Event) -> tuple[State, tuple[Command, ...]]:
         """Handle one event as a loyal process: return its next state and its commands. Must be pure."""
 
-    def properties(self) -> "tuple[Property, ...]":
+    def properties(self) -> tuple[Property, ...]:
         """The properties that the protocol is meant to guarantee."""
         return ()
 
@@ -126,11 +120,11 @@ class Machine(ABC):
         """The names of the properties to check in the report of a run."""
         return tuple(p.name for p in self.properties() if p.name in self.reported_names)
 
-    def report(self, model: "Model", configuration: "Configuration") -> dict[str, Any]:
-        """Extra JSON fields for the report of a finished run."""
+    def report(self, model: Any, configuration: Configuration) -> dict[str, Any]:
+        """Extra JSON fields for the report of a finished run of a `Model`."""
         return {}
 
-    def fault_free_count(self, faults: "Faults") -> int | None:
+    def fault_free_count(self, faults: Faults) -> int | None:
         """How many of the deciding rounds, signatures or votes no fault can affect; None if unknown."""
         return None
 

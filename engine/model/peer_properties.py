@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 
 from engine.model.configuration import Configuration
-from engine.model.properties import Property, Verdict, describe_decisions
+from engine.model.properties import describe_decisions
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 
 
 def unanimity(processes: Sequence[int]) -> Property:

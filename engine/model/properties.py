@@ -1,49 +1,14 @@
 """Properties of a run, such as agreement. Checking one gives a verdict with a one-sentence reason."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
-from typing import Any, Literal
+from collections.abc import Sequence
+from typing import Any
 
 from engine.model.configuration import Configuration
 from engine.model.machine import Timing
 from engine.model.orders import ATTACK
 from engine.model.transitions import Model
-from engine.util.fast_dataclasses import fast_init
+from engine.model.verdict import Property, Verdict
 from engine.util.grammar import join_names, with_verb
-
-PropertyKind = Literal["always", "sometimes", "eventually"]
-
-
-@fast_init
-@dataclass(frozen=True, slots=True)
-class Verdict:
-    """Whether a property holds, and why, in one sentence.
-
-    `stated` is False if the property does not apply to this run, such as validity when the commander is a
-    traitor. It then counts as holding. `premise` is the part of `why` that states the property's precondition,
-    if any.
-    """
-
-    holds: bool
-    why: str
-    stated: bool = True
-    premise: str = field(default="", compare=False)
-
-
-@dataclass(frozen=True, slots=True)
-class Property:
-    """A named predicate over a model and one of its configurations.
-
-    `kept` and `broken` are the texts for the goals of upholding and violating it. `promised` is False if the
-    protocol does not guarantee it, so that it only serves as a goal.
-    """
-
-    name: str
-    kind: PropertyKind
-    judge: Callable[[Model, Configuration], Verdict]
-    kept: str = ""
-    broken: str = ""
-    promised: bool = True
 
 
 def name_range(names: Sequence[str]) -> str:

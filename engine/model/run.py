@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Any, Final, Self
 
-from engine.model.configuration import Choice
+from engine.model.configuration import Choice, Measure
 from engine.model.events import Message, Receive, Restart, RoundEnd, Start, Timeout
 from engine.model.journal import Entry
-from engine.model.machine import Measure, Timing
+from engine.model.machine import Timing
 from engine.model.transitions import Model, Transitions
 
 View = tuple[Any, ...]

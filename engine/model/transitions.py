@@ -20,9 +20,9 @@ from engine.model.events import (
     SetTimer,
     Start,
 )
+from engine.model.faults import Faults
 from engine.model.journal import Entry
 from engine.model.machine import Machine, Timing
-from engine.model.network_faults import PERFECT, NetworkFaults
 from engine.model.slots import open_slots, slot_choice
 from engine.model.versions import RulesVersion
 from engine.util.fast_dataclasses import fast_init, replace
@@ -87,39 +87,6 @@ class Transitions[C](ABC):
     def conflict(self, configuration: C, picks: tuple[int, ...]) -> str | None:
         """Why these answers are not allowed together, in one sentence; None if they are."""
         return None
-
-
-@dataclass(frozen=True, slots=True)
-class Faults:
-    """Which faults may happen.
-
-    Attributes:
-        traitors: the processes that are traitors from the start.
-        seats: the processes from which the player picks `takes` to control as traitors, before round 1.
-        captures: the maximum number of messages captured in a run; None means no limit.
-        crashes: the maximum number of crashes in a run.
-        restarts: the maximum number of restarts in a run (ASYNC).
-        roads: the network's properties, and its faults other than captures.
-        fair: how many scheduler steps a message may wait before it must be delivered next (ASYNC); None means
-            no limit.
-        fifo: whether messages from one process to another arrive in the order they were sent (ASYNC).
-        takes: how many of the seats the player takes over.
-    """
-
-    traitors: tuple[int, ...] = ()
-    seats: tuple[int, ...] = ()
-    captures: int | None = 0
-    crashes: int = 0
-    restarts: int = 0
-    fair: int | None = None
-    roads: NetworkFaults = PERFECT
-    fifo: bool = False
-    takes: int = 1
-
-    @property
-    def max_traitors(self) -> int:
-        """The number of traitors once the player has picked their seats."""
-        return len(self.traitors) + (self.takes if self.seats else 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -283,7 +250,7 @@ class Model(Transitions[Configuration]):
         if known is None:
             if len(self._message_choices) >= MAX_CACHED_CHOICES:
                 self._message_choices.clear()
-            known = self._message_choices[asked] = slot_choice(self, slot, configuration.round, traitor)
+            known = self._message_choices[asked] = slot_choice(self.machine, slot, configuration.round, traitor)
         return known
 
     # Start.
@@ -439,7 +406,7 @@ class Model(Transitions[Configuration]):
         loyal = [send for send in sends if not self._chooses_messages(configuration, send[0])]
         wire, sent = self._send(configuration, self._affordable(configuration, loyal, entries), entries)
         free = [send for send in sends if self._chooses_messages(configuration, send[0])]
-        slots = open_slots(self, configuration, free)
+        slots = open_slots(self.machine, configuration, free)
         return replace(
             configuration, outbox=(), wire=wire, sent=sent, phase=Phase.WORDS, agenda=slots, picked=()
         )

@@ -4,8 +4,8 @@ from collections.abc import Collection, Sequence
 from typing import Any, Final
 
 from engine.model.agents import Agent, Cast, Loyal, agent_for, owner_matches
-from engine.model.configuration import Choice
-from engine.model.machine import Measure, Timing
+from engine.model.configuration import Choice, Measure
+from engine.model.machine import Timing
 from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.ask import ask

@@ -11,8 +11,7 @@ from heapq import heappop, heappush
 from typing import Any, Final, Literal
 
 from engine.model.agents import Cast, agent_for, owner_matches
-from engine.model.configuration import Choice
-from engine.model.machine import Measure
+from engine.model.configuration import Choice, Measure
 from engine.model.run import Run
 from engine.model.transitions import Transitions
 from engine.oracle.question import Limit, SearchLimits

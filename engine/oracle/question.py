@@ -6,8 +6,7 @@ from fractions import Fraction
 from typing import Final, Literal
 
 from engine.model.agents import Cast, owner_matches
-from engine.model.configuration import Choice, Configuration
-from engine.model.machine import Measure
+from engine.model.configuration import Choice, Configuration, Measure
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.transitions import Model

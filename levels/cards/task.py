@@ -32,11 +32,12 @@ from levels.cards.verdicts import Verdicts, verdicts_of
 from levels.cards.worlds import giveaway
 from levels.format.io.problems import Problem
 from levels.format.level import Hint as AuthoredHint
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night, Par
 from levels.format.orders.stages import NightTask, stage_of
 from levels.format.orders.tables import NightHint
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.key_text import KeyText
 from levels.phrases import amount

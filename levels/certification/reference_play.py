@@ -8,7 +8,6 @@ from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.play import play
 from levels.game.session import LevelSession
-from levels.generals.tasks.plan import Plan
 from levels.stage.advice import claims
 from levels.stage.agents import reference_script
 from levels.stage.playable import PlayableStage
@@ -124,10 +123,7 @@ def reference_of(playing: PlayableStage, solution: Solution) -> list[str]:
     if solution.verdict == "impossible" and stage.claim is not None:
         number = [f"number = {claims.answer(playing, stage.claim)}"] if stage.claim.asks else []
         task = playing.model
-        plan = (
-            task.closest(e for _, e in task.settings) if stage.claim.shown and isinstance(task, Plan) else None
-        )
-        picks = [f"picks = {json.dumps(task.setting(plan).labels)}"] if plan and isinstance(task, Plan) else []
+        picks = task.claim_reference() if stage.claim.shown and isinstance(task, Task) else []
         return ['claim = "impossible"', *number, *picks]
     if solution.run is None:
         return []

@@ -10,10 +10,11 @@ from functools import lru_cache
 from typing import Any, Final
 
 from levels.format.io.problems import join_words
-from levels.format.level import Level, Stage, StageTables
+from levels.format.level import Level, Stage
 from levels.format.network import KNOBS
 from levels.format.nicknames import has_nicknames
 from levels.format.scenario import NETWORK
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import task_form
 
 # Permutes the generals' numbers in the tables of a stage.

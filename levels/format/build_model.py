@@ -3,10 +3,11 @@
 from dataclasses import fields
 from typing import Any, Final
 
+from engine.model.faults import Faults
 from engine.model.machine import Timing
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from levels.format.cast import Cast
 from levels.format.scenario import Scenario
 from levels.format.stage_tables import Player

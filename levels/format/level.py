@@ -6,39 +6,23 @@ Either form is read into a `Level`.
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, Self
 
 from pydantic import Field, PrivateAttr, field_validator, model_validator
 
 from engine.model.machine import LEVEL_RULES, RULES
 from engine.model.versions import RulesVersion
 from levels.format.board import BoardTable
-from levels.format.cast import Cast
-from levels.format.field_types import Id, Label, Prose, Sentence, Table, Title
+from levels.format.field_types import Id, Prose, Sentence, Table, Title
 from levels.format.io.problems import Problem, report
 from levels.format.nudges import is_nudge
 from levels.format.parameter_values import not_one_of
-from levels.format.scenario import Scenario
 from levels.format.stage_checks import YOU, stage_problems
-from levels.format.stage_tables import Claim, Goal, Hall, Player, Reference, StageText
-from levels.format.task_tables import TaskField
+from levels.format.stage_fields import StageTables
+from levels.format.stage_tables import StageText
 from levels.format.upgrade.timer_rules import as_picked, as_written, leaves_rules_open
 
 # `[repair]`: a better rule, shown after a win.
-
-
-class Repair(Table):
-    """`[repair]`: how a better rule would have handled the player's faults."""
-
-    scenario: dict[Label, Any] = Field(description="The scenario keys that the improved rule changes.")
-    says: Sentence = Field(description="The improved rule, in one sentence.")
-    cast: Cast = Field(
-        default_factory=dict,
-        description="The agents for the other roles. After a plan, they play the run shown.",
-    )
-
-
-# The level.
 
 
 def _normalized(option: str) -> str:
@@ -137,28 +121,12 @@ class LevelText(Table):
     )
 
 
-class StageTables(Table):
-    """The tables of one stage."""
-
-    scenario: Scenario
-    player: Player
-    goal: Goal
-    cast: Cast = Field(default_factory=dict, description="The agents that play the other roles.")
-    task: TaskField | None = Field(None, description="A task that replaces playing a protocol run.")
-    claim: Claim | None = Field(None, description="Lets the player claim that the goal is impossible.")
-    reference: Reference | None = Field(None, description="A solution.")
-    hall: Hall | None = Field(None, description="What an audience votes on. Default: the first choice.")
-    repair: Repair | None = Field(None, description="An improved rule, tested on the same faults after a win.")
-    names: dict[Label, Label] = Field(
-        default_factory=dict,
-        max_length=31,
-        description="Display names, keyed by a process's default name, or by `you` for the player. "
-        "`publish-subscribe` can also name its messages and, with `subscriptions`, “topic 1” to “topic 3”.",
-    )
-    undo: bool = Field(True, description="Whether the player may undo moves.")
+class CrossChecked(Table):
+    """A mixin for a subclass of `StageTables`. It checks the tables against each other."""
 
     @model_validator(mode="after")
-    def _cross_check(self) -> StageTables:
+    def _cross_check(self) -> Self:
+        assert isinstance(self, StageTables)
         report(stage_problems(self))
         scenario = as_written(self.scenario, self.cast, self.goal, None if self.task else self.reference)
         scenario = as_picked(scenario, self)
@@ -173,7 +141,7 @@ class StageTables(Table):
         return stage_problems(StageTables.model_construct(set(tables), **tables), broken)
 
 
-class Stage(StageTables):
+class Stage(CrossChecked, StageTables):
     """A stage: a `[[stage]]` table, or the tables of a level with a single stage."""
 
     title: Title | None = Field(None, description="The stage's name.")
@@ -266,7 +234,7 @@ def _can_have_nicknames(stage: StageTables) -> bool:
     )
 
 
-class SingleFile(Head, StageTables):
+class SingleFile(Head, CrossChecked, StageTables):
     """A level file with a single stage, whose tables are at the top level."""
 
     text: LevelText

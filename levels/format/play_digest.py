@@ -16,9 +16,10 @@ from copy import deepcopy
 from itertools import chain, repeat
 from typing import Any, Final
 
-from levels.format.level import Bet, Level, Prediction, StageTables
+from levels.format.level import Bet, Level, Prediction
 from levels.format.nicknames import labelled_data
 from levels.format.stage_checks import YOU
+from levels.format.stage_fields import StageTables
 
 _IGNORED: Final = frozenset(("title", "text", "question", "reference", "expect", "par", "repair", "hall"))
 """Keys that do not affect play, anywhere in the tables of a stage."""

@@ -1,7 +1,7 @@
 """Checks that the tables of a stage fit together: seats, goal, task, claim and reference."""
 
 from collections.abc import Callable, Iterable, Iterator, Set
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from pydantic import ValidationError
 
@@ -12,13 +12,10 @@ from levels.format.cast import capture_problems, cast_problems, says_problems
 from levels.format.io.problems import Problem, join_words, process_list_problems, process_number_problems
 from levels.format.parameter_values import not_one_of
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import READ_BY_ALL, RUN_ROLES, Claim, Goal, Player, Reference, all_roles
 from levels.format.task_tables import TaskForm, task_form, task_forms
 from levels.format.validate import problems_of
-
-if TYPE_CHECKING:
-    from levels.format.level import StageTables
-
 
 YOU: Final = "you"
 """The key in `names` for the player's role."""
@@ -27,7 +24,7 @@ _CLAIMS = ("sure-votes", "sure")
 """The values of `asks` for runs of a protocol. Each task has its own."""
 
 
-def stage_problems(stage: "StageTables", broken: Set[str] = frozenset()) -> Iterator[Problem]:
+def stage_problems(stage: StageTables, broken: Set[str] = frozenset()) -> Iterator[Problem]:
     """Cross-check a stage's tables, skipping the `broken` ones. Paths are relative to the stage."""
     if "player" not in broken and _has_unknown_role(stage, broken):
         yield not_one_of(("player", "role"), all_roles(), stage.player.role, "“role”")
@@ -39,18 +36,18 @@ def stage_problems(stage: "StageTables", broken: Set[str] = frozenset()) -> Iter
             yield from (problem.below(path) for problem in check(stage))
 
 
-def _has_unknown_role(stage: "StageTables", broken: Set[str]) -> bool:
+def _has_unknown_role(stage: StageTables, broken: Set[str]) -> bool:
     form = None if "task" in broken else _form(stage)
     usual = (*RUN_ROLES, *(form.roles if form else ()))
     # A correct stage must not import the other tasks.
     return stage.player.role not in usual and stage.player.role not in all_roles()
 
 
-def _cast(stage: "StageTables") -> Iterator[Problem]:
+def _cast(stage: StageTables) -> Iterator[Problem]:
     return cast_problems(stage.cast, stage.scenario, free_seats(stage))
 
 
-def _names(stage: "StageTables") -> Iterator[Problem]:
+def _names(stage: StageTables) -> Iterator[Problem]:
     usual, titles = stage.scenario.default_names, stage.scenario.machine.titled()
     for name, shown in stage.names.items():
         if name not in (*usual, *titles, YOU) and not isinstance(shown, Nickname):
@@ -59,7 +56,7 @@ def _names(stage: "StageTables") -> Iterator[Problem]:
             yield Problem((name,), message, key=True)
 
 
-def _repair(stage: "StageTables") -> Iterator[Problem]:
+def _repair(stage: StageTables) -> Iterator[Problem]:
     form = _form(stage)
     if stage.repair is None:
         return
@@ -84,7 +81,7 @@ def _repair(stage: "StageTables") -> Iterator[Problem]:
                 yield Problem(("scenario",), f"after this repair, {problem.message}")
 
 
-def free_seats(stage: "StageTables") -> frozenset[int]:
+def free_seats(stage: StageTables) -> frozenset[int]:
     """The generals whose messages are chosen freely.
 
     These are the traitors, those who may become traitors, and loyal generals for whom the player sends.
@@ -93,7 +90,7 @@ def free_seats(stage: "StageTables") -> frozenset[int]:
     return frozenset((*stage.scenario.traitors, *stage.player.choose, *held))
 
 
-def _player(stage: "StageTables") -> Iterator[Problem]:
+def _player(stage: StageTables) -> Iterator[Problem]:
     player, scenario = stage.player, stage.scenario
     yield from process_list_problems(("seats",), player.seats, scenario.processes, "general")
     yield from process_list_problems(("choose",), player.choose, scenario.processes, "general")
@@ -114,7 +111,7 @@ def _player(stage: "StageTables") -> Iterator[Problem]:
         yield Problem(("role",), f"the {player.role} needs a [task] with kind = {_kinds(kinds)}")
 
 
-def _traitor(stage: "StageTables") -> Iterator[Problem]:
+def _traitor(stage: StageTables) -> Iterator[Problem]:
     player, traitors = stage.player, stage.scenario.traitors
     if player.sends:
         yield Problem(
@@ -136,7 +133,7 @@ def _traitor(stage: "StageTables") -> Iterator[Problem]:
         )
 
 
-def _general(stage: "StageTables") -> Iterator[Problem]:
+def _general(stage: StageTables) -> Iterator[Problem]:
     player, scenario = stage.player, stage.scenario
     if player.choose:
         yield Problem(("choose",), "“choose” is only for traitors", key=True)
@@ -152,7 +149,7 @@ def _general(stage: "StageTables") -> Iterator[Problem]:
             yield Problem(("seats", i), message)
 
 
-def _goal(stage: "StageTables") -> Iterator[Problem]:
+def _goal(stage: StageTables) -> Iterator[Problem]:
     goal, form = stage.goal, _form(stage)
     key = (goal.verb,)
     if form is not None:
@@ -169,7 +166,7 @@ def _goal(stage: "StageTables") -> Iterator[Problem]:
         yield Problem(("expect",), "an impossible goal is won by a claim: a [claim] table is missing")
 
 
-def _form(stage: "StageTables") -> type[TaskForm] | None:
+def _form(stage: StageTables) -> type[TaskForm] | None:
     return None if stage.task is None else task_form(stage.task.kind)
 
 
@@ -186,7 +183,7 @@ def property_problems(goal: Goal, scenario: Scenario) -> Iterator[Problem]:
         yield Problem((goal.verb,), message)
 
 
-def _task(stage: "StageTables") -> Iterator[Problem]:
+def _task(stage: StageTables) -> Iterator[Problem]:
     form = _form(stage)
     if form is None:
         return
@@ -196,14 +193,14 @@ def _task(stage: "StageTables") -> Iterator[Problem]:
     yield from form.table_problems(stage)
 
 
-def lieutenant_problems(path: tuple[str, ...], process: int, stage: "StageTables") -> Iterator[Problem]:
+def lieutenant_problems(path: tuple[str, ...], process: int, stage: StageTables) -> Iterator[Problem]:
     """Check that a process is a lieutenant."""
     yield from process_number_problems(path, process, stage.scenario.processes, "general")
     if process == 0 and stage.scenario.has_commander:
         yield Problem(path, "the commander does not vote: name a lieutenant")
 
 
-def _claim(stage: "StageTables") -> Iterator[Problem]:
+def _claim(stage: StageTables) -> Iterator[Problem]:
     claim = stage.claim
     if claim is None:
         return
@@ -220,7 +217,7 @@ def _claim(stage: "StageTables") -> Iterator[Problem]:
         yield from task_form("cases").table_problems(stage)
 
 
-def _number_claim(stage: "StageTables", claim: Claim) -> Iterator[Problem]:
+def _number_claim(stage: StageTables, claim: Claim) -> Iterator[Problem]:
     for key in sorted(claim.model_fields_set & {"cases", "text"}):
         yield Problem((key,), f"“{key}” only works with “play”", key=True)
     form, scenario = _form(stage), stage.scenario
@@ -256,13 +253,13 @@ def _number_claim(stage: "StageTables", claim: Claim) -> Iterator[Problem]:
         yield Problem(("about",), message)
 
 
-def _scripts(stage: "StageTables") -> Iterator[Problem]:
+def _scripts(stage: StageTables) -> Iterator[Problem]:
     if stage.reference is not None:
         yield from says_problems(stage.reference.says, stage.scenario, free_seats(stage))
         yield from capture_problems(stage.reference.capture, stage.scenario)
 
 
-def _reference(stage: "StageTables") -> Iterator[Problem]:
+def _reference(stage: StageTables) -> Iterator[Problem]:
     reference = stage.reference
     if reference is None:
         return

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Protocol
+from typing import Annotated, Any, ClassVar, Protocol
 
 from pydantic import GetJsonSchemaHandler, PlainValidator, ValidationError
 from pydantic_core import CoreSchema
@@ -12,9 +12,6 @@ from levels.format.field_types import Table
 from levels.format.io.problems import Problem, report
 from levels.format.parameter_values import not_one_of
 from levels.format.validate import problems_of
-
-if TYPE_CHECKING:
-    from levels.format.level import StageTables
 
 
 class TaskTables(Table):
@@ -37,7 +34,7 @@ class TaskForm(Protocol):
     refuses: ClassVar[Mapping[Any, str]]
 
     @classmethod
-    def table_problems(cls, stage: "StageTables") -> Iterator[Problem]:
+    def table_problems(cls, stage: Any) -> Iterator[Problem]:
         """The contradictions between the stage's tables."""
 
 

@@ -118,7 +118,7 @@ def friend_message(session: Session, home: Home | None) -> FriendMessage | None:
         assert result is not None
         return FriendMessage(kind, result.line, "")
     if kind == "answer":
-        from levels.generals.tasks.inbox import Inbox
+        from levels.generals.inbox import Inbox
 
         model = session.playing.model
         assert isinstance(model, Inbox)
@@ -191,7 +191,7 @@ def describe_reply(reply: Reply, home: Home) -> tuple[str, ...]:
     Raises:
         FriendCodeError: no run produces these letters.
     """
-    from levels.generals.tasks.inbox import Inbox
+    from levels.generals.inbox import Inbox
 
     task = Inbox(reply.letters)
     if task.explained is None:

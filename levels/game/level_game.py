@@ -14,7 +14,6 @@ from levels.format.task_tables import task_form
 from levels.game import moves, par, practice, predictions, run_moves
 from levels.game.carry import Planner, carry_lies, carry_over
 from levels.game.debrief import Debrief
-from levels.game.game import REQUIRED, Game
 from levels.game.level_cache import LevelCache
 from levels.game.level_oracle import LevelOracle, verdict_text
 from levels.game.move_rules import (
@@ -26,7 +25,7 @@ from levels.game.move_rules import (
     history_refusal,
 )
 from levels.game.par import judgement, par_text, spent
-from levels.game.position import Position, Step
+from levels.game.position import REQUIRED, Game, Position, Step
 from levels.game.stars import NightWin, Score, long_nights
 from levels.key_text import KeyText
 from levels.stage.advice import claims
@@ -440,7 +439,7 @@ def _hinted(position: Position, stage: int, **changes: Any) -> Position:
 
 
 def _watch(position: Position, limits: SearchLimits, answers: bool) -> Step:
-    from levels.game.game import view_solution
+    from levels.game.viewing import view_solution
 
     if position.missed is None:
         raise Refused("There is no solution to watch.")

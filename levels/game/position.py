@@ -1,20 +1,23 @@
-"""The state of a game between two moves, and the result of a move. Both are immutable."""
+"""The immutable state of a game, the result of a move, and the interface of the rules that make moves."""
 
+from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any, ClassVar, Final
 
 from engine.model.configuration import Choice
 from engine.model.run import Run
 from engine.model.transitions import Model
+from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.level import Level, Prediction, Stage
-from levels.game import move_rules, predictions
+from levels.game import move_rules, moves, predictions
 from levels.game.debrief import Debrief
 from levels.game.drafts import missing_draft_message
-from levels.game.move_rules import Status
+from levels.game.move_rules import Refused, Status
 from levels.game.stars import Score, Star, stars
+from levels.key_text import KeyText
 from levels.stage import preview
 from levels.stage.advice import claims
 from levels.stage.advice.hints import hint_count
@@ -25,9 +28,12 @@ from levels.stage.task import Answered, Repaired, Task, Tier
 from levels.stage.tree import Entry, TimelineStep, Tree
 from levels.stage.turns import Turns
 
-if TYPE_CHECKING:
-    from levels.game.game import Game, Viewing
-
+REQUIRED: Final[Mapping[str, str]] = {
+    "seat": "Choose your general first.",
+    "decision": KeyText("Choose first: {letter-attack} to attack, {letter-retreat} to retreat."),
+    "coin": "Choose how the coin lands first.",
+}
+"""Kind of choice -> the message shown if it has no draft at a dispatch."""
 _RunKey = tuple[int, tuple[int, ...]]
 """A stage, and the picks of a run in it."""
 
@@ -61,7 +67,7 @@ class Position:
         claimant: while the cases of a claim replace the stage, the position in which the claim was made.
     """
 
-    game: "Game"
+    game: Game
     tree: Tree
     chapter: str = ""
     stage: int = 0
@@ -79,7 +85,7 @@ class Position:
     verdicts: Mapping[_RunKey, Any] = field(default_factory=dict)
     viewer: int | None = None
     worlds: tuple[_RunKey, int | None] | None = None
-    viewing: "Viewing | None" = None
+    viewing: Viewing | None = None
     loss: int | None = None
     changed: bool = False
     tried: bool = False
@@ -449,10 +455,153 @@ class Step:
         return self.position.feedback
 
 
+class Game(ABC):
+    """The rules of one level or war room setting. It holds caches, but nothing that a move changes.
+
+    Attributes:
+        level: None in the war room.
+        story: what the board tells in a game without a level.
+        kinds: the kinds of move in this game, in the order of their keys.
+        slow, slow_board: whether there are so many messages that a move, or a board, is slow.
+    """
+
+    level: Level | None = None
+    title: str
+    story = ""
+    kinds: tuple[MoveKind, ...]
+    slow = slow_board = False
+
+    def start(self, chapter: str = "", limits: SearchLimits = DEFAULT_LIMITS, stage: int = 0) -> Position:
+        """The position at the player's first choice in a stage."""
+        turns = self.turns(stage)
+        with turns.limited(limits):
+            run = turns.beginning
+        return Position(self, Tree.start(run, turns.model.prefill(run.now)), chapter, stage)
+
+    @abstractmethod
+    def never(self) -> frozenset[MoveKind]:
+        """The kinds of move that are always refused."""
+
+    @abstractmethod
+    def turns(self, stage: int) -> Turns:
+        """The model, the player and the agents of a stage."""
+
+    @abstractmethod
+    def set_default_limits(self, limits: SearchLimits) -> None:
+        """Limit the agents in moves that have no limits of their own."""
+
+    @abstractmethod
+    def status(self, position: Position) -> Status: ...
+
+    @abstractmethod
+    def part(self, position: Position) -> Part: ...
+
+    @abstractmethod
+    def refusal(self, position: Position, kind: MoveKind) -> str | None: ...
+
+    def required(self, position: Position) -> Mapping[str, str]:
+        """See `REQUIRED`."""
+        return REQUIRED
+
+    def skip_decided(self, position: Position, run: Run[Any]) -> Run[Any]:
+        """Play a run to its end if the player can no longer change the result."""
+        return run
+
+    @abstractmethod
+    def after_dispatch(self, position: Position) -> Position:
+        """Update the score and the feedback after the run has advanced."""
+
+    def apply(self, position: Position, move: moves.Move, limits: SearchLimits, answers: bool) -> Step:
+        """Make a move that only this kind of game has."""
+        raise Refused((move.kind and position.refusal(move.kind)) or "You cannot do that here.")
+
+    @abstractmethod
+    def ask_verdict(self, position: Position, limits: SearchLimits) -> Position:
+        """The position with the oracle's verdict on it."""
+
+    @abstractmethod
+    def verdict_is_cached(self, position: Position) -> bool: ...
+
+    @abstractmethod
+    def verdict_lines(self, position: Position, verdict: Any) -> tuple[str, ...]: ...
+
+    def with_preview(self, position: Position, snapshot: Snapshot) -> Snapshot:
+        """Add how the drafts would end to a snapshot, if that is only withheld until the forecast is on."""
+        return snapshot
+
+    @abstractmethod
+    def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
+        """Add the goal and the result to a snapshot."""
+
+    @abstractmethod
+    def debrief(self, position: Position, limits: SearchLimits) -> Debrief: ...
+
+
+@dataclass(frozen=True, eq=False)
+class Viewing(ABC):
+    """Makes a position of any game read-only. Nothing is recorded.
+
+    Attributes:
+        title: replaces the title of the game, unless it is empty.
+        KINDS, READ_ONLY: the moves that are still legal, and the message for all others.
+    """
+
+    KINDS: ClassVar[frozenset[MoveKind]] = frozenset(("undo", "redo"))
+    READ_ONLY: ClassVar[str] = KeyText(
+        "This is the solution: {earlier} and {later} step through it, {leave} leaves."
+    )
+
+    title: str
+
+    def open(self, position: Position, tree: Tree) -> Position:
+        """A read-only position with this history, and with the game, stage and bet of `position`."""
+        score = Score((), position.score.bet)
+        return Position(
+            position.game, tree, position.chapter, position.stage, score, bet=position.bet, viewing=self
+        )
+
+    def refusal(self, position: Position, kind: MoveKind) -> str | None:
+        if kind == "undo" and position.node.parent is None:
+            return "This is the first step."
+        if kind == "redo" and position.tree.next is None:
+            return "This is the last step."
+        return None if kind in self.KINDS else self.READ_ONLY
+
+    def apply(self, position: Position, move: moves.Move, limits: SearchLimits) -> Position | None:
+        """The position after a move that works differently here; None for all other moves."""
+        match move:
+            case moves.Undo():
+                return self.seek(position, position.node.number - 1)
+            case moves.Redo():
+                return self.seek(position, position.node.number + 1)
+            case moves.Goto(node):
+                return self.seek(position, node)
+        return None
+
+    @abstractmethod
+    def seek(self, position: Position, index: int) -> Position:
+        """The position at a step of the history."""
+
+    def beginning(self, position: Position) -> Run[Any]:
+        return position.tree.root.run
+
+    def steps(self, position: Position) -> tuple[TimelineStep, ...]:
+        return position.tree.steps()
+
+    def unrated(self, position: Position) -> int | None:
+        return None
+
+    def verdict_lines(self, position: Position, verdict: Any) -> tuple[str, ...]:
+        return position.game.verdict_lines(position, verdict)
+
+    def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
+        return position.game.snapshot(position, common)
+
+
 # How the last try turned out: rejected, repeated, or won and then replayed under a better rule.
 
 
-def rejected(position: "Position") -> bool:
+def rejected(position: Position) -> bool:
     model, node = position.turns.model, position.node
     dispatched = node.dispatched and node.parent is not None
     answered = position.status == "playing" and dispatched and not position.answers
@@ -460,7 +609,7 @@ def rejected(position: "Position") -> bool:
     return wrong or position.tried_out is node
 
 
-def repeated(position: "Position") -> bool:
+def repeated(position: Position) -> bool:
     if position.rejected and position.tried_out is not position.node:
         before = position.node.parent
         if before is None or not before.dispatched or before.parent is None:
@@ -472,7 +621,7 @@ def repeated(position: "Position") -> bool:
     return position.status == "lost" and len(list(islice(same, 2))) > 1
 
 
-def repaired(position: "Position") -> Repaired | None:
+def repaired(position: Position) -> Repaired | None:
     turns = position.turns
     if position.status not in ("won", "between") or not isinstance(turns, PlayableStage):
         return None
@@ -484,7 +633,7 @@ def repaired(position: "Position") -> Repaired | None:
 # Builds the snapshot of a position, from which its board is drawn.
 
 
-def visible_snapshot(position: "Position") -> Snapshot:
+def visible_snapshot(position: Position) -> Snapshot:
     """The parts that every game has, completed by the game or the read-only view."""
     run, turns = position.run, position.turns
     tricks = preview.possible_forgeries(turns.model, run.now, position.batch) if position.tricks else {}

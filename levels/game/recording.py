@@ -8,11 +8,11 @@ from typing import Any, Final, Literal
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.game import moves
-from levels.game.game import Game, Viewing
 from levels.game.level_game import LevelGame
 from levels.game.move_rules import Refused
-from levels.game.position import Position
+from levels.game.position import Game, Position, Viewing
 from levels.game.session import LevelSession, Record, Session, Shorthand
+from levels.game.viewing import HistoryViewing
 from levels.option_text import brief_title
 from levels.phrases import count
 from levels.stage.advice.solver_cache import losing_step
@@ -123,7 +123,7 @@ def view_recording(final: Position, moments: tuple[ReplayStep, ...], quiet: bool
 
 
 @dataclass(frozen=True, eq=False)
-class Recording(Viewing):
+class Recording(HistoryViewing):
     """The view of a saved game. In the war room there is nothing to win, so its steps get no verdict.
 
     Attributes:

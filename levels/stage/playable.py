@@ -6,8 +6,8 @@ from typing import Any
 from engine.model.actions import Capture, Delivery
 from engine.model.agents import Agent, agent_for
 from engine.model.agents import Cast as Agents
-from engine.model.configuration import Choice, Option, Owner
-from engine.model.machine import Measure, Timing
+from engine.model.configuration import Choice, Measure, Option, Owner
+from engine.model.machine import Timing
 from engine.model.play_out import play as play_out
 from engine.model.play_out import with_script
 from engine.model.properties import find_property

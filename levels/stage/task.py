@@ -18,7 +18,8 @@ from engine.oracle.explore import explore
 from engine.oracle.question import Explanation, SearchLimits, Verdict, stopped_after
 from levels.format.io.problems import Problem
 from levels.format.level import Hint as AuthoredHint
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.stage.snapshot import MoveKind
@@ -348,6 +349,10 @@ class Task[C](Transitions[C]):
     def may_claim(self, now: C) -> bool:
         """For a claim with `shown`: whether one of the player's tries has shown why the goal is impossible."""
         return False
+
+    def claim_reference(self) -> list[str]:
+        """The lines of a `[reference]` that make the try after which `may_claim` holds."""
+        return []
 
     def claim_answer(self, asks: str) -> int:
         """The correct number for a claim. `asks` is one of `claims`."""

@@ -15,8 +15,9 @@ from engine.model.journal import Entry
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.page.page import Page, PageTask
+from levels.format.stage_fields import StageTables
 from levels.format.verdict_store import VerdictStore
 from levels.phrases import count
 from levels.stage.snapshot import MoveKind

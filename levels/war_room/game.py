@@ -5,8 +5,8 @@ from functools import partial
 from typing import Any, Final, NamedTuple
 
 from engine.model.agents import Agent
-from engine.model.configuration import Configuration, Owner
-from engine.model.machine import Measure, Timing
+from engine.model.configuration import Configuration, Measure, Owner
+from engine.model.machine import Timing
 from engine.model.nicknames import NICKNAMES
 from engine.model.play_out import with_script
 from engine.model.run import Run
@@ -22,9 +22,8 @@ from levels.format.cast import CastEntry
 from levels.format.stage_tables import Player
 from levels.game import moves
 from levels.game.debrief import Debrief
-from levels.game.game import Game
 from levels.game.move_rules import Refused, Status, history_refusal
-from levels.game.position import Position, Step
+from levels.game.position import Game, Position, Step
 from levels.game.run_moves import advance
 from levels.key_text import KeyText
 from levels.stage.advice.solver import SECRET_CHOICE, has_known_attack, secret_bound, with_probability

@@ -28,8 +28,9 @@ from levels.format.build_model import build
 from levels.format.clock_table import parse_poke
 from levels.format.field_types import Label
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.key_text import KeyText
 from levels.phrases import format_sentence

@@ -19,6 +19,7 @@ from tests.tui.view.generals.exhibits.look import picture
 from tests.tui.view.generals.panels.reading import begun, ids, strings
 from tui.view.board.model import Board
 from tui.view.board.scene import Scene
+from tui.view.cards.scene import CardsScene
 from tui.view.draw.body import Prose, Row
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.grid import Cell, Grid
@@ -173,7 +174,7 @@ def places(session: LevelSession, board: Board) -> None:
     # Where there is nothing to choose there is nothing to show.
     # In standing orders, a key makes its move at once, so no row shows the choice.
     open_places = {place for place, choice in enumerate(batch) if len(choice.options) > 1}
-    assert open_places <= shown or board.scene.cards
+    assert open_places <= shown or isinstance(board.scene, CardsScene)
     offered = {option.label for choice in batch for option in choice.options}
     for letter in board.letters:
         # A key without a label takes the next option, so every choice needs one.

@@ -11,11 +11,12 @@ from typing import Any
 import pytest
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.epistemic.worlds import behaviours
 from engine.oracle.oral.solver import fewest_lies
 from engine.protocols.oral.oral_messages import OralMessages

@@ -5,11 +5,12 @@ from typing import Any
 
 from engine.model.agents import Agent
 from engine.model.configuration import Choice, Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model, Transitions
+from engine.model.transitions import Model, Transitions
 from engine.protocols import machine
 
 

@@ -2,9 +2,9 @@
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds, by_round
-from engine.model.transitions import Faults
 from levels.format.campaign import shipped
 from tui.view.reports.playback import slides_of
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from tui.view.generals.arguments import CaseView
     from tui.view.generals.judges import JudgeView
-    from tui.view.hall.tasks import HallView
+    from tui.view.hall.task_view import HallView
     from tui.view.stage.presenter import Presenter
     from tui.view.stage.task_view import TaskView
     from tui.view.war_room.details import Details
@@ -26,7 +26,7 @@ def task_view(kind: str) -> "TaskView":
         case "cases":
             from tui.view.generals.tasks.cases import VIEW as found
         case "cluster":
-            from tui.view.war_room.task import VIEW as found
+            from tui.view.protocols.raft_task import VIEW as found
         case "dawn":
             from tui.view.generals.tasks.dawn import VIEW as found
         case "day":

@@ -14,10 +14,11 @@ from engine.language.setup import DAWN, RESTART, START, TIMER, Clock, Goal, Hand
 from engine.model.cluster.clock import LATENCY
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Event, Receive, Restart, RestartTimer, Send, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property, PropertyKind, Verdict
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property, PropertyKind, Verdict
 
 BELL: Final = "bell"
 ROUND: Final = 200

@@ -15,8 +15,8 @@ from engine.model.cluster.clock import Clock
 from engine.model.cluster.moment import Moment
 from engine.model.configuration import Configuration
 from engine.model.events import Message, Receive, Timeout
+from engine.model.faults import Faults
 from engine.model.timing.asynchronous import Asynchronous, Events, Surroundings
-from engine.model.transitions import Faults
 from engine.util.fast_dataclasses import replace
 
 MAX_WAIT: Final = 200

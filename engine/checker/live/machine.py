@@ -17,8 +17,8 @@ from engine.language.run.typed_machine import TimerOfLength, TypedMachine
 from engine.language.setup import CLIENT, ERROR, HISTORY_NAMES, TIMER, Goal, HandlerId, Payload, Setup
 from engine.model.configuration import Configuration
 from engine.model.events import CancelTimer, Command, Event, Receive, RestartTimer, Send, Timeout
-from engine.model.properties import Property, Verdict
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.grammar import full_stop
 
 HOUR: Final = 20

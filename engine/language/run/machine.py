@@ -25,8 +25,8 @@ from engine.model.events import (
     Start,
 )
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property, Verdict
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 
 MAX_TOTAL_WORK: Final = 3_000_000
 """The most operations that one machine may spend on its cards and goals."""

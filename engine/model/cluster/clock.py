@@ -31,9 +31,9 @@ from engine.model.configuration import Choice, Configuration, Phase
 from engine.model.events import Message
 from engine.model.journal import Entry
 from engine.model.machine import Machine
-from engine.model.properties import Property
 from engine.model.run import Run
 from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.util.fast_dataclasses import replace
 
 LATENCY: Final = (10, 30)

@@ -8,10 +8,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from engine.model.actions import Capture, Delay, Pass, Resend, Rewrite
-from engine.model.configuration import NETWORK, Choice, Configuration, Option, Phase, Subject
+from engine.model.configuration import NETWORK, Choice, Configuration, Measure, Option, Phase, Subject
 from engine.model.events import Message
 from engine.model.journal import Entry
-from engine.model.machine import Measure
 from engine.model.network_faults import NetworkFault, Replay, round_duration, within_capacity
 from engine.model.nicknames import label_of
 from engine.model.timing.choices import capture, captures_left, fate_choice, fate_subject, group_fates

@@ -13,10 +13,10 @@ from typing import Any
 
 from engine.model.configuration import Configuration
 from engine.model.eig_tree import Path
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received, winning_order
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.possible_traitors import Heard, sets_explaining
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimitExceeded, SearchLimits
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency

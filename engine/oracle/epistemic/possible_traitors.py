@@ -23,10 +23,12 @@ from typing import Any, Literal
 from engine.model.configuration import Configuration
 from engine.model.eig_tree import Path
 from engine.model.events import RoundEnd
+from engine.model.faults import Faults
 from engine.model.orders import Order
-from engine.model.properties import Verdict, describe_decisions, find_property
+from engine.model.properties import describe_decisions, find_property
 from engine.model.run import Run
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Verdict
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages

@@ -19,12 +19,14 @@ from math import prod
 from typing import Any
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.machine import Machine
 from engine.model.orders import ORDERS, RETREAT, Order
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.run import Run, View
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Verdict
 from engine.oracle.epistemic.knowledge import all_runs, completed_rounds
 from engine.oracle.epistemic.possible_traitors import Duty, duty
 from engine.oracle.question import SearchLimits

@@ -7,12 +7,13 @@ from itertools import combinations, product
 from math import comb, prod
 from typing import Final, Literal
 
-from engine.model.configuration import Configuration
-from engine.model.machine import Machine, Measure
+from engine.model.configuration import Configuration, Measure
+from engine.model.faults import Faults
+from engine.model.machine import Machine
 from engine.model.network_faults import PERFECT, Cut
 from engine.model.orders import ORDERS, Order
-from engine.model.properties import Property
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.oracle.plans.plan import Plan, inputs_for, roads_of
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS

@@ -13,12 +13,13 @@ from typing import Any, Final, Literal
 
 from engine.model.agents import Agent, Flip, Silent, Split
 from engine.model.configuration import Choice
+from engine.model.faults import Faults
 from engine.model.machine import Timing
 from engine.model.network_faults import Cut
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.plans.adversary import Adversary, Case, class_size, inputs, link_failures, placements
 from engine.oracle.plans.attacks import Attack, CaseResult, SearchBudget, attack, attack_phase_king, proof
 from engine.oracle.plans.narrow_roads import describe_congestion, flipping_attack, without_capacity_limit

@@ -10,10 +10,11 @@ from engine.model.machine import Timing
 from engine.model.network_faults import PERFECT, Cut
 from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.play_out import play
-from engine.model.properties import Property, find_property
+from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed
 from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.oracle.agent import ADVERSARIES
 from engine.oracle.ask import ask
 from engine.oracle.oral.knapsack import Condition

@@ -12,6 +12,7 @@ from itertools import combinations
 from typing import Any, Final, NamedTuple
 
 from engine.model.eig_tree import values_sent
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.network_faults import PERFECT, NetworkFaults
 from engine.model.orders import ATTACK
@@ -19,7 +20,7 @@ from engine.model.protocol_spec import InvalidParameters, Parameter
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.message_counts import message_count
 from engine.protocols import PROTOCOLS
 from engine.protocols.middleware.naming import Naming

@@ -17,10 +17,11 @@ These proofs hold for every schedule, all coins, every behaviour of the traitors
 
 from typing import Final
 
+from engine.model.faults import Faults
 from engine.model.network_faults import PERFECT
 from engine.model.orders import ORDERS
 from engine.model.properties import find_property
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
 from engine.protocols.asynchronous.ben_or import BenOr

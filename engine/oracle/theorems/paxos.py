@@ -23,8 +23,8 @@ more acceptors than can forget.
 
 from typing import Final
 
+from engine.model.faults import Faults
 from engine.model.network_faults import PERFECT
-from engine.model.transitions import Faults
 from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
 from engine.protocols.paxos.machine import Paxos

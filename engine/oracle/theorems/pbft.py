@@ -31,9 +31,9 @@ from typing import Final
 
 from engine.model.actions import Say
 from engine.model.configuration import Choice, Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import PERFECT
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.answers import finish_run, for_each_seating, impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import cast_is_random

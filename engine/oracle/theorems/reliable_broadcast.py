@@ -20,9 +20,9 @@ fails, they are inconclusive.
 
 from typing import Final
 
+from engine.model.faults import Faults
 from engine.model.network_faults import PERFECT
 from engine.model.properties import find_property
-from engine.model.transitions import Faults
 from engine.oracle.answers import impossible
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Question, SearchLimits, Unanswerable
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast

@@ -15,10 +15,11 @@ Source: Akkoyunlu, Ekanadham, Huber 1975; Gray 1978; Halpern, Moses 1990.
 from dataclasses import dataclass
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.run import Run, View, indistinguishable
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.question import Unanswerable
 from engine.protocols.two_generals.messengers import Messengers
 from engine.util.grammar import join_names

@@ -14,7 +14,7 @@ from engine.model.events import Answer, Ask, Command, Decide, Event, Receive, Se
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.peer_properties import unanimity
-from engine.model.properties import Property, Verdict, agreement, describe_decisions
+from engine.model.properties import agreement, describe_decisions
 from engine.model.protocol_spec import (
     CRASHES,
     FAIR,
@@ -28,6 +28,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity, with_verb
 

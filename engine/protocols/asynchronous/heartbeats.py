@@ -29,9 +29,10 @@ from engine.model.events import (
     Timeout,
 )
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property, Verdict, termination
+from engine.model.properties import termination
 from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, SEED, VERSION, Parameter, Protocol, generals
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, with_verb
 

@@ -12,9 +12,9 @@ from typing import Any, Final
 from engine.model.configuration import Configuration
 from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property, Verdict
 from engine.model.protocol_spec import SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity
 

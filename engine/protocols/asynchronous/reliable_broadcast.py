@@ -9,9 +9,10 @@ from typing import Any, Final, Literal
 
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, Receive, Send, Start
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
-from engine.model.properties import Property, Verdict, agreement, describe_decisions
+from engine.model.properties import agreement, describe_decisions
 from engine.model.protocol_spec import (
     CRASHES,
     FAIR,
@@ -23,7 +24,8 @@ from engine.model.protocol_spec import (
     Protocol,
     generals,
 )
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.model.versions import RulesVersion
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity, with_verb

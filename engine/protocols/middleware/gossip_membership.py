@@ -26,12 +26,12 @@ the network recovers.
 from dataclasses import dataclass
 from typing import Any, ClassVar, Final, Literal
 
-from engine.model.configuration import Configuration, Phase
+from engine.model.configuration import Configuration, Measure, Phase
 from engine.model.events import Answer, Ask, Command, Event, RoundEnd, Send, Start
-from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property, Verdict
+from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 

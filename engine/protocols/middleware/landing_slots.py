@@ -9,12 +9,12 @@ that a plane may wait although the other tower has a free slot (fixed shares or 
 from dataclasses import dataclass
 from typing import Any, ClassVar, Final, Literal
 
-from engine.model.configuration import Configuration
+from engine.model.configuration import Configuration, Measure
 from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property, Verdict
+from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, FAIR, FIFO, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 
 NORTH: Final = 0

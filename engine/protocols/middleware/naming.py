@@ -9,12 +9,12 @@ its answers may be stale (Grapevine: Birrell and others 1982; leases: Gray, Cher
 from dataclasses import dataclass
 from typing import Any, ClassVar, Final, Literal
 
-from engine.model.configuration import Configuration
+from engine.model.configuration import Configuration, Measure
 from engine.model.events import Command, Event, Message, RoundEnd, Send, Start
-from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property, Verdict
+from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity, with_verb
 

@@ -7,11 +7,13 @@ updates this way.
 
 from typing import Any, ClassVar
 
+from engine.model.configuration import Measure
 from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
-from engine.model.machine import Machine, Measure, Timing
+from engine.model.machine import Machine, Timing
 from engine.model.orders import Order
-from engine.model.properties import Property, agreement, termination, validity
+from engine.model.properties import agreement, termination, validity
 from engine.model.protocol_spec import CAPTURES, CRASHES, ORDER, SEED, Parameter, Protocol, generals
+from engine.model.verdict import Property
 
 
 class PushGossip(Machine):

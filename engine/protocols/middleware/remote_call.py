@@ -10,10 +10,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, ClassVar, Final, Literal
 
-from engine.model.configuration import Configuration
+from engine.model.configuration import Configuration, Measure
 from engine.model.events import Command, Decide, Event, Receive, Restart, Send, SetTimer, Start, Timeout
-from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property, Verdict
+from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -26,6 +25,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 
 CLIENT: Final = 0

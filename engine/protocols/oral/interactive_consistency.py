@@ -10,7 +10,7 @@ from engine.model.configuration import Configuration
 from engine.model.eig_tree import Levels, RelayingMachine, values_sent
 from engine.model.events import Command, Decide, Event, RoundEnd, Start
 from engine.model.orders import Ballot, Order, majority
-from engine.model.properties import Property, Verdict, split
+from engine.model.properties import split
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -25,6 +25,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 
 State = tuple[Order | None, Levels]
 

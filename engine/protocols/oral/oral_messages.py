@@ -5,7 +5,7 @@ from typing import Any
 from engine.model.eig_tree import RelayingMachine, values_sent
 from engine.model.events import Command, Decide, Event, RoundEnd, Start
 from engine.model.orders import Ballot, Order
-from engine.model.properties import Property, agreement, consistency, lone_attacker, split, validity
+from engine.model.properties import agreement, consistency, lone_attacker, split, validity
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -18,6 +18,7 @@ from engine.model.protocol_spec import (
     check_message_count,
     generals,
 )
+from engine.model.verdict import Property
 
 State = tuple[tuple[Order, ...], ...]
 

@@ -9,7 +9,7 @@ from typing import Any, Final
 from engine.model.events import Command, Decide, Event, Payload, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot, Order, majority, received
-from engine.model.properties import Property, agreement, consistency, split, validity
+from engine.model.properties import agreement, consistency, split, validity
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -23,6 +23,7 @@ from engine.model.protocol_spec import (
     check_message_count,
 )
 from engine.model.protocol_spec import generals as how_many
+from engine.model.verdict import Property
 from engine.protocols.graph import Neighbours, Route, harary_graph, vertex_disjoint_paths
 from engine.protocols.graph import neighbours as roads_of
 from engine.util.grammar import quantity

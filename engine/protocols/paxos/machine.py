@@ -35,7 +35,7 @@ from engine.model.events import (
 )
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ORDERS, Order
-from engine.model.properties import Property, termination
+from engine.model.properties import termination
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -49,6 +49,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.protocols.paxos.messages import (
     Accept,
     Accepted,

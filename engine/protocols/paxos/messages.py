@@ -8,8 +8,9 @@ from typing import Any
 
 from engine.model.configuration import Configuration
 from engine.model.orders import Order
-from engine.model.properties import Property, Verdict, describe_decisions
+from engine.model.properties import describe_decisions
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names
 

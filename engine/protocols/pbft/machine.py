@@ -22,8 +22,8 @@ from typing import Any, Final, NamedTuple
 
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, Receive, RestartTimer, Send, SetTimer, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property
 from engine.model.protocol_spec import (
     CRASHES,
     FAIR,
@@ -35,7 +35,8 @@ from engine.model.protocol_spec import (
     Protocol,
     generals,
 )
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.model.versions import RulesVersion
 from engine.protocols.pbft.messages import (
     NULL,

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from engine.model.configuration import Configuration
-from engine.model.properties import Property, Verdict
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, with_verb
 

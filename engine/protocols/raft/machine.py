@@ -15,7 +15,6 @@ from typing import Any, Final
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Event, Receive, Restart, RestartTimer, Send, SetTimer, Start, Timeout
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -28,6 +27,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.protocols.raft.state import (
     PROPERTIES,
     Appended,

@@ -6,8 +6,8 @@ from itertools import combinations, product
 from typing import Final, Literal, NamedTuple
 
 from engine.model.configuration import Configuration
-from engine.model.properties import Property, Verdict
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 
 
 class LogEntry(NamedTuple):

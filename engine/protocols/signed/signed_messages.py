@@ -5,9 +5,10 @@ from typing import Any, Final
 
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.faults import Faults
 from engine.model.nicknames import label_of
 from engine.model.orders import RETREAT, Order
-from engine.model.properties import Property, Verdict, agreement, consistency, split, validity
+from engine.model.properties import agreement, consistency, split, validity
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -21,7 +22,8 @@ from engine.model.protocol_spec import (
 from engine.model.protocol_spec import generals as how_many
 from engine.model.signatures.chain import Chain, countersign, signature_scheme, signed_chain
 from engine.model.signatures.evidence import evidence
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.protocols.graph import neighbours
 from engine.protocols.signed.common import SignedState
 from engine.protocols.signed.traitor_moves import CollusionMachine

@@ -11,11 +11,12 @@ from typing import Any, ClassVar
 
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, Message, RoundEnd, Send, Start
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.orders import choice as obeyed
 from engine.model.peer_properties import unanimity, uniformity
-from engine.model.properties import Property, Verdict, agreement, termination
+from engine.model.properties import agreement, termination
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -28,7 +29,8 @@ from engine.model.protocol_spec import (
     Protocol,
     generals,
 )
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity
 

@@ -16,7 +16,7 @@ from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received
-from engine.model.properties import Property, Verdict, agreement, describe_decisions
+from engine.model.properties import agreement, describe_decisions
 from engine.model.protocol_spec import (
     CAPTURES,
     DEFAULT,
@@ -28,6 +28,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 

@@ -17,10 +17,11 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order, received
 from engine.model.peer_properties import unanimity
-from engine.model.properties import Property, agreement
+from engine.model.properties import agreement
 from engine.model.protocol_spec import (
     CAPTURES,
     DEFAULT,
@@ -34,7 +35,7 @@ from engine.model.protocol_spec import (
     Protocol,
     generals,
 )
-from engine.model.transitions import Faults
+from engine.model.verdict import Property
 from engine.util.fast_dataclasses import replace
 
 NOTHING: Final = "nothing"

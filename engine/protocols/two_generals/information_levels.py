@@ -13,9 +13,10 @@ from engine.model.configuration import Configuration
 from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, RETREAT, Order
-from engine.model.properties import Property, Verdict, agreement, termination
+from engine.model.properties import agreement, termination
 from engine.model.protocol_spec import CAPTURES, INPUTS, RETREAT_ONLY, SEED, SHARED_INPUT, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.util.fast_dataclasses import replace
 
 MAX_ROUNDS = 20

@@ -13,9 +13,10 @@ from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, RETREAT, Order
-from engine.model.properties import Property, Verdict, agreement, termination
+from engine.model.properties import agreement, termination
 from engine.model.protocol_spec import CAPTURES, RETREAT_ONLY, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 
 
 @dataclass(frozen=True, slots=True, order=True)

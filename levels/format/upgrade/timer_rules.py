@@ -1,6 +1,6 @@
 """Keeps saved games and files that were made under earlier rules (`engine.model.machine.RULES`) working."""
 
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from engine.model.properties import find_property
 from engine.model.protocol_spec import VERSION
@@ -8,10 +8,8 @@ from engine.model.run import Run
 from levels.format.build_model import build
 from levels.format.cast import Cast
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Goal, Reference
-
-if TYPE_CHECKING:
-    from levels.format.level import StageTables
 
 
 def leaves_rules_open(scenario: Scenario) -> bool:
@@ -47,7 +45,7 @@ _MAX_STEPS: Final = 5_000
 _OWNERS: Final = {"city": "network"}
 
 
-def as_picked(scenario: Scenario, stage: "StageTables") -> Scenario:
+def as_picked(scenario: Scenario, stage: StageTables) -> Scenario:
     """The scenario under version 3 if the stage's `picks` win only there."""
     if stage.task or not stage.reference or not stage.reference.picks or not leaves_rules_open(scenario):
         return scenario
@@ -55,7 +53,7 @@ def as_picked(scenario: Scenario, stage: "StageTables") -> Scenario:
     return earlier if not _wins(scenario, stage) and _wins(earlier, stage) else scenario
 
 
-def _wins(scenario: Scenario, stage: "StageTables") -> bool:
+def _wins(scenario: Scenario, stage: StageTables) -> bool:
     """Whether every pick can be made and the goal is reached, if everybody else is honest."""
     assert stage.reference is not None
     model, goal = build(scenario.symbolic, stage.player, stage.cast), stage.goal

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from levels import registry
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 
 Marks = frozenset[int]
 """Indices into `Case.targets`."""

@@ -11,7 +11,7 @@ from typing import Final
 
 from engine.model.run import Run
 from levels.format.build_model import build
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 VILLAGES: Final = ("Ash", "Birch", "Cedar", "Elm", "Holly", "Oak")

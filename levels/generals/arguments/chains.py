@@ -6,7 +6,7 @@ Needs `acknowledgements`.
 from dataclasses import dataclass
 from typing import Final
 
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 _LENGTH: Final = 1_000

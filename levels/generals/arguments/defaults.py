@@ -6,15 +6,15 @@ Needs `oral-messages` with three generals. Only as a task.
 from dataclasses import dataclass
 from random import Random
 
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS, Ballot, Order
 from engine.model.play_out import play
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.oral.solver import fewest_lies
 from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.grammar import join_names
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import shown
 

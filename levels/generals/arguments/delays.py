@@ -8,7 +8,7 @@ from itertools import product
 from random import Random
 from typing import Final
 
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.judges.watch import HOURS
 from levels.phrases import amount

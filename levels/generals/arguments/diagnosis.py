@@ -12,13 +12,14 @@ from functools import cache
 from random import Random
 from typing import Any, NamedTuple
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.plans.plan import Plan, inputs_for
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from engine.util.grammar import join_names, upper, with_verb
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 SOURCE = 0

@@ -6,8 +6,9 @@ Needs `acknowledgements` with 2 to 6 letters.
 from dataclasses import dataclass
 from typing import Final
 
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.judges.letters import MARCH, STAY, Letters
 from levels.phrases import join_names

@@ -9,7 +9,7 @@ from typing import Final
 
 from engine.model.signatures.chain import OTHER, TODAY, Chain, countersign, signed_chain, verify
 from engine.protocols.signed.common import SigningMachine
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import shown
 

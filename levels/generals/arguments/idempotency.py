@@ -13,7 +13,7 @@ from engine.model.configuration import NETWORK
 from engine.model.run import Run
 from engine.protocols.middleware.remote_call import SERVER, Server
 from levels.format.build_model import build
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 Operations = Mapping[str, Callable[[int], int]]

@@ -9,13 +9,13 @@ from itertools import product
 from random import Random
 from typing import Final, NamedTuple
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT, Ballot
 from engine.model.play_out import play
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols.oral.oral_messages import OralMessages
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 OLD, NEW, UNKNOWN = "old", "new", "?"

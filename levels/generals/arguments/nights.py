@@ -14,7 +14,8 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.oracle.epistemic.possible_traitors import duty
 from engine.oracle.epistemic.worlds import behaviours
 from engine.util.grammar import upper
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import order_of, shown
 

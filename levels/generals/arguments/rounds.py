@@ -14,15 +14,16 @@ from random import Random
 from typing import Any, Final
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script, Tells
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols.synchronous.flood_set import FloodSet
 from engine.protocols.synchronous.phase_king import PhaseKing, PhaseKingState
 from engine.util.grammar import join_names, with_verb
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import number_word, shown
 

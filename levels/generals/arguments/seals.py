@@ -7,15 +7,16 @@ from dataclasses import dataclass
 from random import Random
 from typing import Any, Final, NamedTuple
 
+from engine.model.faults import Faults
 from engine.model.orders import Order
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed
 from engine.model.signatures.chain import OTHER, Chain, signed_chain
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols.signed.common import SigningMachine, count_seals
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import shown
 

@@ -9,7 +9,7 @@ from random import Random
 from typing import Final
 
 from engine.model.eig_tree import values_sent
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import count
 

@@ -8,7 +8,7 @@ from itertools import permutations
 from random import Random
 from typing import Final, NamedTuple
 
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 TODAY: Final = "Friday"

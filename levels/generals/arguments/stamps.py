@@ -10,7 +10,7 @@ from random import Random
 from typing import Final, NamedTuple
 
 from engine.model.orders import ATTACK, RETREAT, Order
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 
 _LETTERS, _WHEEL = 9, 4

@@ -6,8 +6,8 @@ Needs `heartbeats`, with the judge `watch`.
 from dataclasses import dataclass
 from typing import Final
 
-from levels.format.level import StageTables
 from levels.format.plan_tables import PlanTask
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.judges.watch import HOURS
 from levels.phrases import amount

@@ -17,13 +17,14 @@ from typing import Final
 from engine.model.agents import Cast, agent_for
 from engine.model.configuration import Configuration
 from engine.model.eig_tree import Path
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS, Ballot
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.util.grammar import join_names
 from levels.format.build_model import inputs_of
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.phrases import number_word, shown
 from levels.stage.playable import stage_agents

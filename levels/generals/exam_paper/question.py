@@ -5,12 +5,12 @@ from dataclasses import KW_ONLY, dataclass, field, replace
 from hashlib import sha256
 from typing import Any, Final
 
+from engine.model.faults import Faults
 from engine.model.orders import Order
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from levels.phrases import columns
 

@@ -14,7 +14,7 @@ from levels.phrases import upper
 
 if TYPE_CHECKING:
     from levels.format.io.problems import Problem
-    from levels.format.level import StageTables
+    from levels.format.stage_fields import StageTables
 
 
 @dataclass(frozen=True, slots=True)

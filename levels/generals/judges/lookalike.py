@@ -17,9 +17,9 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.signed.traitor_moves import is_forgery, with_forgeries
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
-from levels.format.level import StageTables
 from levels.format.plan_tables import FixedWorld, Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.format.validate import problems_of
 from levels.generals.judges import Judge, Outcome, Setting
 from levels.generals.support.stories import Link

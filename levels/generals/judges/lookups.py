@@ -3,9 +3,9 @@
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits

@@ -7,11 +7,11 @@ from fractions import Fraction
 from itertools import combinations
 from typing import Any, Final
 
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess, describe_attack, near_miss
 from engine.oracle.plans.plan import Plan, bill, inputs_for

@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from engine.model.day import Fault, day
+from engine.model.faults import Faults
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.landing_slots import LandingSlots, circling

@@ -18,9 +18,9 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import join_names
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
-from levels.format.level import StageTables
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.generals.judges import Judge, Outcome, Setting
 from levels.generals.support.stories import loyal_lieutenants, run_with_stories, story_links
 from levels.phrases import number_word, shown

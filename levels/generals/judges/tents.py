@@ -9,8 +9,8 @@ from itertools import pairwise
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.io.problems import Problem
-from levels.format.level import StageTables
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
+from levels.format.stage_fields import StageTables
 from levels.generals.judges import Judge, Outcome, Setting
 from levels.generals.support.three_worlds import TENTS, Tents, TentWorld, ThreeWorlds, three_worlds
 from levels.phrases import number_word

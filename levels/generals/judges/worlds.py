@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.io.problems import Problem
-from levels.format.level import StageTables
+from levels.format.stage_fields import StageTables
 from levels.generals.judges import Judge, Outcome, Setting
 from levels.generals.support.three_worlds import ThreeWorlds, evenly, three_worlds
 

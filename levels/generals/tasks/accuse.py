@@ -27,8 +27,9 @@ from engine.oracle.question import Explanation, SearchLimits
 from engine.util.grammar import join_names, with_verb
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.stage_checks import lieutenant_problems
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import plural
 from levels.stage.solution import Pick, Solution

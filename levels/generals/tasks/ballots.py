@@ -20,7 +20,8 @@ from engine.oracle.possible_decisions import valences
 from engine.protocols.asynchronous.ben_or import UNSURE, BenOr
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 

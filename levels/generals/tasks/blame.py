@@ -25,7 +25,8 @@ from engine.oracle.question import Explanation, SearchLimits
 from engine.util.grammar import join_names
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import number_word, shown

@@ -18,8 +18,9 @@ from engine.oracle.question import Explanation, SearchLimits
 from engine.util.grammar import join_names
 from levels.format.field_types import Label
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.parameter_values import not_one_of
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import CaseCount, Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.arguments import Argument, Case, Marks, argument_class, arguments

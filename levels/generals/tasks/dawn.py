@@ -22,8 +22,9 @@ from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.grammar import join_names
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.stage_checks import lieutenant_problems
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import decision_text, shown

@@ -44,8 +44,9 @@ from engine.protocols.middleware.group.messages import ordinal
 from levels.format.build_model import build
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem, join_words
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.stage.playable import stage_agents

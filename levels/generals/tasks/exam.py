@@ -15,7 +15,8 @@ from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
 from levels.format.exam_file import PATH_EXAMS
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.exam_paper.paper import questions

@@ -4,6 +4,7 @@ The level defines the knobs, and a judge (`levels.generals.judges`) decides whet
 fails or is over budget is rejected with a reason, and costs nothing.
 """
 
+import json
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -23,11 +24,12 @@ from engine.protocols import PROTOCOLS
 from engine.util.grammar import upper
 from levels.format.build_model import build
 from levels.format.io.problems import Problem, join_words
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.network import KNOBS, keys_of
 from levels.format.parameter_values import current_parameters
 from levels.format.plan_tables import TICK, Knob, PlanTask
 from levels.format.scenario import Scenario
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.generals.judges import Judge, Outcome, Setting, judge_class, judges
 from levels.phrases import amount, shown
@@ -382,6 +384,10 @@ class Plan(Task[PlanState]):
 
     def may_claim(self, now: PlanState) -> bool:
         return self.closest(now.handed) is not None
+
+    def claim_reference(self) -> list[str]:
+        plan = self.closest(picks for _, picks in self.settings)
+        return [f"picks = {json.dumps(self.setting(plan).labels)}"] if plan else []
 
     def claim_answer(self, asks: str) -> int:
         return self.judge_.claim_answer(asks)

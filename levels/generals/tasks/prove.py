@@ -22,7 +22,8 @@ from engine.protocols.signed.signed_messages import SignedMessages
 from engine.util.grammar import join_names
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
 from levels.stage.solution import Pick, Solution

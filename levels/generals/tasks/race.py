@@ -32,7 +32,8 @@ from engine.protocols.asynchronous.longest_chain import (
 )
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.stage.task import Hint, Judgement, Task, Tier

@@ -16,7 +16,8 @@ from engine.model.run import Run
 from engine.oracle.two_generals.world_chain import Link, chain, who_cannot_tell
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
 

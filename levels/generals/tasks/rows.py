@@ -16,7 +16,8 @@ from engine.model.nicknames import label_of
 from engine.model.orders import ORDERS, Ballot
 from engine.model.run import Run
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.support.stories import loyal_lieutenants, run_with_stories

@@ -17,8 +17,9 @@ from engine.oracle.question import Explanation, SearchLimits
 from engine.util.grammar import upper
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem, process_number_problems
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
 from levels.format.stage_checks import lieutenant_problems
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import TIE, join_names, shown

@@ -8,7 +8,8 @@ from pydantic import Field
 
 from engine.model.run import Run
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.generals.exam_paper.paper import GROUPS, make_question
 from levels.generals.tasks.exam import Exam, ExamState

@@ -6,11 +6,11 @@ from itertools import product
 from typing import Final
 
 from engine.model.configuration import Choice, Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 
 PHASES: Final = ("order", "relay", "decide")

@@ -9,9 +9,9 @@ from unittest.mock import ANY
 import pytest
 
 from engine.model.day import Fault, agreement_probability, day, map_faults, run_prefix
+from engine.model.faults import Faults
 from engine.model.properties import find_property
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.protocols import machine
 
 LETTERS = range(1, 13)

@@ -7,11 +7,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from engine.model.events import Command, Event, Receive, Restart, Send, SetTimer, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from tests.engine.machines import FirstVote
 
 

@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 
 from engine.model.events import Command, Event, Receive, Send, Start
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, ScriptError, Step
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from tests.engine.machines import Patience
 from tests.engine.worlds import entries, merged_ends, runs
 

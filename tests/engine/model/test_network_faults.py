@@ -12,13 +12,14 @@ import pytest
 
 from engine.model.agents import Agent, Split
 from engine.model.configuration import Choice, Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import Cut, NetworkFaults, Paid, round_duration
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.explore import explore
 from engine.protocols.oral.oral_messages import OralMessages
 

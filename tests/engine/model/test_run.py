@@ -11,12 +11,13 @@ from hypothesis import strategies as st
 from engine.model.agents import Flip, Loyal, Seeded, Silent, agent_for
 from engine.model.configuration import Configuration
 from engine.model.events import Message, RoundEnd, Start
+from engine.model.faults import Faults
 from engine.model.journal import Entry
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run, indistinguishable
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.protocols import machine
 from tests.engine.machines import Flood
 from tests.engine.worlds import entries, ic, om, say, two

@@ -11,12 +11,13 @@ import pytest
 from engine.model.actions import Delivery, Expiry
 from engine.model.day import Fault, day
 from engine.model.events import CancelTimer, Command, Event, RestartTimer, Send, SetTimer, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, ScriptError, Step
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.raft.state import Appended, AppendEntries, LogEntry, RequestVote, Vote
 from levels.format.build_model import build

@@ -9,13 +9,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run, indistinguishable
 from engine.model.scripted_agents import Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.protocols import machine
 from engine.protocols.two_generals.messengers import Bundle, Messengers
 from tests.engine.worlds import decided, ends, entries, runs, two

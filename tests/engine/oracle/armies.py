@@ -5,10 +5,11 @@ from typing import Any
 
 from engine.model.agents import Cast
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.oral.knapsack import Condition
 from engine.oracle.question import Question
 from engine.protocols import machine

@@ -4,10 +4,10 @@ from fractions import Fraction
 from typing import Any
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import RETREAT
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.plans.assessment import PlanComparison
 from engine.oracle.plans.attacks import Attack

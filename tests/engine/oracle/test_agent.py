@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Agent, Flip, Seeded
 from engine.model.configuration import Choice, Option, Subject
+from engine.model.faults import Faults
 from engine.model.journal import Entry
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
@@ -15,7 +16,7 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model, Transitions
+from engine.model.transitions import Model, Transitions
 from engine.oracle import agent as agents
 from engine.oracle.agent import Oracle
 from engine.oracle.ask import ask

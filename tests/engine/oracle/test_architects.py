@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
@@ -14,7 +15,6 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Adversary, faults_of
 from engine.oracle.plans.assessment import assess, cheapest
 from engine.oracle.plans.plan import WORDS, Plan, Price

@@ -1,10 +1,10 @@
 """The exhaustive search: cheapest witnesses, pinned state counts, and reported limits."""
 
 from engine.model.agents import Loyal
+from engine.model.faults import Faults
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import machine
 from tests.engine.oracle.armies import army

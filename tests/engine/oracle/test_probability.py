@@ -10,10 +10,10 @@ import pytest
 
 from engine.model.agents import Loyal
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.probability import best_play, secret_key_bound
 from engine.oracle.question import DEFAULT_LIMITS, Question, SearchLimits
 from engine.protocols.asynchronous.longest_chain import LongestChain

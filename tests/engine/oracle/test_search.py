@@ -11,14 +11,16 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Flip, Loyal, Seeded
 from engine.model.configuration import Choice, Configuration
 from engine.model.events import Command, Decide, Event, Receive, Send, SetTimer, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, RETREAT
-from engine.model.properties import Property, Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script, Step
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
+from engine.model.verdict import Property, Verdict
 from engine.oracle.explore import explore
 from engine.oracle.oral.solver import fewest_lies
 from engine.oracle.question import Answer, Question, SearchLimits

@@ -6,11 +6,12 @@ from typing import Any
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.answers import MAX_SETS, seatings
 from engine.oracle.ask import ask
 from engine.oracle.explore import explore

@@ -8,9 +8,9 @@ import pytest
 
 from engine.model.cluster.clock import Clock
 from engine.model.cluster.simulation import Simulation
+from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, SearchLimits
 from engine.protocols.raft.machine import Raft

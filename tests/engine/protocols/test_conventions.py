@@ -10,13 +10,14 @@ from typing import Any
 import pytest
 
 from engine.model.agents import Seeded
+from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.protocol_spec import Parameter, Protocol
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.protocols import PROTOCOLS
 
 MAX_PICKS = 120

@@ -5,14 +5,15 @@ from typing import Any
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.scripted_agents import Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.protocols import machine
 from engine.protocols.two_generals.messengers import Bundle, BundleMessage, Messengers
 from tests.engine.worlds import two

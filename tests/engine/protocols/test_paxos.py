@@ -13,13 +13,14 @@ from hypothesis import strategies as st
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
 from engine.model.events import Message, Receive, Restart, Start
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.paxos.machine import MUTANTS, RETRY_TIMER, Paxos
 from engine.protocols.paxos.messages import (

@@ -15,12 +15,13 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Seeded, Silent
 from engine.model.configuration import Choice, Configuration, Phase
 from engine.model.events import Message, Receive, Send, SetTimer, Timeout
+from engine.model.faults import Faults
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.protocols import machine
 from engine.protocols.pbft.machine import Pbft, requests_text
 from engine.protocols.pbft.messages import (

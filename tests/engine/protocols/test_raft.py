@@ -8,9 +8,9 @@ import pytest
 
 from engine.model.actions import Crash, Delivery, Expiry, Recovery
 from engine.model.day import Fault, day
+from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.theorems.raft import _max_leaders, answer
 from engine.protocols.raft.machine import MUTANTS, Raft

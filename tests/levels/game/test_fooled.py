@@ -16,7 +16,7 @@ from levels.format.load import loads
 from levels.game.fooled import friend_message, friend_message_kind, letters_of, open_sent
 from levels.game.opening import open_session
 from levels.game.session import LevelSession
-from levels.generals.tasks.inbox import Inbox
+from levels.generals.inbox import Inbox
 from levels.store.home import Home
 from tui.cli.entry import run as strategikon
 

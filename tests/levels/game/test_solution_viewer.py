@@ -9,10 +9,11 @@ import pytest
 from engine.model.machine import LEVEL_RULES
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.load import loads
-from levels.game.game import Viewing, labels_along, view_solution
 from levels.game.move_rules import MOVES, Refused
 from levels.game.opening import replay
+from levels.game.position import Viewing
 from levels.game.session import LevelSession, Session
+from levels.game.viewing import labels_along, view_solution
 from levels.stage.playable import PlayableStage
 from levels.store.transcript import FORMAT, transcript_of
 from tests.earlier_levels import number_claim_pack

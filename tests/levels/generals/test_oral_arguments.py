@@ -4,11 +4,11 @@ from itertools import product
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols.oral.oral_messages import OralMessages
 from levels.course.variants import variants
 from levels.format.campaign import shipped

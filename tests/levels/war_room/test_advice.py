@@ -5,9 +5,10 @@ from typing import Any, Final
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.agent import attack_measure
 from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits

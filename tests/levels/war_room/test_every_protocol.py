@@ -8,8 +8,8 @@ import pytest
 
 from engine.protocols import PROTOCOLS
 from levels.format.io.sanitize import is_clean
-from levels.game.game import REQUIRED
 from levels.game.move_rules import Refused
+from levels.game.position import REQUIRED
 from levels.stage.snapshot import NOTES, MoveKind
 from levels.store.transcript import move_error
 from levels.war_room import Controller, Sandbox, Setting, example, initial

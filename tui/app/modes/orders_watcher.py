@@ -11,10 +11,10 @@ from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.typed.rulings import ErrorInRun, rule_file
 from tui.app.modes.challenge_watcher import FileWatcher
+from tui.view.reports import protocol_slides
 from tui.view.reports.challenge_slides import mistake_slides
 from tui.view.reports.orders_file import Report, progress_slides, result_slides
 from tui.view.reports.playback import Slide
-from tui.view.typed import report as page_slides
 
 
 class OrdersWatcher(FileWatcher):
@@ -32,9 +32,9 @@ class OrdersWatcher(FileWatcher):
                 ruling = rule_file(
                     page_of(self._level), self._file, replace(limits, states=DEFAULT_LIMITS.states)
                 )
-                return page_slides.result_slides(self._level.id, ruling)
+                return protocol_slides.result_slides(self._level.id, ruling)
             return result_slides(Report(check(self._level, read_text(self._file), self._night, limits)))
         except ErrorInRun as error:
-            return page_slides.result_slides(self._level.id, error.ruling, str(error.errors[0]))
+            return protocol_slides.result_slides(self._level.id, error.ruling, str(error.errors[0]))
         except LevelErrors as mistake:
             return mistake_slides(self._level.id, str(mistake.errors[0]), ())

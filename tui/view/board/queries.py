@@ -6,7 +6,6 @@ from dataclasses import dataclass, field
 from engine.model.actions import Say
 from engine.model.configuration import Choice
 from engine.util.cached import cache_by_identity
-from levels.format.level import Level
 from levels.stage.tree import TimelineStep
 from tui.view.board.lazy_panel import LazyPanel
 from tui.view.board.model import Board, Panel
@@ -109,12 +108,12 @@ def step_from(steps: Sequence[TimelineStep], by: int) -> int | None:
 # The story of a stage, for a player who wants to read it again.
 
 
-def story_text(board: Board, level: Level) -> list[str]:
-    """The story, then the goal and the rules. A stage without a story of its own has the level's."""
+def story_text(board: Board, before: str) -> list[str]:
+    """The story, then the goal and the rules. A stage without a story of its own has the level's, `before`."""
     bodies = {panel.id: panel.body for panel in board.panels}
-    lines = [board.story or " ".join(level.text.before.split()), ""]
-    if board.scene and (cards := board.scene.cards) and cards.is_attack and cards.night.attack:
-        lines[1:1] = [] if cards.night.attack in lines[0] else [cards.night.attack]
+    lines = [board.story or " ".join(before.split()), ""]
+    if board.scene and board.scene.reminder not in lines[0]:
+        lines.insert(1, board.scene.reminder)
     if isinstance(goal := bodies.get("goal"), Goal):
         lines.append(f"Goal: {goal.sentence}")
     if board.rules:

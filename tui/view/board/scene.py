@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import groupby
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import Final, Protocol
 
 from levels.phrases import shown, upper
 from tui.view.board.description import FEW_OPTIONS, Columns, Option, Tray, digit_for
@@ -13,11 +13,6 @@ from tui.view.board.layout import draw_board, film_ticks
 from tui.view.draw.body import Body, Prose, RenderContext, Row, Table
 from tui.view.draw.exhibit import Exhibit, nearest
 from tui.view.draw.lines import Drawing, Place
-
-if TYPE_CHECKING:
-    from levels.game.answers import Key
-    from tui.view.board.key_action import KeyAction
-    from tui.view.cards.board import CardsBoard
 
 MAX_EXHIBIT_TICKS: Final = 14
 _BANDS_WIDTH: Final = 78
@@ -28,17 +23,14 @@ USUAL_ROOM: Final = RenderContext(80, 16)
 
 @dataclass(frozen=True)
 class Scene(Body):
-    """Every stage has this one kind of scene. A row's first cell names it, and its `why` is the tray's note.
+    """What a stage shows. A row's first cell names it, and its `why` is the tray's note.
 
     Attributes:
         first: where the cursor starts, if not at the top; or a function, if that takes a search.
         content_at: what to show instead of `content` while the cursor is at a position.
         option_texts: for a position, label -> its text in the tray, where the label would not do.
-        keys: for a position in a protocol's run, the answers that it sets. A task has only `Row.place`.
-        letters: the letter keys for those answers.
         blocks: for a position in a task that sets several choices, their places.
         defaults: place -> the label that the board shows, for a choice of a task that has no draft yet.
-        cards: the orders and the run, in a level of cards.
         is_run: whether the board shows a run that has been played.
         is_old_run: whether the player has seen that run before, so that it is only animated on request.
         headline: a one-line account of the result, once the stage is over.
@@ -57,11 +49,8 @@ class Scene(Body):
     first: Place | Callable[[], Place | None] | None = field(default=None, compare=False)
     content_at: Callable[[Place], Columns] | None = field(default=None, compare=False)
     option_texts: Mapping[Place, Mapping[str, str]] = field(default_factory=dict, hash=False)
-    keys: "Mapping[Place, tuple[Key, ...]]" = field(default_factory=dict, hash=False)
-    letters: "tuple[KeyAction, ...]" = ()
     blocks: Mapping[Place, tuple[int, ...]] = field(default_factory=dict, hash=False)
     defaults: Mapping[int, str] = field(default_factory=dict, hash=False)
-    cards: "CardsBoard | None" = field(default=None, hash=False)
     is_run: bool = False
     is_old_run: bool = False
     headline: str = ""
@@ -84,6 +73,11 @@ class Scene(Body):
         return self.exhibit.MIN_WIDTH if self.exhibit else _BANDS_WIDTH
 
     # What it shows.
+
+    @property
+    def reminder(self) -> str:
+        """What to add to the story for a player who reads it again."""
+        return ""
 
     def describe(self, cursor: Place | None) -> Columns:
         """The content for a position of the cursor, with the options of what is selected."""

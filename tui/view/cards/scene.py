@@ -1,7 +1,7 @@
 """The scene of a level of cards: where its cursor can go, and when its run is animated."""
 
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final
 
@@ -18,11 +18,20 @@ _OPEN, _SETTLED = Row((), state="open"), Row(())
 _ENDS_OF_A_RUN: Final = ("refuted", "broken", "held", "untouched")
 
 
-def cards_scene(board: CardsBoard) -> Scene:
+@dataclass(frozen=True)
+class CardsScene(Scene):
+    cards: CardsBoard = field(kw_only=True, hash=False)
+
+    @property
+    def reminder(self) -> str:
+        return (self.cards.is_attack and self.cards.night.attack) or ""
+
+
+def cards_scene(board: CardsBoard) -> CardsScene:
     """One click changes a thing that has a single option. Any other is selected first, to show them."""
     content = board.describe(None)
     places = *order_stops(content), *(at for row in band_stops(content) for at in row.values())
-    return Scene(
+    return CardsScene(
         content,
         {at: _OPEN if _has_one_option(board, at) else _SETTLED for at in places},
         partial(_first_place, board, places),

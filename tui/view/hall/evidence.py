@@ -25,7 +25,7 @@ from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.game_board import board_of
 from tui.view.hall.pages import HallSlide, for_audience, paragraphs
-from tui.view.hall.tasks import hall_view
+from tui.view.hall.task_view import hall_view
 from tui.view.stage.visibility import run_visibility
 
 # The space for a page in the smallest terminal, 60x20.

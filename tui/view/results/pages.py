@@ -4,7 +4,7 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import accumulate, chain
+from itertools import accumulate, chain, count
 
 from levels.game.debrief import Debrief
 from levels.game.stars import Star
@@ -322,3 +322,12 @@ def pages(
             for at, lines in enumerate(rest, 1)
         ),
     ]
+
+
+def on_one_page(ending: Ending, room: RenderContext, full_height: int) -> list[InkLine]:
+    """The whole result on one page, which is higher than the room only if it must be."""
+    tries = (
+        pages(ending, None, replace(room, height=each), full_height) for each in count(max(2, room.height))
+    )
+    (page,) = next(each for each in tries if len(each) == 1)
+    return [((" ", "plain"), *each) for each in page.draw(room).lines]

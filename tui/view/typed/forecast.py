@@ -1,9 +1,8 @@
 """The board of a blank page's attack in which the traitor tells each receiver one number, with its story."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import count
 from typing import Final, NamedTuple
 
 from engine.checker.by_hand.position import Position
@@ -37,8 +36,6 @@ from tui.view.board.scene import tray_of
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span
-from tui.view.results.ending import Ending
-from tui.view.results.pages import pages
 from tui.view.typed.board.attack import frame_of
 from tui.view.typed.board.frame import PLAIN_DEEDS, Process
 from tui.view.typed.board.story import story_lines
@@ -70,7 +67,7 @@ class ForecastView:
     """Shows the run up to `now`, above the `paragraphs`. The player can change the letter to the `selected`.
 
     Unless it `is_run`, its outcome is hidden. `tick` is a moment of the animation, in `range(ticks)`.
-    `ending` is drawn in place of the paragraphs.
+    `ending` draws the result in place of the paragraphs.
     """
 
     table: ForecastTable
@@ -81,7 +78,7 @@ class ForecastView:
     is_run: bool = True
     swapped: bool = False
     tick: int | None = None
-    ending: Ending | None = None
+    ending: Callable[[RenderContext, int], list[InkLine]] | None = None
     page: int = 0
 
     @property
@@ -106,7 +103,7 @@ class ForecastView:
 
     def draw(self, width: int, height: int, glyphs: Glyphs) -> Drawing:
         if self.ending:
-            story = _result_lines(self.ending, RenderContext(width - 2, height - _SHORT, glyphs))
+            story = self.ending(RenderContext(width - 2, height - _SHORT, glyphs), _SHORT)
         else:
             story = story_lines(self.paragraphs, width, glyphs)
         story += [()] * (_STORY_HEIGHT - len(story))
@@ -238,13 +235,6 @@ class ForecastView:
                 Cell(", ".join(done) or "waits", "plain bold") if self.is_run else UNKNOWN
             )
         return outcome_table(cells)
-
-
-def _result_lines(ending: Ending, room: RenderContext) -> list[InkLine]:
-    """The whole result on one page, which is higher than the room only if it must be."""
-    tries = (pages(ending, None, replace(room, height=each), _SHORT) for each in count(max(2, room.height)))
-    (page,) = next(each for each in tries if len(each) == 1)
-    return [((" ", "plain"), *each) for each in page.draw(room).lines]
 
 
 def _size(value: object) -> float:

@@ -16,12 +16,12 @@ of that view.
 
 from typing import Any, ClassVar, cast
 
-from engine.model.configuration import Configuration
+from engine.model.configuration import Configuration, Measure
 from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property
+from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, VERSION, Parameter, Protocol
 from engine.model.transitions import Model
+from engine.model.verdict import Property
 from engine.protocols.middleware.group.messages import (
     PROPERTY_NAMES,
     Copy,

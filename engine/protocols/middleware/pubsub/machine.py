@@ -17,10 +17,9 @@ from dataclasses import dataclass
 from itertools import combinations
 from typing import Any, ClassVar, Final
 
-from engine.model.configuration import Configuration
+from engine.model.configuration import Configuration, Measure
 from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, Timeout
-from engine.model.machine import Machine, Measure, Timing
-from engine.model.properties import Property, PropertyKind, Verdict
+from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import (
     CAPTURES,
     CRASHES,
@@ -33,6 +32,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
+from engine.model.verdict import Property, PropertyKind, Verdict
 from engine.protocols.middleware.pubsub.qos import Again, ConnectionState, Hop, MessageId, Packet
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names

@@ -5,12 +5,12 @@ from dataclasses import replace
 from typing import Any, Final
 
 from engine.model.eig_tree import values_sent
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.possible_traitors import received_orders
 from engine.oracle.message_counts import min_generals
 from engine.protocols import machine

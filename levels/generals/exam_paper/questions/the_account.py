@@ -5,8 +5,8 @@ from functools import cache
 from typing import Any, Final, Literal
 
 from engine.model.day import Fault, day
+from engine.model.faults import Faults
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements
 

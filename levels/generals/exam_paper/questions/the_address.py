@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
+from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from engine.protocols.middleware.naming import FIRST_CLIENT
 from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom, numbers

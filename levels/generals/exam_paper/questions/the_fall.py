@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.actions import CrashSending
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS, Order
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from engine.util.grammar import join_names
 from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom

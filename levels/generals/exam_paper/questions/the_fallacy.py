@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from itertools import permutations
 from typing import Any, Final, Literal
 
+from engine.model.faults import Faults
 from engine.model.network_faults import Cut, NetworkFaults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from engine.util.grammar import with_verb
 from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements

@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from typing import Any
 
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS, Order
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.possible_traitors import consistent_sets, received_orders
 from engine.protocols import machine
 from engine.util.grammar import join_names

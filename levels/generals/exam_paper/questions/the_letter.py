@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from typing import Any
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols.two_generals.messengers import Bundle, Messengers
 from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
 

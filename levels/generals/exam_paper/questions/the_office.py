@@ -6,9 +6,9 @@ from functools import cache
 from typing import Any, Final, Literal
 
 from engine.model.day import Fault, FaultSchedule, day
+from engine.model.faults import Faults
 from engine.model.properties import find_property
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements
 

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from engine.model.actions import Delivery
+from engine.model.faults import Faults
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
 from levels.phrases import upper

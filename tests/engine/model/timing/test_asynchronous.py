@@ -7,13 +7,13 @@ import pytest
 from engine.model.agents import Seeded
 from engine.model.configuration import Phase
 from engine.model.events import Message, Receive, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Timing
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run, indistinguishable
 from engine.model.scripted_agents import Script, ScriptError, Step
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from tests.engine.machines import Coin, Eavesdropper, FirstVote, Patience
 from tests.engine.worlds import decided, ends, entries, merged_ends, runs
 

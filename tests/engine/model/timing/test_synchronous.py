@@ -2,13 +2,13 @@
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.machine import Timing
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script, ScriptError
 from engine.model.timing.synchronous import Rounds, subsets
-from engine.model.transitions import Faults
 from tests.engine.machines import Coin, Flood
 from tests.engine.worlds import decided, ends, entries, om, runs
 from tests.soak import soak

@@ -8,11 +8,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.configuration import Configuration, Phase
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ben_or.solver import answer
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable

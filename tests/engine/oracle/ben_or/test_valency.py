@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration, Phase
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous, Crash
-from engine.model.transitions import Faults
 from engine.oracle.ben_or.phase_graph import Graph, Rules
 from engine.oracle.ben_or.position import Event, InTransit, apply_events
 from engine.oracle.possible_decisions import valences

@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 
 from engine.model.agents import Seeded
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.breaks import gossip_membership, paxos_duel

@@ -2,12 +2,12 @@
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.knowledge import (
     Knowledge,
     knows,

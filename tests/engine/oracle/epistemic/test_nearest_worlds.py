@@ -9,11 +9,11 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Flip, Seeded, Silent
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run, indistinguishable
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.nearest_worlds import possible_worlds, worlds
 from engine.oracle.epistemic.worlds import PossibleWorld, Worlds, behaviours, world_of_run
 from engine.oracle.question import SearchLimits

@@ -9,10 +9,11 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Flip, Loyal, Seeded, Silent, Split
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS
 from engine.model.play_out import play
 from engine.model.run import Run, View
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.epistemic.possible_traitors import (
     Contradiction,
     classify_processes,

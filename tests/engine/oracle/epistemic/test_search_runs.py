@@ -10,13 +10,14 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run, indistinguishable
 from engine.model.scripted_agents import Script, Sealed
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.epistemic.fewest_explaining_lies import LieExplainer
 from engine.oracle.epistemic.knowledge import completed_rounds
 from engine.oracle.epistemic.nearest_worlds import worlds

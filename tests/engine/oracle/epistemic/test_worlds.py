@@ -4,12 +4,13 @@ import pytest
 
 from engine.model.agents import Flip, Split
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run, indistinguishable
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.epistemic.nearest_worlds import worlds
 from engine.oracle.epistemic.possible_traitors import duty, received_orders
 from engine.oracle.epistemic.worlds import behaviours, indistinguishable_worlds, refuting_world

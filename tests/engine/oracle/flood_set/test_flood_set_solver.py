@@ -8,11 +8,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.flood_set.solver import answer
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.search import answer as searched

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Agent, Flip, Seeded, Silent
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.machine import Timing
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
@@ -19,7 +20,7 @@ from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle.minimize.named_picks import Deviation, DeviationRecorder
 from engine.oracle.minimize.shrink import MinimizedRun, shortest
 from engine.oracle.question import SearchLimits, Unanswerable

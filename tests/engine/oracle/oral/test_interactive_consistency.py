@@ -10,12 +10,13 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Agent, Flip, Loyal, Seeded, Silent, Split
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script, Tells
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults, Model
+from engine.model.transitions import Model
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.oral import interactive_consistency

@@ -7,6 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Agent, Cast, Flip, Loyal, Seeded, Silent, Split
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
@@ -14,7 +15,6 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script, Tells
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.solver import answer, attack_hint, fewest_lies

@@ -9,9 +9,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
-from engine.model.transitions import Faults
 from engine.oracle.plans import assessment
 from engine.oracle.plans.adversary import (
     Adversary,

@@ -4,11 +4,11 @@ from collections import Counter
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.plans.adversary import Adversary, Case, inputs, placements
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.attacks import SearchBudget, attack

@@ -6,13 +6,13 @@ from itertools import product
 import pytest
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.plans.phase_king import SearchResult, cheapest_attack, is_provably_safe
 from engine.oracle.question import SearchLimits

@@ -15,12 +15,12 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Agent, Flip, Loyal, Seeded, Silent, Split, agent_for
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import Cut, NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed, Tells
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.signed.solver import answer

@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable

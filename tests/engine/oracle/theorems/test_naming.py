@@ -2,10 +2,10 @@
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Question

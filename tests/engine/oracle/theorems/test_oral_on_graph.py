@@ -8,12 +8,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Flip, Seeded, Silent, Split
+from engine.model.faults import Faults
 from engine.model.orders import ORDERS
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, SearchLimits, Unanswerable

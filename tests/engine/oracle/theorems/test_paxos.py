@@ -9,11 +9,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
-from engine.model.transitions import Faults
 from engine.oracle.question import SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos as majorities
 from engine.oracle.theorems import paxos_search

@@ -9,11 +9,11 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos_search

@@ -10,11 +10,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, Unanswerable
 from engine.oracle.theorems import pbft

@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.plans.phase_king import cheapest_attack
 from engine.oracle.question import DEFAULT_LIMITS, Question, Unanswerable

@@ -8,11 +8,11 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle import search
 from engine.oracle.ask import ask
 from engine.oracle.question import Question, SearchLimits, Unanswerable

@@ -5,11 +5,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.epistemic.knowledge import depth_over_runs, is_message_plan, ladder
 from engine.protocols import machine
 from tests.engine.oracle.letters import plan, plans, positions

@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import (
     LossyNetwork,
     Odds,

@@ -4,8 +4,9 @@ from typing import Any
 
 from engine.model.events import Command, Decide, Event, Receive, Send, Start
 from engine.model.machine import Machine, Timing
-from engine.model.properties import Property, agreement, termination
+from engine.model.properties import agreement, termination
 from engine.model.protocol_spec import CRASHES, INPUTS, SEED, SHARED_INPUT, Protocol, generals
+from engine.model.verdict import Property
 
 
 class FirstReply(Machine):

@@ -18,14 +18,15 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Seeded, Silent
 from engine.model.configuration import Choice, Configuration
 from engine.model.events import Answer, Ask, Decide, Message, Receive, Send, Start
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.peer_properties import uniformity
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.asynchronous.ben_or import DONE, TOSSING, UNSURE, BenOr, BenOrState, Vote, ben_or
 from tests.engine.worlds import decided, entries, merged_ends

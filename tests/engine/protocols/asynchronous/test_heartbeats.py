@@ -9,11 +9,11 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import machine
 from engine.protocols.asynchronous.heartbeats import ALIVE, DEAD, Ask, Beat, Heartbeats, WatcherState

@@ -8,12 +8,12 @@ import pytest
 
 from engine.model.agents import Agent, Seeded
 from engine.model.configuration import Choice, Configuration
+from engine.model.faults import Faults
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import chances
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.asynchronous.longest_chain import Branch, LongestChain, exact, nakamoto, percent

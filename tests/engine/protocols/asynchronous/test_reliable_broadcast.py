@@ -22,13 +22,13 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Flip, Seeded, Silent, Split
 from engine.model.configuration import Choice
 from engine.model.events import Decide, Message, Receive, Send
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.asynchronous.reliable_broadcast import (
     BroadcastState,

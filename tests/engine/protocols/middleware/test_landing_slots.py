@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 
 from engine.model.day import Fault, day
+from engine.model.faults import Faults
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
 from engine.oracle.question import Question
 from engine.oracle.search import answer
 from engine.protocols import machine

@@ -6,13 +6,14 @@ import pytest
 
 from engine.model.agents import Seeded
 from engine.model.events import Message, Receive, Send, SetTimer, Start, Timeout
+from engine.model.faults import Faults
 from engine.model.machine import Machine
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Step
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.mutex.lamport import LamportState

@@ -7,13 +7,14 @@ import pytest
 
 from engine.model.agents import Seeded
 from engine.model.events import Message, RoundEnd, Send
+from engine.model.faults import Faults
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.naming import NO_ADDRESS, Client, Directory, NamingMessage

@@ -7,12 +7,12 @@ import pytest
 
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.scripted_agents import Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import machine
 from tests.soak import soak
 

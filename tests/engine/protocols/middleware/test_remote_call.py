@@ -5,12 +5,13 @@ from typing import Any
 import pytest
 
 from engine.model.events import Message, Receive, Send, SetTimer, Timeout
+from engine.model.faults import Faults
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.run import Run, indistinguishable
 from engine.model.scripted_agents import Script, Step
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.remote_call import RetryTimer, RpcMessage, Server, Task

@@ -6,13 +6,13 @@ from hypothesis import strategies as st
 
 from engine.model.agents import Flip, Silent, Split
 from engine.model.eig_tree import values_sent
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import TooLarge, machine
 from tests.engine import reference
 from tests.engine.worlds import decided, entries, ic, om, say

@@ -15,13 +15,13 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Flip, Silent
 from engine.model.configuration import Choice, Configuration
 from engine.model.events import Message, RoundEnd
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, TooLarge, machine
 from engine.protocols.graph import harary_graph, neighbours, path_between, vertex_disjoint_paths

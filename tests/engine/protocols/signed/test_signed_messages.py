@@ -17,6 +17,7 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Flip, Seeded, Silent, Split
 from engine.model.configuration import Choice, Configuration
 from engine.model.events import Message, RoundEnd
+from engine.model.faults import Faults
 from engine.model.network_faults import Cut, NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
@@ -35,7 +36,6 @@ from engine.model.signatures.chain import (
 )
 from engine.model.signatures.evidence import verify_evidence
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.signed.common import Chains, SignedState

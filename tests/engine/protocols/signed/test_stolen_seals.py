@@ -8,13 +8,13 @@ from itertools import product
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run, indistinguishable
 from engine.model.scripted_agents import Script, ScriptError, Sealed
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.ask import ask
 from engine.oracle.plans.adversary import Adversary, BehaviourCounts, behaviour_counts
 from engine.oracle.plans.assessment import assess

@@ -18,6 +18,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.events import Start
+from engine.model.faults import Faults
 from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
@@ -26,7 +27,6 @@ from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.synchronous.flood_set import EarlyDeciding, FloodSet, Heard
 from tests.engine.protocols.everything import tally

@@ -10,13 +10,14 @@ from typing import Any
 
 import pytest
 
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
-from engine.model.properties import Verdict, find_property
+from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
+from engine.model.verdict import Verdict
 from engine.oracle.explore import explore
 from engine.protocols import machine
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote, Signal

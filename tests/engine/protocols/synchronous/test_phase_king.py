@@ -20,13 +20,13 @@ from hypothesis import strategies as st
 from engine.model.agents import Seeded, Silent
 from engine.model.eig_tree import values_sent
 from engine.model.events import Message, RoundEnd, Start
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.explore import explore
 from engine.oracle.message_counts import message_count
 from engine.protocols import machine

@@ -11,12 +11,12 @@ from typing import Any
 import pytest
 
 from engine.model.agents import Seeded
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.oracle.two_generals.odds import Odds, exact_odds, simulate
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.two_generals.information_levels import InformationLevels, InformationState, Notice

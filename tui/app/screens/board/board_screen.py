@@ -341,7 +341,9 @@ class BoardScreen(GameScreen, BoardHost):
 
     def do_story(self) -> None:
         if level := self.session.level:
-            self.app.push_screen(Notice(level.title, story_text(self.board, level)).add_class("-code"))
+            self.app.push_screen(
+                Notice(level.title, story_text(self.board, level.text.before)).add_class("-code")
+            )
         else:
             self.say(BY_ID["story"].idle, "gold")
 

@@ -32,6 +32,7 @@ from tui.app.screens.worker import QUICK, Wait
 from tui.app.widgets.panel import PanelView
 from tui.view.board.key_action import KeyAction
 from tui.view.board.model import Board
+from tui.view.generals.run_scene import editable_run
 from tui.view.results.ending import NOT_YET
 
 if TYPE_CHECKING:
@@ -259,7 +260,7 @@ class PlayScreen(BoardScreen):
         """The player keeps editing a failed plan, so it does not count as a new round."""
         if self._orders:
             return self._orders.turn
-        if (scene := self.board.scene) and scene.keys:
+        if editable_run(self.board.scene):
             return self.session.stage, None if answers_of(
                 self.session.step.position
             ).is_whole else self.board.turn

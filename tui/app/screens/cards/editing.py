@@ -20,6 +20,7 @@ from tui.view.board.scene import Scene
 from tui.view.cards.board import CardsBoard
 from tui.view.cards.listing import WRITING, line_at, place_of
 from tui.view.cards.orders import Card, blocks_in_order, dealt_to, other_settings, spare_cards
+from tui.view.cards.scene import CardsScene
 from tui.view.draw.lines import Place
 
 # What editing and attacking share: reading the board of standing orders, and making a move on it.
@@ -37,8 +38,9 @@ class OrdersMode:
 
     @property
     def _board(self) -> CardsBoard:
-        assert self._scene.cards is not None
-        return self._scene.cards
+        scene = self._scene
+        assert isinstance(scene, CardsScene)
+        return scene.cards
 
     @property
     def _task(self) -> StandingOrders:

@@ -40,7 +40,7 @@ from tui.view.board.model import Board
 from tui.view.board.scene import Scene
 from tui.view.cards.beaten import beaten_scene, caption
 from tui.view.cards.board import CardsBoard
-from tui.view.cards.scene import cards_scene
+from tui.view.cards.scene import CardsScene, cards_scene
 from tui.view.draw.body import Prose
 from tui.view.draw.glyphs import spell
 
@@ -305,7 +305,7 @@ def _as_tried(board: Board) -> Board:
     """The board of an attack, with the end of its run, and why that is not enough."""
     scene = board.scene
     assert scene is not None
-    assert scene.cards is not None
+    assert isinstance(scene, CardsScene)
     cards, trace = scene.cards, scene.cards.now.trace
     assert trace is not None
     verdict = (

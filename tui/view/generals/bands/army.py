@@ -1,7 +1,7 @@
 """The cast of an army, and what its generals do at dawn."""
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -18,7 +18,6 @@ from tui.view.board.description import (
     Cell,
     Figure,
     Message,
-    OrderBlock,
     OrderLine,
     ShownRun,
     Table,
@@ -27,7 +26,6 @@ from tui.view.board.description import (
 from tui.view.board.queries import cycle_direction
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
-from tui.view.generals.plans.draft import Dial
 from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import Visibility
 
@@ -148,11 +146,3 @@ def shown_answer(snapshot: Snapshot, choice: Choice, default: str = "") -> Answe
 
 def dial_line(title: str, value: str, at: Place | None) -> OrderLine:
     return OrderLine(f"{upper(title)} [{shown(value)}]" if at else f"{upper(title)}: {shown(value)}", at=at)
-
-
-def of_plan(dials: Iterable[Dial]) -> tuple[tuple[OrderBlock, ...], Mapping[Place, Row]]:
-    """A line of Orders for each setting of a plan, and the rows of those that can be changed."""
-    placed = {(each.place, 0): each for each in dials}
-    lines = (dial_line(each.title, each.value, at if each.open else None) for at, each in placed.items())
-    rows = {at: replace(each.row, why=each.text) for at, each in placed.items() if each.open}
-    return (OrderBlock("", tuple(lines)),), rows

@@ -27,6 +27,7 @@ from tui.view.draw.lines import Place
 from tui.view.generals.bands import army
 from tui.view.generals.bands.letters import place_of
 from tui.view.generals.gate_outcome import outcome
+from tui.view.generals.run_scene import RunScene
 from tui.view.stage.presenter import Presenter, presenter_of
 from tui.view.stage.visibility import run_visibility
 
@@ -88,7 +89,7 @@ def build(snapshot: Snapshot, model: Model, answers: Answers) -> Scene:
     marches = [each == ATTACK for each in sight.decided] if is_run else None
     cause = presenter.cause(sight)[0] if is_run and not snapshot.holds else ""
     world = world_of(names, presenter.needs(), rows, marches, True)
-    return Scene(
+    return RunScene(
         Columns((replace(world, is_scrolling=True),), side="below"),
         {at: army.cycling("This letter", opened[key]) for at, key in keys.items()},
         keys={at: (key,) for at, key in keys.items()},

@@ -20,6 +20,7 @@ from tui.view.generals.bands import army, letters, votes
 from tui.view.generals.bands.letters import place_of
 from tui.view.generals.headline import account_of, headline, shows_example, with_lies
 from tui.view.generals.panels import tricks
+from tui.view.generals.run_scene import RunScene
 from tui.view.stage.optional.purse import balance, payment_notes
 from tui.view.stage.visibility import Visibility, full_visibility, run_visibility
 
@@ -63,7 +64,7 @@ def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -
         cast[general] = cast[general]._replace(notes=(note,))
     world = replace(world, cast=tuple(cast), is_scrolling=not is_run, note=balance(played))
     orders = _orders(model, opened, found)
-    return Scene(
+    return RunScene(
         Columns((world,), orders, side="below"),
         found.rows,
         first=_first_place(messages, found),

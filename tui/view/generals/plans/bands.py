@@ -19,7 +19,7 @@ from tui.view.board.description import Cell, Columns, Figure, Letter, Message, S
 from tui.view.board.scene import Scene
 from tui.view.generals.bands import army, gate, letters, votes
 from tui.view.generals.plans import proofs, stories, worlds
-from tui.view.generals.plans.draft import Dial, Draft
+from tui.view.generals.plans.draft import Dial, Draft, of_plan
 from tui.view.generals.plans.roads import SENDERS
 from tui.view.stage.planned_letters import PlannedLetter
 from tui.view.stage.presenter import presenter_of
@@ -67,7 +67,7 @@ def _in_three_tents(draft: Draft, machine: Machine) -> Scene | None:
     if not (is_small and draft.failed and draft.judged) or draft.setting.network:
         return None
     scenario, traitors = draft.task.stage.scenario.with_keys(draft.setting.scenario), enemy["traitors"]
-    tents, (orders, dials) = evenly(size), army.of_plan(draft.dials)
+    tents, (orders, dials) = evenly(size), of_plan(draft.dials)
     remarks = draft.task.terms.text
     cause = (
         f"Your {number_word(size)} fit into three tents of {number_word(traitors)} or fewer, so any tent can "
@@ -88,7 +88,7 @@ def _of_letters(draft: Draft, machine: Machine) -> Scene:
     marches = [each == ATTACK for each in run.now.decisions] if run else None
     world = gate.world_of(names, presenter.needs(), gate.rows_of(presenter, run, True, {}), marches, False)
     cause = _why_alone(names, presenter.planned_letters(run), marches) if marches else ""
-    orders, dials = army.of_plan(draft.dials)
+    orders, dials = of_plan(draft.dials)
     return Scene(Columns((world,), orders), dials, is_run=run is not None, cause=cause)
 
 
@@ -122,7 +122,7 @@ def _of_army(draft: Draft, machine: Machine) -> Scene:
         is_example = not (is_broken or is_bill) and bool(sight.lies_to)
         world = replace(world, note="one of many tries" if is_example else "")
         cause = _diagnosis(sight, _spelled_out(draft)) if is_broken else ""
-    orders, dials = army.of_plan(draft.dials)
+    orders, dials = of_plan(draft.dials)
     if task.terms.judge == "bribes" and len(draft.dials) == machine.processes:
         prices = (amount(task.price(each), task.terms.unit) for each in task.knobs)
         world, orders = (

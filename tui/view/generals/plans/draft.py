@@ -1,5 +1,6 @@
 """The plan that the player is drafting, and its knobs."""
 
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -8,9 +9,12 @@ from levels.format.plan_tables import TICK
 from levels.generals.tasks.plan import Plan
 from levels.phrases import amount, shown, upper
 from levels.stage.snapshot import Snapshot
+from tui.view.board.description import OrderBlock
 from tui.view.board.letter_keys import choice_row
 from tui.view.draw.body import Row
+from tui.view.draw.lines import Place
 from tui.view.draw.sketch import Sketch
+from tui.view.generals.bands.army import dial_line
 
 
 @dataclass(frozen=True)
@@ -110,3 +114,11 @@ class Draft:
             "cause": outcome.why if outcome and self.failed else "",
             "covers": ("plan", *covers),
         }
+
+
+def of_plan(dials: Iterable[Dial]) -> tuple[tuple[OrderBlock, ...], Mapping[Place, Row]]:
+    """A line of Orders for each setting of a plan, and the rows of those that can be changed."""
+    placed = {(each.place, 0): each for each in dials}
+    lines = (dial_line(each.title, each.value, at if each.open else None) for at, each in placed.items())
+    rows = {at: replace(each.row, why=each.text) for at, each in placed.items() if each.open}
+    return (OrderBlock("", tuple(lines)),), rows

@@ -29,12 +29,12 @@ from tui.view.board.scene import Scene
 from tui.view.draw.lines import Place
 from tui.view.generals.bands import army
 from tui.view.generals.plans import worlds
-from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.draft import Draft, of_plan
 
 
 def build(draft: Draft) -> Scene | None:
     """None for any other judge."""
-    judge, (orders, rows) = draft.task.judge_, army.of_plan(draft.dials)
+    judge, (orders, rows) = draft.task.judge_, of_plan(draft.dials)
     if isinstance(judge, WorldsJudge):
         three = worlds.three(draft.snapshot, judge.worlds(draft.setting), draft.submitted)
         board = Columns(three, orders if rows else (), side="below")

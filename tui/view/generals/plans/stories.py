@@ -12,7 +12,7 @@ from tui.view.board.scene import Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.generals.bands import army, letters, votes
-from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.draft import Draft, of_plan
 from tui.view.stage.visibility import Visibility, full_visibility
 
 _ALL: Final = -1
@@ -26,7 +26,7 @@ def build(draft: Draft) -> Scene | None:
     sight = replace(full_visibility(draft.snapshot, run), seats=tuple(run.now.traitors))
     scenario, (home, *stories), is_run = draft.task.stage.scenario, draft.dials, draft.submitted
     present, by_link = [p for p in sight.loyal if p], dict(zip(story_links(scenario), stories, strict=True))
-    orders, dials = army.of_plan([home]) if home.options[1:] else ((), {})
+    orders, dials = of_plan([home]) if home.options[1:] else ((), {})
     rows, blocks, readers = dict(dials), dict[Place, tuple[int, ...]](), dict[Place, int]()
     # A traitorous commander's orders are among the player's own rows.
     given = (each for each in sight.visible_messages if each.round == 1 and 0 not in scenario.traitors)

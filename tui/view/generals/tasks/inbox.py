@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, replace
 
-from levels.generals.tasks.inbox import Inbox
+from levels.generals.inbox import Inbox
 from levels.key_text import KeyText
 from levels.phrases import number_word, shown
 from levels.stage.snapshot import Snapshot

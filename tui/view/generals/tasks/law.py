@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from typing import Literal
 
 from engine.model.configuration import Configuration
+from engine.model.faults import Faults
 from engine.model.orders import ATTACK, ORDERS, Order
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.transitions import Faults
 from engine.protocols.oral.oral_messages import OralMessages
 from levels.generals.tasks.law import (
     CELLS,

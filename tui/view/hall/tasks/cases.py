@@ -9,7 +9,7 @@ from levels.stage.solution import Solution
 from tui.view.draw.rows import Rows
 from tui.view.hall.evidence import board_facts, dispatched, evidence_pages
 from tui.view.hall.pages import HallSlide, for_audience
-from tui.view.hall.tasks import HallView
+from tui.view.hall.task_view import HallView
 
 
 def situation_facts(position: Position, task: Cases, voted: bool) -> list[str]:

@@ -8,7 +8,7 @@ from levels.stage.solution import Solution, batch_along
 from tui.view.draw.rows import Rows
 from tui.view.hall.evidence import board_facts, dispatched, evidence_pages, move_pages, playable
 from tui.view.hall.pages import HallSlide
-from tui.view.hall.tasks import HallView
+from tui.view.hall.task_view import HallView
 
 
 def situation_facts(position: Position, task: FaultInjectionTask, voted: bool) -> list[str]:

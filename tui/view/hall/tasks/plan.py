@@ -6,7 +6,7 @@ from tui.view.board.as_text import body_lines
 from tui.view.game_board import board_of
 from tui.view.generals.judges import known_facts
 from tui.view.hall.evidence import main_panel, without_controls
-from tui.view.hall.tasks import HallView
+from tui.view.hall.task_view import HallView
 
 
 def situation_facts(position: Position, task: Plan, voted: bool) -> list[str]:

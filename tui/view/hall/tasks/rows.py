@@ -7,7 +7,7 @@ from levels.generals.tasks.rows import RowExchange
 from levels.stage.solution import Solution
 from tui.view.generals.tasks.rows_text import as_lines, bottom_row, table, tallies
 from tui.view.hall.pages import HallSlide
-from tui.view.hall.tasks import HallView
+from tui.view.hall.task_view import HallView
 from tui.view.stage.visibility import full_visibility
 
 

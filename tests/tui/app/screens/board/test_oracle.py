@@ -21,7 +21,7 @@ import levels.game.level_cache
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits
 from levels.format.campaign import shipped
-from levels.game.game import Viewing
+from levels.game.position import Viewing
 from levels.stage.advice.claims import NOT_SHOWN
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage

@@ -17,16 +17,17 @@ from tui.app.input.keymap import LETTERS, scope_commands
 from tui.app.screens.board.display.story_line import StoryLine
 from tui.app.screens.board.host import BoardHost
 from tui.app.screens.board.keys.board_keys import fitting_keys, tab_label
-from tui.app.screens.board.keys.handler import AnswerEditor
 from tui.app.screens.board.moves.history import History
 from tui.app.screens.campaign.after_win import ends_path, go_on, has_summary, show_summary
 from tui.app.screens.friend import ToFriend
+from tui.app.screens.generals.answers import AnswerEditor
 from tui.app.screens.worker import Wait
 from tui.app.widgets.board import tab_labels
 from tui.view.campaign.cards import card_of, title_of
 from tui.view.campaign.tracks import level_after_win
 from tui.view.draw.body import Prose
 from tui.view.draw.lines import Tone
+from tui.view.generals.run_scene import editable_run
 from tui.view.results.ending import ending
 from tui.view.results.pages import VICTORY_TICKS, ResultPage, pages
 
@@ -149,9 +150,7 @@ class Result:
     def is_retry(self) -> bool:
         """Whether the failed run stays on a board whose letters can be changed, so that it keeps its keys."""
         scene = self._screen.board.scene
-        return (
-            self._in_story and bool(scene and scene.keys) and answers_of(self._session.step.position).is_whole
-        )
+        return self._in_story and bool(editable_run(scene)) and answers_of(self._session.step.position).is_whole
 
     @property
     def _in_details(self) -> bool:
@@ -370,7 +369,7 @@ class Result:
             first is not None
             and first.subject.kind == "seat"
             and screen.board.scene
-            and screen.board.scene.keys
+            and editable_run(screen.board.scene)
             and last_turn
         ):
             self._history.goto(last_turn.number, then=arrive)

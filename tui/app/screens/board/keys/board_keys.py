@@ -114,7 +114,7 @@ def _enter_label(screen: BoardHost) -> str:
         return "back"
     if level and level.once:
         return "submit"
-    return "go on" if scene and not (scene.rows or scene.cards) else "run"
+    return "go on" if scene and not (scene.rows or (level and level.has_nights)) else "run"
 
 
 def _space_label(screen: BoardHost, row: Row) -> str:

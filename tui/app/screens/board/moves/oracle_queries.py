@@ -19,6 +19,7 @@ from tui.app.screens.worker import THINKING, Wait, Worker
 from tui.app.widgets.board import BoardView
 from tui.view.draw.goal import Question
 from tui.view.game_board import board_of
+from tui.view.generals.run_scene import editable_run
 
 
 class OracleQueries:
@@ -114,7 +115,7 @@ class OracleQueries:
         """A turn's last hint may say to wait for a later turn. A board with all turns names that move."""
         position, scene = step.position, self._screen.board.scene
         is_last = len(step.hints) >= position.hint_total and step.hints[-1] != NO_MOVE_HINT
-        if is_last and scene and scene.keys and answers_of(position).is_whole:
+        if is_last and editable_run(scene) and answers_of(position).is_whole:
             self._worker.start(
                 partial(next_change, position), partial(self._open_hint, step), Wait("Finding a hint")
             )
@@ -130,9 +131,7 @@ class OracleQueries:
             lines.append(FREE_HINT)
         elif position.hints_taken == FORECAST_HINT and position.visible_snapshot.forecast:
             shown = (
-                "the votes before you run"
-                if screen.board.scene and screen.board.scene.keys
-                else "how your choices would end"
+                "the votes before you run" if editable_run(screen.board.scene) else "how your choices would end"
             )
             lines.append(f"From now on, the board also shows {shown}.")
         if len(step.hints) >= total or step.hints[-1] == NO_MOVE_HINT:

@@ -28,6 +28,7 @@ from tui.view.board.scene import footer_for
 from tui.view.draw.goal import Goal
 from tui.view.draw.lines import InkLine, Span
 from tui.view.results.ending import Ending
+from tui.view.results.pages import on_one_page
 from tui.view.typed.forecast import ForecastView
 
 _IDLE: Final = {
@@ -107,7 +108,8 @@ class ForecastScreen(AttackBoard):
         story: list[list[Span]] = [[(f"{table.intro} {table.rule}", "plain")]]
         if is_verdict:
             story = [[(f"Not yet. {table.survived}", "gold")], [(table.rule, "plain")]]
-        selected, ending = None if now.is_broken else self.selected.at, self._ending if is_verdict else None
+        selected = None if now.is_broken else self.selected.at
+        ending = partial(on_one_page, self._ending) if is_verdict and self._ending else None
         shown = selected, now.is_over, self._swapped, self._tick, ending, self._page
         return ForecastView(table, self.program, self._end, story, *shown)
 

@@ -24,7 +24,8 @@ from engine.protocols.oral.oral_messages import OralMessages
 from engine.util.grammar import join_names
 from levels.format.friend_code import FriendCodeError, Letters, Reply, parse_friend_code
 from levels.format.io.problems import Problem
-from levels.format.level import Stage, StageTables
+from levels.format.level import Stage
+from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
