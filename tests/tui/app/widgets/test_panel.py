@@ -5,6 +5,9 @@ from dataclasses import replace
 import pytest
 from textual.events import MouseScrollUp
 
+from levels.format.load import load
+from levels.format.upgrade.archived_levels import FOLDER
+from levels.game.session import LevelSession
 from levels.stage.snapshot import NOTES
 from tests.tui.app.widgets.bench import BoardApp
 from tests.tui.boards import BOARDS, seven_tents
@@ -15,6 +18,7 @@ from tui.view.draw.chronicle import Chronicle, Event
 from tui.view.draw.lines import Line as BoardLine
 from tui.view.draw.lines import plain
 from tui.view.draw.rows import Rows
+from tui.view.game_board import board_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("ring")]
 
@@ -57,7 +61,8 @@ async def test_cursor_describes_settled_rows():
 
 
 async def test_table_cursor_skips_unselectable_cells():
-    app = BoardApp(without_scene("columns-of-truth"))
+    partly_filled = LevelSession(load(FOLDER / "columns-of-truth.6fa5f52c235ed4c5.toml"))
+    app = BoardApp(replace(board_of(partly_filled), build_scene=None))
     async with app.run_test(size=(80, 24)):
         panel = app.panel("table")
         assert panel.cursor == (6, 0)
