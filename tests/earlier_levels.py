@@ -68,5 +68,13 @@ def number_claim_pack() -> Pack:
     for id, digest in _NUMBER_CLAIMS.items():
         (file,) = archived_levels.FOLDER.glob(f"{id}.{digest}*.toml")
         old[f"{id}.toml"] = TextFile(f"{id}.toml", file.read_text(encoding="utf-8"))
-    chapters = shipped().chapters
-    return Pack(tuple(replace(c, sources=tuple(old.get(s.name, s) for s in c.sources)) for c in chapters))
+    return Pack(
+        tuple(
+            replace(
+                chapter,
+                sources=tuple(old.get(source.name, source) for source in chapter.sources),
+                unlisted=tuple((old.get(source.name, source), better) for source, better in chapter.unlisted),
+            )
+            for chapter in shipped().chapters
+        )
+    )

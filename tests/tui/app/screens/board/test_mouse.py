@@ -4,10 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
-from levels.game.opening import open_session
-from levels.store.home import Home
 from tests.tui.app.screens.player import Player, PlayScreen, player
 from tui.app.screens.campaign.level_list import Road
 
@@ -28,27 +25,26 @@ async def click_through_cases(you: Player) -> None:
 
 
 @pytest.mark.soak
-async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
-    # The title screen lists an exercise only once it has been played.
-    follow(open_session(shipped().level("retreat-to-be-safe"), home=Home(tmp_path)))
-    async with player(tmp_path) as traitor:
-        road = traitor.screen.query_one(Road)
+async def test_an_optional_level_is_opened_with_the_mouse_alone(tmp_path: Path) -> None:
+    async with player(tmp_path) as you:
+        road = you.screen.query_one(Road)
         # A click on a folded chapter opens it.
-        line = next(
-            y
-            for y, stop in enumerate(road._stops)
-            if stop.chapter and "retreat-to-be-safe" in stop.chapter.names
-        )
-        await traitor.pilot.click(Road, offset=(8, line))
+        line = next(y for y, stop in enumerate(road._stops) if stop.chapter and stop.chapter.number == 3)
+        await you.pilot.click(Road, offset=(8, line))
         # So does one on the label of its optional levels, which selects the first.
-        await traitor.pilot.click(Road, offset=(8, road.line_of("three-worlds") + 1))
-        await traitor.pilot.click(Road, offset=(8, road.line_of("three-worlds")))
+        await you.pilot.click(Road, offset=(8, road.line_of("seventh-general") + 1))
+        assert road.card.id == "ask-them-twice"
         for _ in range(2):
             # The first click points at the level, the second opens it.
-            await traitor.pilot.click(Road, offset=(8, road.line_of("retreat-to-be-safe")))
-        await traitor.settled()
-        assert isinstance(traitor.screen, PlayScreen)
+            await you.pilot.click(Road, offset=(8, road.line_of("one-bridge-burns")))
+        await you.settled()
+        assert isinstance(you.screen, PlayScreen)
+        assert you.session.level.id == "one-bridge-burns"
 
+
+@pytest.mark.soak
+async def test_a_level_is_won_with_the_mouse_alone(tmp_path: Path) -> None:
+    async with player(tmp_path, start="retreat-to-be-safe") as traitor:
         await traitor.click("scene", at=((0, 0, 0, 0), 1))
         letter = max(traitor.panel.choices)
 

@@ -59,7 +59,7 @@ async def test_a_notice_on_the_board_ends_without_a_key(tmp_path: Path, change: 
 
 
 async def test_progress_ends_with_its_job(tmp_path: Path) -> None:
-    async with player(tmp_path, start="the-pedlar") as you:
+    async with player(tmp_path, start="one-last-letter") as you:
         story, done = you.sentence, Event()
         you.screen.worker.start(lambda _: done.wait(20), lambda _: None, Wait())
         await until(you, "Thinking")

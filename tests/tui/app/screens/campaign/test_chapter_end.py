@@ -18,6 +18,7 @@ from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import PlainGame
 from tui.plain import campaign as plain_campaign
 from tui.view.campaign.summaries import summary_rows
+from tui.view.game_board import board_of
 
 PACK = shipped()
 
@@ -36,6 +37,7 @@ def won(id: str) -> LevelSession:
     session = LevelSession(before_encore(PACK, PACK.level(id)))
     follow(session)
     assert session.status == "won"
+    board_of(session)  # The game builds it in a worker, since it needs a search.
     return session
 
 
