@@ -56,7 +56,7 @@ def problems_among(night: Night, candidates: Iterable[Handlers]) -> Iterator[str
             yield f"{in_one_line(night, orders)} wins, but is not shown to survive a larger enemy"
             return
     if not enemy.attacks:
-        yield "no orders near the solution fail: strengthen the enemy or the goals"
+        yield "the larger enemy breaks none of the orders near the solution, so this audit shows nothing"
 
 
 class _LargerEnemy:
