@@ -2,7 +2,7 @@
 
 import gc
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import nullcontext
 from functools import cache, partial
 from itertools import takewhile
@@ -192,6 +192,25 @@ def short_attacks() -> Iterator[None]:
     """Give the simulator far fewer steps on a blank page. Not for tests of what it finds."""
     with quick_wins(_SHORT_VERDICTS):
         yield
+
+
+_FIRST_FAILURES: dict[str, Any] = {}
+
+
+@pytest.fixture
+def first_failure(monkeypatch: pytest.MonkeyPatch) -> None:
+    """End a page's search at its first failing run, instead of going back to the milder weathers.
+
+    That changes which run is shown, but never whether the protocol holds.
+    """
+    from engine.judge.driver import _Driver
+
+    def unless_failed(phase: Callable[[_Driver], None]) -> Callable[[_Driver], None]:
+        return lambda driver: None if driver._failure else phase(driver)
+
+    for name in ("_prove_what_is_tested", "_attack_for_longer", "_check_edge_cases"):
+        monkeypatch.setattr(_Driver, name, unless_failed(getattr(_Driver, name)))
+    monkeypatch.setattr("levels.typed.rulings._searched", _FIRST_FAILURES)
 
 
 @pytest.fixture

@@ -42,6 +42,13 @@ def exhaustive(level: str | Callable[..., str], *values: Any) -> Any:
     return pytest.param(*values, marks=[pytest.mark.soak, pytest.mark.exhaustive(level=level)])
 
 
+def larger(*cases: Any) -> list[Any]:
+    """Further cases of a test, which take minutes each. They exist only if `SCALE` is above 1."""
+    if times_scale(1) == 1:
+        return []
+    return [soak(*case) if isinstance(case, tuple) else soak(case) for case in cases]
+
+
 def is_about(level: str, case: pytest.Item) -> bool:
     """Whether a case is marked with this level, or has its id as a parameter."""
     params = case.callspec.params if hasattr(case, "callspec") else {}

@@ -183,6 +183,7 @@ def places(session: LevelSession, board: Board) -> None:
 
 
 @pytest.mark.parametrize("id", soak_except(ON_A_BOARD, *without_pages(ON_A_BOARD[::8])))
+@pytest.mark.usefixtures("shared_answers")
 def test_boards_of_the_reference_solution(id: str) -> None:
     boards = list(played_well(id))
     assert boards
@@ -194,6 +195,7 @@ def test_boards_of_the_reference_solution(id: str) -> None:
 
 @pytest.mark.parametrize("id", soak_except(ON_A_BOARD, *without_pages(ON_A_BOARD[4::16])))
 @pytest.mark.parametrize("seed", range(1, 1 + times_scale(1)))
+@pytest.mark.usefixtures("shared_answers")
 def test_boards_of_a_careless_game(id: str, seed: int) -> None:
     played_anyhow(id, seed)
 

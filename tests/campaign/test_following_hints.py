@@ -212,6 +212,7 @@ every_stage = pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids
 
 
 @every_stage
+@pytest.mark.usefixtures("shared_answers")
 def test_following_the_last_hint_wins_without_a_mistake(stage):
     for hasty in (False, True):
         session = opened(*stage)
@@ -223,6 +224,7 @@ def test_following_the_last_hint_wins_without_a_mistake(stage):
 
 @pytest.mark.soak
 @every_stage
+@pytest.mark.usefixtures("shared_answers")
 def test_following_the_last_hint_wins_after_mistakes(stage):
     for seed in seeds_for(stage):
         assert wins(opened(*stage), hasty=seed % 2 == 0, seed=seed)

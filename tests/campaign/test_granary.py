@@ -15,7 +15,7 @@ from levels.cards.tricks import next_delay, tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import against, random_orders
-from tests.soak import exhaustive
+from tests.soak import larger
 
 LOCK, LEASE, AIRTIGHT, FENCE, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))
 CAPTAINS = ("Anna", "Bruno", "Carla")
@@ -122,7 +122,7 @@ def test_the_last_night_is_won_just_if_every_stale_write_and_no_other_is_refused
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [15, exhaustive("granary-key", 400)])
+@pytest.mark.parametrize("count", [15, *larger(400)])
 @pytest.mark.parametrize("night", STRONGER, ids=title)
 def test_random_orders_survive_a_stronger_enemy_or_get_an_explanation(night, count):
     rng = Random(night.number)

@@ -153,6 +153,7 @@ def quick_part(id: str) -> Level:
 
 
 @pytest.mark.parametrize("id", SLOW_TO_CERTIFY)
+@pytest.mark.usefixtures("shared_verdicts")
 @quick_wins()
 def test_the_reference_wins(id: str) -> None:
     session = LevelSession(quick_part(id))
@@ -184,7 +185,7 @@ def assert_failures_are_told_truly(page: Page) -> None:
             assert_plays_as_told(page, Story(ruling.program, ruling.verdict.attack))
 
 
-@pytest.mark.usefixtures("few_shortcuts")
+@pytest.mark.usefixtures("few_shortcuts", "shared_verdicts")
 @pytest.mark.parametrize(
     "id",
     [
@@ -199,7 +200,7 @@ def test_every_level_passes_certification(id: str) -> None:
         assert_failures_are_told_truly(page_of(level(id)))
 
 
-@pytest.mark.usefixtures("few_shortcuts")
+@pytest.mark.usefixtures("few_shortcuts", "shared_verdicts")
 @pytest.mark.parametrize("id", [id for id in QUICK_NIGHTS if id not in SLOW_TO_CERTIFY])
 def test_the_first_nights_pass_certification(id: str) -> None:
     assert_is_certified(quick_part(id))

@@ -16,7 +16,7 @@ from levels.cards.explain.victory import victory_runs
 from levels.cards.tricks import tricks
 from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in, random_orders
-from tests.soak import exhaustive
+from tests.soak import larger
 
 FILE = files("levels") / "campaign/01-two-armies/march-at-dawn.toml"
 NIGHTS = COPIES, ANSWERS, SILENCE, HAWKS, EXPERT, DIE = nights_in(source_of(FILE.read_bytes(), FILE.name))
@@ -100,7 +100,7 @@ def earns_the_lesson(night, orders):
     return kinds == ["ORDER", "NOTE"] * 2 and letters(shown)[3:] == [("NOTE", True)]
 
 
-@pytest.mark.parametrize("count", [15, exhaustive("march-at-dawn", 1000)])
+@pytest.mark.parametrize("count", [15, *larger(1000)])
 @pytest.mark.parametrize("night", [night for night in NIGHTS if not night.attack_wins], ids=title)
 def test_random_orders_get_a_true_diagnosis_or_earn_the_lesson(night, count):
     rng = Random(count)

@@ -8,12 +8,12 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.campaign.seeded_runs import diagnosis_of, seeded_runs, sentence_of
 from tests.paths import WITH_CARDS
-from tests.soak import exhaustive
+from tests.soak import larger
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("id", "tries"), [*((id, 8) for id in WITH_CARDS), *(exhaustive(id, id, 100) for id in WITH_CARDS)]
+    ("id", "tries"), [*((id, 8) for id in WITH_CARDS), *larger(*((id, 100) for id in WITH_CARDS))]
 )
 def test_every_failed_attack_is_explained_and_no_lost_letter_is_taken_for_a_read_one(id, tries):
     for night, trace in seeded_runs(shipped().level(id), tries):

@@ -67,6 +67,7 @@ def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:
 
 
 @pytest.mark.parametrize("stage", soak_except(STAGES, *SAMPLE), ids="{0[0]}-{0[1]}".format)
+@pytest.mark.usefixtures("shared_answers")
 def test_every_undo_undoes_something(stage):
     for seed in seeds_for(stage):
         player = PlainPlayer(opened(*stage))

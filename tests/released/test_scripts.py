@@ -12,13 +12,12 @@ from levels.format.upgrade.archived_levels import FOLDER
 from levels.store.home import Home
 from strategikon import moves, play, shipped, start
 from tests.released.data import DATA
-from tests.soak import exhaustive, soak
+from tests.soak import soak_except
 from tui.cli.entry import run
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 QUICK = ("march-at-dawn", "the-order")
-SLOW = ("two-traitors", "watchtowers", "chain-of-seals", "autopilot", "flight-computers", "three-scribes")
 CHANGED = {
     "buried-alive": "b8e2003bfedfda1c",
     "columns-of-truth": "6fa5f52c235ed4c5",
@@ -40,7 +39,7 @@ for row in (DATA["d45f59c67"] / "scripts.tsv").read_text(encoding="utf-8").split
     id, seed, lines, words = row.split("\t")
     WINS[id].append(Win(int(seed), tuple(lines.split("|")), tuple(words.split("|"))))
 
-CASES = [exhaustive(id, id) if id in SLOW else id if id in QUICK else soak(id) for id in WINS]
+CASES = soak_except(WINS, *QUICK)
 
 
 def move_of(word):

@@ -13,7 +13,6 @@ from textual.css.stylesheet import Stylesheet
 from textual.pilot import Pilot
 from textual.widget import Widget
 
-from engine.judge.driver import _Driver
 from levels.store.home import Home
 from tests.quick_wins import quick_wins
 from tests.tui import ui_thread
@@ -134,21 +133,6 @@ def quick_pages(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     monkeypatch.setattr("tui.app.screens.typed.editor.search.awaits_proof", lambda win: False)
     with quick_wins():
         yield
-
-
-_FIRST_FAILURES: dict[str, Any] = {}
-
-
-@pytest.fixture
-def first_failure(monkeypatch: pytest.MonkeyPatch) -> None:
-    """End a page's search at its first failing run, instead of going back to the milder weathers."""
-
-    def unless_failed(phase: Callable[[_Driver], None]) -> Callable[[_Driver], None]:
-        return lambda driver: None if driver._failure else phase(driver)
-
-    for name in ("_prove_what_is_tested", "_attack_for_longer", "_check_edge_cases"):
-        monkeypatch.setattr(_Driver, name, unless_failed(getattr(_Driver, name)))
-    monkeypatch.setattr("levels.typed.rulings._searched", _FIRST_FAILURES)
 
 
 @pytest.fixture(scope="package")

@@ -3,7 +3,7 @@
 import pytest
 
 from levels.format.campaign import shipped
-from tests.soak import exhaustive, soak
+from tests.soak import larger, soak
 from tests.tui.blind import blind_players, winners
 
 pytestmark = pytest.mark.usefixtures("unpainted")
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.usefixtures("unpainted")
 FIRST, *MAIN_PATH = (id for chapter in shipped().chapters for id in chapter.names if id not in chapter.curious)
 
 
-@pytest.mark.parametrize("every", [soak(6), exhaustive(lambda id, **_: id, 1)])
+@pytest.mark.parametrize("every", [soak(6), *larger(1)])
 @pytest.mark.parametrize("id", MAIN_PATH)
 @pytest.mark.usefixtures("shared_answers")
 async def test_no_blind_player_wins(id, every, tmp_path):

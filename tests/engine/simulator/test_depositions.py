@@ -43,6 +43,7 @@ def test_the_strategy_finds_a_run_that_the_referee_confirms(name):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("name", [*(each for each in BUGS if each not in MISSED), *RIGHT])
+@pytest.mark.usefixtures("first_failure")
 def test_the_bugs_lose_and_the_right_protocols_win(name):
     ruling = rule(page_for(level_of(name)), tidied(text_of(name)), full_proof=False)
     assert ruling.verdict.holds is (name in RIGHT)

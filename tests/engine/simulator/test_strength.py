@@ -32,6 +32,7 @@ def verdict_on(page, text, **options):
 
 
 @pytest.mark.parametrize("name", soak_except(SAMPLES, "the-audit-wrong-buffer-6"))
+@pytest.mark.usefixtures("first_failure")
 def test_a_sample_gets_the_verdict_in_its_name(name):
     ruling = rule(page_for(name), tidied(SAMPLES[name].read_text(encoding="utf-8")), full_proof=False)
     assert ruling.verdict.holds is ("-right-" in name)

@@ -21,7 +21,7 @@ from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights, random_orders
 from tests.levels.cards.reference_asynchronous import AsynchronousReference, TooLargeError
-from tests.soak import exhaustive, soak_except
+from tests.soak import larger, soak_except
 from tests.tui.view.cards.card_boards import board_text
 from tui.view.cards.run import NightRun
 from tui.view.reports.orders_file import Report
@@ -67,11 +67,7 @@ def compared(night, reductions, count):
     return outcomes
 
 
-def level_of(night, **_):
-    return night.rpartition("-")[0]
-
-
-@pytest.mark.parametrize("count", [12, exhaustive(level_of, 400)])
+@pytest.mark.parametrize("count", [12, *larger(400)])
 @pytest.mark.parametrize("night", NIGHTS)
 def test_verdicts_agree_with_a_plain_search(night, count):
     outcomes = compared(NIGHTS[night], ALL, count)
@@ -79,7 +75,7 @@ def test_verdicts_agree_with_a_plain_search(night, count):
     assert len(outcomes) > 1
 
 
-@pytest.mark.parametrize("count", [8, exhaustive(level_of, 100)])
+@pytest.mark.parametrize("count", [8, *larger(100)])
 @pytest.mark.parametrize("night", soak_except(["relay-2", "relay-3", "relay-4", "paymaster-7"], "relay-4"))
 @pytest.mark.parametrize("reduction", list(REDUCTIONS)[1:])
 def test_each_reduction_is_sound_alone(reduction, night, count):

@@ -21,7 +21,7 @@ EDITABLE = [
     name for name, night in NIGHTS.items() if name.rpartition("-")[0] in LEVELS and not night.attack_wins
 ]
 each_night = pytest.mark.parametrize(
-    "name", soak_except(EDITABLE, "payday-3", "payday-6", "the-urn-1", "granary-key-1", "chat-by-post-1")
+    "name", soak_except(EDITABLE, "payday-3", "payday-6", "the-voting-urn-1", "granary-key-1", "chat-by-post-1")
 )
 
 
@@ -32,6 +32,7 @@ def attacks(name):
 
 
 @each_night
+@pytest.mark.usefixtures("shared_verdicts")
 def test_the_facts_and_the_marked_lines_are_true_of_random_failures(name):
     night, failing = attacks(name)
     assert failing

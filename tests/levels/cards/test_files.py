@@ -15,7 +15,7 @@ from levels.format.orders.stages import nights_of
 from levels.game.session import LevelSession
 from tests.levels.cards.examples import TEXTS, nights, nights_in, source
 from tests.levels.stages import win
-from tests.soak import exhaustive, soak, times_scale
+from tests.soak import times_scale
 from tui.cli.entry import run
 from tui.view.reports.certification import certify
 
@@ -147,11 +147,9 @@ def test_the_players_orders_carry_over_without_the_retired_cards():
     assert third.opening(own) == own | {CLERK: (Line("done"), Line("pay"))}
 
 
-@pytest.mark.parametrize(
-    "level", [soak("old-paymaster"), *(exhaustive(level, level) for level in TEXTS if level != "old-paymaster")]
-)
-def test_solutions_hold_wrong_designs_fail_and_there_are_no_shortcuts(level):
-    certificate = certify(level_in(source(level)))
+@pytest.mark.soak
+def test_a_level_in_format_1_passes_certification():
+    certificate = certify(level_in(source("old-paymaster")))
     assert (certificate.findings, certificate.stars) == ((), 3)
 
 

@@ -96,6 +96,7 @@ def test_move_hints_lead_through_a_night_that_no_orders_survive(play):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("id", soak_except(WITH_NIGHTS, "payday"))
+@pytest.mark.usefixtures("shared_verdicts")
 def test_a_built_in_level_without_its_solutions_is_the_same_game(id):
     assign(f'order = ["{id}"]\nmove_hints = false', 2)
     (copy,), original = open_pack("out/ada.assignment").levels, shipped().level(id)

@@ -15,7 +15,7 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights_in, random_orders
 from tests.levels.cards.test_verdicts import compared
 from tests.released.versions import released_level
-from tests.soak import exhaustive
+from tests.soak import larger
 
 SCRIBES = nights_of(released_level("scribes", "1912e0c9"))
 POLL = """
@@ -127,7 +127,7 @@ def switch_off(monkeypatch):
     ("at", "count"),
     [
         *((0, 10), (1, 10), (3, 4), (4, 1), (6, 4)),
-        *(exhaustive("scribes", *each) for each in ((0, 200), (3, 60), (4, 20), (5, 10))),
+        *larger((0, 200), (3, 60), (4, 20), (5, 10)),
     ],
 )
 def test_the_simplest_attack_is_as_simple_without_them(at, count, monkeypatch):

@@ -16,7 +16,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
-from tests.soak import exhaustive
+from tests.soak import larger, soak
 
 pytestmark = pytest.mark.slow
 
@@ -40,9 +40,7 @@ def small(traitors, *, on_time=True, **changes):
     )
 
 
-@pytest.mark.parametrize(
-    ("seed", "samples"), [(0, 4), *(exhaustive("two-traitors", seed, 20) for seed in range(1, 4))]
-)
+@pytest.mark.parametrize(("seed", "samples"), [(0, 4), soak(1, 20), *larger((2, 20), (3, 20))])
 def test_both_searches_need_the_same_number_of_lies(seed, samples):
     rng, needed = Random(seed), set()
     for _ in range(samples):

@@ -14,7 +14,7 @@ from levels.format.io.errors import LevelErrors
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders, source
-from tests.soak import exhaustive, soak
+from tests.soak import larger, soak
 
 pytestmark = pytest.mark.slow
 
@@ -83,8 +83,8 @@ def test_saved_orders_are_read_back_as_the_same_cards(id):
 @pytest.mark.parametrize(
     ("id", "nights"),
     [("paymaster", slice(5, 6)), ("urn", slice(3, 4))]
-    + [soak(id, slice(None)) for id in ("march-at-dawn", "the-urn", "wolves-or-sheep", "payday")]
-    + [exhaustive(id, id, slice(None)) for id in BUILT_IN],
+    + [soak(id, slice(None)) for id in ("march-at-dawn", "the-voting-urn", "wolves-or-sheep", "payday")]
+    + larger(*((id, slice(None)) for id in BUILT_IN)),
 )
 def test_free_code_gets_the_verdict_of_the_cards_that_it_copies(id, nights):
     for night in writable(level(id))[nights]:

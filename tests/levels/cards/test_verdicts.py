@@ -21,7 +21,7 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights, nights_in, random_orders
 from tests.levels.cards.reference import Reference
 from tests.released.versions import released_level
-from tests.soak import exhaustive
+from tests.soak import larger
 
 
 def released(level):
@@ -68,7 +68,7 @@ def compared(setup, orders):
     return found.holds
 
 
-@pytest.mark.parametrize("count", [60, exhaustive("paymaster", 600)])
+@pytest.mark.parametrize("count", [60, *larger(600)])
 @pytest.mark.parametrize("at", range(len(PAYMASTER)))
 @pytest.mark.slow
 def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
@@ -78,7 +78,7 @@ def test_random_orders_get_the_same_verdict_from_both_methods(at, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [60, exhaustive("paymaster", 1000)])
+@pytest.mark.parametrize("count", [60, *larger(1000)])
 def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
     rng, results = Random(count), set()
     for _ in range(count):
@@ -96,7 +96,7 @@ def test_so_do_random_enemies_who_also_crash_anna_or_crash_for_good(count):
     assert results == {True, False}
 
 
-@pytest.mark.parametrize("count", [4, exhaustive("urn", 100)])
+@pytest.mark.parametrize("count", [4, *larger(100)])
 @pytest.mark.parametrize("at", range(len(URN)))
 def test_so_do_rounds_with_traitors_and_seals(at, count):
     night, rng = URN[at], Random(at + count)
@@ -111,7 +111,7 @@ def test_so_do_rounds_with_traitors_and_seals(at, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [30, exhaustive("paymaster", 600)])
+@pytest.mark.parametrize("count", [30, *larger(600)])
 def test_so_do_held_letters_and_latecomers_among_timers(count):
     rng, results = Random(count), set()
     for _ in range(count):
@@ -127,9 +127,8 @@ def test_so_do_held_letters_and_latecomers_among_timers(count):
     ("at", "count"),
     [
         *((0, 10), (1, 10), (2, 6), (3, 4), (6, 4)),
-        *(exhaustive("scribes", *each) for each in enumerate((200, 400, 400, 40))),
-        exhaustive("scribes", 5, 6),  # The second method has no reductions, and takes minutes on this night.
-        exhaustive("scribes", 6, 40),
+        # The second method has no reductions, and takes minutes on the sixth night.
+        *larger((0, 200), (1, 400), (2, 400), (3, 40), (5, 6), (6, 40)),
     ],
 )
 def test_so_does_paxos_with_ignored_and_spared_letters(at, count):
@@ -139,7 +138,7 @@ def test_so_does_paxos_with_ignored_and_spared_letters(at, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [2, exhaustive("granary", 100)])
+@pytest.mark.parametrize("count", [2, *larger(100)])
 @pytest.mark.parametrize("night", released("granary"), ids=lambda night: night.title)
 def test_so_do_leases_with_held_letters_and_dead_holders(night, count):
     rng = Random(night.number)
@@ -148,7 +147,7 @@ def test_so_do_leases_with_held_letters_and_dead_holders(night, count):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [2, exhaustive(lambda level, **_: level, 30)])
+@pytest.mark.parametrize("count", [2, *larger(30)])
 @pytest.mark.parametrize("level", ["march-at-dawn", "night-watch", "autopilot", "open-sesame", "group-chat"])
 def test_so_do_the_other_levels(level, count):
     for night in released(level):

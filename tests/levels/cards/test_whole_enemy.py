@@ -21,35 +21,31 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.reference import Reference, TooLargeError
-from tests.soak import exhaustive, soak, soak_except
+from tests.soak import larger, soak, soak_except
 from tests.tui.view.cards.card_boards import board_text
 from tui.view.cards.run import NightRun
 
 pytestmark = pytest.mark.slow
 
-REPLACED = ["the-urn", "flight-computers"]
-"""Levels that have left the lists, and that homework may still set."""
-LEVELS = [*(id for id in shipped().ids if shipped().level(id).has_nights), *REPLACED]
+LEVELS = [id for id in shipped().ids if shipped().level(id).has_nights]
 NIGHTS = {
     f"{id_}-{night.number}": night
     for id_ in (*LEVELS, *shipped().successors)
     for night in nights_of(shipped().level(id_))
 }
+FIXTURES = ("urn-2", "open-sesame-2", "granary-5", "paymaster-3")
+"""Small nights of retired levels, with seals, anonymous letters, leases and crashes."""
 PLAIN = [
     name
     for name, night in NIGHTS.items()
+    if name.rpartition("-")[0] in LEVELS or name in FIXTURES
     if night.setups[0].faults.duplicates and not (night.attack_wins or night.setups[0].faults.asynchronous)
 ]
 """The enemy without duplicates is compared in `test_tallies`, on a smaller army."""
 MOST_STATES = 3_000
 """The plain search gives up after this many."""
-LARGE = {"one-consul-4": "count old votes", "north-or-south-2": "a conflict means that nobody marched"}
-"""Their plain searches need more, so they have a test of their own, with this wrong design."""
-
-
-def level_of(name, **_):
-    """The level of a night in `NIGHTS`. A test's other parameters are ignored."""
-    return name.rpartition("-")[0]
+LARGE = {"north-or-south-2": "a conflict means that nobody marched"}
+"""Its plain search needs more, so it has a test of its own, with this wrong design."""
 
 
 def assert_is_a_failing_run(night, attack):
@@ -96,7 +92,7 @@ def within_bounds(night, rng):
     return replace(setup, faults=enemy)
 
 
-@pytest.mark.parametrize("count", [4, exhaustive(level_of, 60)])
+@pytest.mark.parametrize("count", [4, *larger(60)])
 @pytest.mark.parametrize(
     "name",
     soak_except([name for name in PLAIN if name not in LARGE], "march-at-dawn-3", "urn-2", "open-sesame-2"),
@@ -134,7 +130,7 @@ def random_enemy(setup, rng):
     )
 
 
-@pytest.mark.parametrize("count", [5, exhaustive(level_of, 200)])
+@pytest.mark.parametrize("count", [5, *larger(200)])
 @pytest.mark.parametrize(
     "name",
     soak_except(["paymaster-2", "group-chat-4", "granary-1", "urn-1", "night-watch-4"], "urn-1"),
@@ -152,7 +148,7 @@ def test_so_do_random_fault_models(name, count):
     assert outcomes[True] or count < 10
 
 
-@pytest.mark.parametrize("count", [3, exhaustive("night-watch", 120)])
+@pytest.mark.parametrize("count", [3, *larger(120)])
 @pytest.mark.parametrize("max_delay", soak_except([2, 3, 5, 10], 10))
 def test_so_does_a_clock(max_delay, count):
     night, rng, outcomes = NIGHTS["night-watch-5"], Random(count), Counter()
@@ -174,7 +170,7 @@ SWITCHES = {
 }
 
 
-@pytest.mark.parametrize("count", [2, exhaustive(level_of, 40)])
+@pytest.mark.parametrize("count", [2, *larger(40)])
 @pytest.mark.parametrize(
     ("reduction", "name"),
     [
@@ -183,7 +179,7 @@ SWITCHES = {
         soak("take_turns", "autopilot-3"),
         soak("twins", "scribes-3"),
         soak("clients", "scribes-3"),
-        exhaustive(level_of, "refunds", "open-sesame-4"),
+        *larger(("refunds", "open-sesame-4")),
         soak("refunds", "granary-5"),
         ("_sorting_of", "urn-4"),
         soak("_sorting_of", "night-watch-2"),

@@ -19,6 +19,7 @@ def pack_of(id):
 
 
 @pytest.mark.parametrize("id", soak_except([*BOTH_PATHS, "own-medicine"], "borrowed-seals"))
+@pytest.mark.usefixtures("shared_verdicts")
 def test_pack_does_not_understate_guessing(id, capsys, record_property):
     pack = pack_of(id)
     level = pack.level(id)

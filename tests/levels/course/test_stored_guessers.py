@@ -17,5 +17,6 @@ def test_exactly_the_levels_of_the_weeks_are_stored():
 
 @pytest.mark.parametrize("id", soak_except(LEVELS, "one-last-letter", "hung-vote", "ink-and-pencil"))
 @pytest.mark.slow
+@pytest.mark.usefixtures("shared_verdicts")
 def test_the_stored_guessers_are_those_of_a_new_simulation(id):
     assert stored_guessers()[key_of(LEVELS[id])] == list(guessers(LEVELS[id], Limits()))

@@ -90,6 +90,7 @@ def test_the_answers_about_a_random_run_are_true_whether_or_not_it_fails(name):
 
 @pytest.mark.soak
 @pytest.mark.parametrize("name", [each for each in WRONG_SAMPLES[::4] if "road" not in each])
+@pytest.mark.usefixtures("first_failure")
 def test_the_answers_about_the_enemys_attack_are_true(name):
     assert checked(attacked(samples.page_for(name), samples.text_of(name)))
 

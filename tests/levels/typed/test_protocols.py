@@ -51,7 +51,9 @@ def assert_is_real(attack):
 
 
 @pytest.mark.parametrize("name", soak_except(NAMES, *QUICK))
-def test_a_sample_gets_the_verdict_in_its_name(name):
+def test_a_sample_gets_the_verdict_in_its_name(name, request):
+    if name not in SMALL:  # The next test needs their result in every weather.
+        request.getfixturevalue("first_failure")
     limits = SearchLimits(states=1_000) if name in ONLY_TESTED else DEFAULT_LIMITS
     ruling = rule(page_for(name), tidied(text_of(name)), limits)
     assert ruling.mistake is None

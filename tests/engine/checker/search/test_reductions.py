@@ -25,7 +25,7 @@ from engine.oracle.question import SearchLimits
 from levels.typed.rulings import read
 from tests.engine.simulator.simulated import random_run
 from tests.levels.typed.samples import page_for, text_of
-from tests.soak import exhaustive, soak, soak_except
+from tests.soak import larger, soak, soak_except
 
 SAMPLES = ("treaty-right-lecture", "treaty-right-all-to-all", "road-right-lecture", "road-right-chain")
 REDUCTIONS = (
@@ -108,11 +108,7 @@ def cases(name, count, limit):
     pytest.fail(f"only {found} mutations are small enough")
 
 
-def level_of(name, **_):
-    return name.partition("-right-")[0]
-
-
-LARGER = [soak(3, 4_000), exhaustive(level_of, 25, 8_000)]
+LARGER = [soak(3, 4_000), *larger((25, 8_000))]
 SIZES = pytest.mark.parametrize(("count", "limit"), [(1, 2_000), *LARGER])
 
 
@@ -206,7 +202,7 @@ def test_calm_runs_in_bulk_agree_with_single_ones(name, count, limit):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("count", [1, exhaustive(level_of, 6)])
+@pytest.mark.parametrize("count", [1, *larger(6)])
 @pytest.mark.parametrize("name", soak_except(["road-right-phases", "road-right-chain"], "road-right-phases"))
 def test_the_local_graph_has_every_step_of_random_runs_at_full_size(name, count):
     rng, page, checked = Random(count), page_for(name), 0

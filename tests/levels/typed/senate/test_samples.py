@@ -17,6 +17,7 @@ OTHERS = [name for name in NAMES if name.removesuffix("-right") not in SOLUTIONS
 
 
 @pytest.mark.parametrize("name", soak_except(OTHERS, "guarded-pbft-wrong-quorum-of-two"))
+@pytest.mark.usefixtures("first_failure")
 def test_a_sample_gets_the_verdict_in_its_name(name):
     ruling = rule(page_for("senate"), tidied(text_of(name)), full_proof=False)
     assert ruling.verdict.holds is (name in RIGHT)

@@ -12,7 +12,7 @@ from tests.levels.typed.sentences import assert_is_true, assert_steps_explain_ev
 from tests.levels.typed.service.samples import NAMES, RIGHT, WRONG, text_of
 from tests.levels.typed.service.worlds import PAGE, Game, verdict_in
 from tests.levels.typed.test_protocols import assert_is_real
-from tests.soak import exhaustive, soak, soak_except
+from tests.soak import larger, soak, soak_except
 from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
@@ -55,7 +55,9 @@ def test_the_enemy_refutes_a_wrong_sample_in_the_last_weather(name):
     assert_is_real(verdict.attack)
 
 
-@pytest.mark.parametrize("name", [soak(e) if e in WHOLE_VERDICT else exhaustive("chronicle", e) for e in NAMES])
+@pytest.mark.parametrize(
+    "name", [*map(soak, WHOLE_VERDICT), *larger(*(e for e in NAMES if e not in WHOLE_VERDICT))]
+)
 def test_a_sample_gets_the_verdict_in_its_name(name):
     ruling = rule(PAGE, tidied(text_of(name)))
     assert ruling.verdict.holds is (name in RIGHT), summary(ruling)

@@ -50,6 +50,7 @@ async def playing(where: str, home: Path) -> AsyncIterator[Player]:
 
 
 @pytest.mark.parametrize("where", soak_except(FAILURES, "broken-wax/2"))
+@pytest.mark.usefixtures("shared_answers")
 async def test_a_failed_try_is_labelled_and_explained_above_the_rule(where: str, tmp_path: Path) -> None:
     async with playing(where, tmp_path) as someone:
         await someone.press(FAILURES[where])
