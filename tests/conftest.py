@@ -13,9 +13,10 @@ import pytest
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
+from levels.typed import rulings
 from tests import shared_replies
 from tests.quick_wins import quick_wins, with_workers
-from tests.shared_verdicts import shared_verdict
+from tests.shared_verdicts import SharedRulings, shared_verdict
 from tests.soak import is_about, scaled
 
 # The same examples in every run, and none failed because the machine was busy.
@@ -78,6 +79,7 @@ def _share_replies(_shared_folder: Path) -> None:
     if os.environ.get("SOAK"):
         os.environ[shared_replies.FOLDER] = str(_shared_folder)
         shared_replies.share_replies()
+        rulings._searched = SharedRulings(_shared_folder)
 
 
 @pytest.fixture(autouse=True, scope="session")

@@ -1,10 +1,11 @@
-"""Lets the tests of one run reuse the verdicts on protocols of cards, whichever worker has searched for them.
+"""Lets the tests of one run reuse the verdicts on protocols, whichever worker has searched for them.
 
-The key is all that the search reads, so equal nights of different versions of a level share their verdicts too.
+For cards, the key is all that the search reads, so equal nights of different levels share their verdicts too.
 """
 
 import ast
 import json
+import os
 from collections.abc import Mapping, Set
 from dataclasses import fields, is_dataclass
 from functools import lru_cache
@@ -24,6 +25,24 @@ def shared_verdict(folder, setups, orders, limits):
     if found.holds is not None and not limits.stopped:
         save(file, json.dumps(to_data(found, setups)))
     return found
+
+
+class SharedRulings(dict):
+    """The cache of verdicts on blank pages. A test that changes the enemy must set a cache of its own."""
+
+    def __init__(self, folder):
+        super().__init__()
+        self._folder, self._process = folder, os.getpid()
+
+    def get(self, key):
+        if key not in self and (file := self._folder / _digest(key)).exists():
+            super().__setitem__(key, json.loads(file.read_bytes()))
+        return super().get(key)
+
+    def __setitem__(self, key, verdict):
+        super().__setitem__(key, verdict)
+        if os.getpid() == self._process:  # A forked worker may have been patched to fail.
+            save(self._folder / _digest(key), json.dumps(verdict))
 
 
 def _digest(value):

@@ -49,6 +49,13 @@ def larger(*cases: Any) -> list[Any]:
     return [soak(*case) if isinstance(case, tuple) else soak(case) for case in cases]
 
 
+def larger_except(values: Iterable[Any], *kept: Any) -> list[Any]:
+    """The cases for one parameter: `make soak` runs those in `kept`, and the others only with `SCALE`."""
+    values = list(values)
+    assert all(value in values for value in kept), f"not all of {kept} are cases of this test"
+    return [*map(soak, kept), *larger(*(value for value in values if value not in kept))]
+
+
 def is_about(level: str, case: pytest.Item) -> bool:
     """Whether a case is marked with this level, or has its id as a parameter."""
     params = case.callspec.params if hasattr(case, "callspec") else {}

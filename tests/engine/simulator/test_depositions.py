@@ -12,6 +12,7 @@ from tests.engine.simulator.late_reply_bugs import BUGS, MISSED, RIGHT, level_of
 from tests.engine.simulator.simulated import weathers_of
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.test_protocols import assert_is_real
+from tests.soak import larger_except
 
 pytestmark = pytest.mark.slow
 
@@ -42,7 +43,10 @@ def test_the_strategy_finds_a_run_that_the_referee_confirms(name):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("name", [*(each for each in BUGS if each not in MISSED), *RIGHT])
+@pytest.mark.parametrize(
+    "name",
+    [*(each for each in BUGS if each not in MISSED), *larger_except(RIGHT, "chronicle-right-raft-pre-vote")],
+)
 @pytest.mark.usefixtures("first_failure")
 def test_the_bugs_lose_and_the_right_protocols_win(name):
     ruling = rule(page_for(level_of(name)), tidied(text_of(name)), full_proof=False)

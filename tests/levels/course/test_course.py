@@ -69,9 +69,11 @@ def test_the_guide_offers_every_extra_and_exercise_once_as_practice():
 
 
 @pytest.mark.timeout(1800)
-@pytest.mark.usefixtures("quick_course")
+@pytest.mark.usefixtures("quick_course", "shared_verdicts", "forked_workers")
 @pytest.mark.parametrize("week", soak_except(WEEKS, "week-01"))
-def test_a_week_is_packed_assigned_won_and_graded_and_guessing_earns_at_most_half(week, capsys):
+def test_a_week_is_packed_assigned_won_and_graded_and_guessing_earns_at_most_half(week, capsys, monkeypatch):
+    # A new process would repeat the searches that `tests/campaign/test_levels.py` makes for the same levels.
+    monkeypatch.setattr("tui.cli.commands.check.MIN_PARALLEL_FILES", 100)
     [packed] = records(capsys, "pack", week)
     assert packed["guessed_points"].keys() == set(packed["levels"])
     assert 2 * sum(packed["guessed_points"].values()) <= packed["points"]

@@ -9,7 +9,7 @@ from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.samples import page_for
-from tests.soak import soak
+from tests.soak import larger_except, soak
 from tui.view.typed.results import narrator_of
 
 FOLLOWER_CONFIRMS = (
@@ -78,13 +78,16 @@ def ruling_on(name, edits):
     return rule(page, tidied(text), full_proof=False)
 
 
-@pytest.mark.parametrize("name", [soak(each) for each in HARMLESS])
+@pytest.mark.parametrize(
+    "name", larger_except(HARMLESS, "signed-update: it installs twice", "expired-lease: it saves a list")
+)
 def test_a_harmless_variant_wins(name):
     ruling = ruling_on(name, HARMLESS[name])
     assert ruling.verdict.holds, ruling.error or ruling.verdict.attack.failure
 
 
 @pytest.mark.parametrize("name", [soak(each) for each in HARMFUL])
+@pytest.mark.usefixtures("first_failure")
 def test_a_harmful_variant_is_refuted(name):
     ruling = ruling_on(name, HARMFUL[name])
     assert ruling.verdict.holds is False, ruling.error

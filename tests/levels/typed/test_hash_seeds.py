@@ -12,11 +12,14 @@ from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from tests import shared_replies
 from tests.levels.typed.doorbell import doorbell_text
+from tests.soak import larger_except
 
 ROOT = Path(__file__).parents[3]
 PAGES = sorted(
     each.stem for each in ROOT.glob("levels/campaign/[0-9]*/*.toml") if "\n[page]\n" in each.read_text("utf-8")
 )
+ONE_OF_EACH_SEARCH = ("treaty", "same-page", "council", "sealed-orders", "one-gate", "chronicle", "senate")
+"""Asynchronous, with generated inputs, in rounds, with seals, on reliable links, a service, and with twins."""
 QUICK_WINS = ("first-page", "treaty", "council")
 
 pytestmark = pytest.mark.soak
@@ -48,7 +51,7 @@ def assert_seeds_agree(level, texts, folder):
     assert outputs[0] == outputs[1] == outputs[2]
 
 
-@pytest.mark.parametrize("level", PAGES)
+@pytest.mark.parametrize("level", larger_except(PAGES, *ONE_OF_EACH_SEARCH))
 def test_the_failing_runs_of_each_page(level, tmp_path):
     file = page_of(shipped().level(level)).file
     wrong = [each.text for each in file.protocol if each.fails]

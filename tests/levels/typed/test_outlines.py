@@ -15,7 +15,7 @@ from levels.typed.hints import hint_title, hints_to_take
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.test_par import stars_if_won
-from tests.soak import soak_except
+from tests.soak import larger_except, soak_except
 
 pytestmark = pytest.mark.slow
 
@@ -58,8 +58,7 @@ def test_every_outline_has_been_coded_as_it_is_worded():
     assert found == CHECKSUMS, "Make the code follow the new outline, and then update its checksum."
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", FILES)
+@pytest.mark.parametrize("name", larger_except(FILES, "council", "same-page", "head-count"))
 def test_the_outlined_code_wins(name):
     ruling = rule(*outlined(name), full_proof=False)
     assert ruling.verdict.holds, summary(ruling)

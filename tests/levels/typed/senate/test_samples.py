@@ -7,16 +7,17 @@ from tests.levels.typed.samples import page_for
 from tests.levels.typed.senate.samples import NAMES, RIGHT, SOLUTIONS, text_of
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.test_protocols import assert_is_real
-from tests.soak import soak_except
+from tests.soak import larger, soak_except
 from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow
 
 OTHERS = [name for name in NAMES if name.removesuffix("-right") not in SOLUTIONS]
 """The level's own solutions are attacked when it is certified."""
+WRONG = soak_except([name for name in OTHERS if name not in RIGHT], "guarded-pbft-wrong-quorum-of-two")
 
 
-@pytest.mark.parametrize("name", soak_except(OTHERS, "guarded-pbft-wrong-quorum-of-two"))
+@pytest.mark.parametrize("name", [*WRONG, *larger(*(name for name in OTHERS if name in RIGHT))])
 @pytest.mark.usefixtures("first_failure")
 def test_a_sample_gets_the_verdict_in_its_name(name):
     ruling = rule(page_for("senate"), tidied(text_of(name)), full_proof=False)
