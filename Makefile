@@ -38,12 +38,12 @@ browser: STAMP = browser
 browser: ready
 	$(BIN)/python -m pytest tests/browser $(ARGS)
 
-# Tests too slow for every change. They take hours, and CI runs them weekly.
-# LEVEL=id selects those of one level. SCALE=10 gives the random tests ten times as many examples.
+# Tests too slow for every change. CI runs them weekly. LEVEL=id selects those of one level.
+# SCALE=2 doubles the examples of the random tests, and adds the cases that take minutes each.
 soak: STAMP = test
 soak: ready
 	SOAK=1 $(BIN)/python -m pytest -m "soak or hypothesis" $(if $(LEVEL),--level=$(LEVEL)) -n $(JOBS) \
-	  --timeout $$((14400 * $(or $(SCALE),1))) $(ARGS)
+	  --timeout $$((1800 * $(or $(SCALE),1))) -rfEs --durations=25 $(ARGS)
 
 # Runs the audits of the shipped levels that are due. LEVEL="id ..." selects levels.
 audit: STAMP = play

@@ -1,7 +1,7 @@
 """Helpers that leave the expensive cases of a test to `make soak`."""
 
 import os
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any
 
 import pytest
@@ -37,11 +37,6 @@ def soak_except(values: Iterable[Any], *kept: Any) -> list[Any]:
     return [value if value in kept else soak(value) for value in values]
 
 
-def exhaustive(level: str | Callable[..., str], *values: Any) -> Any:
-    """One case of `make soak` that takes minutes. `level` is an id, or a function of the case's parameters."""
-    return pytest.param(*values, marks=[pytest.mark.soak, pytest.mark.exhaustive(level=level)])
-
-
 def larger(*cases: Any) -> list[Any]:
     """Further cases of a test, which take minutes each. They exist only if `SCALE` is above 1."""
     if times_scale(1) == 1:
@@ -57,11 +52,8 @@ def larger_except(values: Iterable[Any], *kept: Any) -> list[Any]:
 
 
 def is_about(level: str, case: pytest.Item) -> bool:
-    """Whether a case is marked with this level, or has its id as a parameter."""
+    """Whether a case has this level's id as a parameter."""
     params = case.callspec.params if hasattr(case, "callspec") else {}
-    if mark := case.get_closest_marker("exhaustive"):
-        own = mark.kwargs["level"]
-        return level == (own(**params) if callable(own) else own)
     return any(isinstance(each, str) and each == level for each in params.values())
 
 

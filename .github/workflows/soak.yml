@@ -15,8 +15,24 @@ jobs:
         with:
           python-version: "3.15"
           cache: pip
-      - run: make soak PYTHON=python ARGS='-m "(soak or hypothesis) and not exhaustive"'
-  exhaustive:
+      - run: make soak PYTHON=python
+  # Adds the large samples for the checker and its reference implementations.
+  scaled:
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        folder: [tests/engine, tests/levels/cards, tests/levels/typed]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.15"
+          cache: pip
+      - run: make soak PYTHON=python SCALE=2 ARGS=${{ matrix.folder }}
+  # Runs the audits that have no recorded pass. The last step prints their new records, for you to commit.
+  audit:
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
@@ -25,7 +41,10 @@ jobs:
         with:
           python-version: "3.15"
           cache: pip
-      - run: make soak PYTHON=python ARGS='-m exhaustive'
+      - run: make audit PYTHON=python
+        timeout-minutes: 350
+      - run: git add tests/campaign/audits && git diff --cached
+        if: always()
   # Shows whether the upper bound on Textual in pyproject.toml can be raised. It also compares the snapshots.
   # Never upload snapshot_report.html: it contains the job's environment variables.
   newest-textual:

@@ -17,6 +17,8 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import against, random_orders
 from tests.soak import larger
 
+pytestmark = pytest.mark.usefixtures("shared_verdicts")
+
 LOCK, LEASE, AIRTIGHT, FENCE, DUCK = NIGHTS = nights_of(shipped().level("granary-key"))
 CAPTAINS = ("Anna", "Bruno", "Carla")
 DEATHS = FaultModel(reorders=True, crashes=1, victims=CAPTAINS, restarts=False)

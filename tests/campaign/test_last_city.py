@@ -17,7 +17,7 @@ from levels.format.campaign import ARCHIVE, FOLDER
 from levels.format.load import load, loads
 from levels.format.orders.stages import nights_of
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_verdicts")]
 
 CHAPTER = FOLDER / "08-the-messenger-service"
 FIRST_HALF = CHAPTER / "one-man-one-vote.toml"

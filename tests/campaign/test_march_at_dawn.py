@@ -18,6 +18,8 @@ from levels.format.io.toml_source import source_of
 from tests.levels.cards.examples import nights_in, random_orders
 from tests.soak import larger
 
+pytestmark = pytest.mark.usefixtures("shared_verdicts")
+
 FILE = files("levels") / "campaign/01-two-armies/march-at-dawn.toml"
 NIGHTS = COPIES, ANSWERS, SILENCE, HAWKS, EXPERT, DIE = nights_in(source_of(FILE.read_bytes(), FILE.name))
 

@@ -15,7 +15,7 @@ from levels.format.orders.stages import nights_of
 from tests.levels.cards.test_whole_enemy import assert_is_a_failing_run
 from tests.soak import soak
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_verdicts")]
 
 ELECTION, BOOKS, OLD_CONSUL = (
     nights_of(shipped().level(id)) for id in ("one-vote-each", "law-books", "nobody-told-anna")

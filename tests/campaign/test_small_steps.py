@@ -20,6 +20,8 @@ from tui.view.campaign.navigation import counted_in, next_in_track, track_ids
 from tui.view.campaign.summaries import best_stars, lesson_won
 from tui.view.cards.orders import spare_cards
 
+pytestmark = pytest.mark.usefixtures("shared_verdicts")
+
 PACK = shipped()
 WITH_CARDS = (
     "two-emperors", "vote-again", "last-spring", "who-goes-there", "payday", "last-city", "wolves-or-sheep",

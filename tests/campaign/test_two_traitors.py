@@ -17,6 +17,8 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from tests.soak import soak
 
+pytestmark = pytest.mark.usefixtures("shared_verdicts")
+
 FRIEND, GOSSIP, MARBLE = nights_of(shipped().level("two-traitors"))
 
 

@@ -17,6 +17,8 @@ from tests.tui.app.screens.player import player
 from tui.view.campaign import summaries
 from tui.view.campaign.cards import main_path
 
+pytestmark = pytest.mark.usefixtures("shared_verdicts")
+
 LEVEL = shipped().level("vote-again")
 NIGHTS = nights_of(LEVEL)
 WAR, PEACE = True, False

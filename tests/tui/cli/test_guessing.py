@@ -16,7 +16,7 @@ from levels.format.campaign import shipped
 from levels.game.level_game import LevelGame
 from tests.campaign.first_tries import random_win_rate
 from tests.earlier_levels import earlier_level
-from tests.soak import exhaustive, soak_except
+from tests.soak import larger, soak_except
 from tui.cli.entry import run
 from tui.view.reports.certification import first_option_warnings
 
@@ -74,7 +74,7 @@ SLOW = ("two-traitors", "who-goes-there")
     "id",
     [
         *soak_except([id for id in MAIN_PATH[1:] if id not in SLOW], "three-worlds"),
-        *(exhaustive(id, id) for id in SLOW),
+        *larger(*SLOW),
     ],
 )
 @pytest.mark.usefixtures("shared_answers")
