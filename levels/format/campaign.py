@@ -332,10 +332,10 @@ def _chapter(folder: Path, tables: Mapping[str, Any], archive: Mapping[str, Any]
         closing=Closing.of(tables["closing"]) if "closing" in tables else None,
         exercises=optional.difference(tracked),
         retired=tuple((ARCHIVE / f"retired/{id}.toml", line["successor"]) for id, line in retired.items()),
-        won_after=tuple((id, line["won_after"]) for id, line in lines if "won_after" in line),
+        won_after=tuple((id, line["won_after"]) for id, line in lines if line.get("won_after")),
         featured=optional.intersection(extras()),
         unlisted=tuple((ARCHIVE / f"unlisted/{id}.toml", line["better"]) for id, line in unlisted.items()),
-        codex=tuple((id, tuple(line["codex"])) for id, line in lines if "codex" in line),
+        codex=tuple((id, tuple(line["codex"])) for id, line in lines if line.get("codex")),
     )
 
 

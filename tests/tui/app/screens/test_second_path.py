@@ -84,7 +84,7 @@ def test_the_next_level_follows_both_paths_and_then_the_extras():
 
 
 @pytest.mark.parametrize(
-    ("won", "following"), [(main_path(PACK), "March at dawn"), (BOTH_PATHS, "A plan with a proof")]
+    ("won", "following"), [(main_path(PACK), "March at dawn"), (BOTH_PATHS, "Ask them twice")]
 )
 async def test_the_title_screen_opens_on_the_next_level(won, following):
     async with studio((80, 24), home=MemoryHome(dict.fromkeys(won, 3))) as there:
