@@ -1,17 +1,24 @@
-"""A headless Chromium, a minimal web server, and a course's site on it."""
+"""A headless Chromium, a minimal web server, and a course's site on it.
 
+A first visit compiles the game, and then again for the memory snapshot. So the tests share one snapshot, and
+only those that ask for `first_visit` start without it.
+"""
+
+import json
 import os
 import shutil
 from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
 
 import pytest
-from playwright.sync_api import BrowserContext, expect, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Playwright, expect, sync_playwright
 
 from tests.browser.course import CLASS, LONG_SEARCH, PACK, SIGNED, run
+from tests.browser.tab import Tab
 
 HOST = "course.test"
 """Chromium maps this name to 127.0.0.1. Unlike localhost, it gets none of the features that need https."""
@@ -23,6 +30,14 @@ FLAGS = [
     f"--host-resolver-rules=MAP {HOST} 127.0.0.1, MAP * ~NOTFOUND",
 ]
 TIMEOUT_MS = 120_000
+USE_SHARED_SNAPSHOT = """addEventListener("DOMContentLoaded", () => {
+    if (typeof PlayerFiles === "undefined") return;
+    const {loadSnapshot} = PlayerFiles.prototype;
+    PlayerFiles.prototype.loadSnapshot = async function (version) {
+        return await loadSnapshot.call(this, version) ?? (await fetch(`/${version}.snapshot`)).arrayBuffer();
+    };
+})"""
+DOWNLOAD_SNAPSHOT = "storage.loadSnapshot(site.version).then(snapshot => handlers.download('all', snapshot))"
 
 
 class Handler(SimpleHTTPRequestHandler):
@@ -76,22 +91,71 @@ def device() -> dict:
     return {}
 
 
-@pytest.fixture
-def browser(chromium: str, server: Server, device: dict, tmp_path: Path) -> Iterator[BrowserContext]:
-    """A new profile with a disk cache. A script error or a request to another host fails the test."""
-    urls, errors = [], []
+@pytest.fixture(scope="module")
+def playwright() -> Iterator[Playwright]:
+    """It cannot last for the session, because the phones' tests need this thread for their own event loop."""
     expect.set_options(timeout=TIMEOUT_MS)
     with sync_playwright() as playwright:
-        context = playwright.chromium.launch_persistent_context(
-            tmp_path / "profile", executable_path=chromium, args=FLAGS, **device
-        )
-        context.set_default_timeout(TIMEOUT_MS)
-        context.on("request", lambda request: urls.append(request.url))
-        context.on("weberror", lambda error: errors.append(error.error))
+        yield playwright
+
+
+@pytest.fixture(scope="module")
+def shared_chromium(playwright: Playwright, chromium: str) -> Iterator[Browser]:
+    with playwright.chromium.launch(executable_path=chromium, args=FLAGS) as browser:
+        yield browser
+
+
+@contextmanager
+def watched(context: BrowserContext, server: Server) -> Iterator[BrowserContext]:
+    """Close a context at the end. A script error or a request to another host fails the test."""
+    urls, errors = [], []
+    context.set_default_timeout(TIMEOUT_MS)
+    context.on("request", lambda request: urls.append(request.url))
+    context.on("weberror", lambda error: errors.append(error.error))
+    with context:
         yield context
-        context.close()
     assert [url for url in urls if not url.removeprefix("blob:").startswith((server.url, server.alias))] == []
     assert errors == []
+
+
+@pytest.fixture
+def first_visit(
+    playwright: Playwright, chromium: str, server: Server, tmp_path: Path
+) -> Iterator[BrowserContext]:
+    """A new profile with a disk cache, and without the shared snapshot."""
+    launch = playwright.chromium.launch_persistent_context
+    with watched(launch(tmp_path / "profile", executable_path=chromium, args=FLAGS), server) as context:
+        yield context
+
+
+@pytest.fixture
+def shared_snapshot(
+    shared_chromium: Browser, server: Server, course: Path, url: str, _shared_folder: Path
+) -> str:
+    """A script that gives the page a snapshot if it has none. The first test of a run lets the page make it."""
+    name = f"{json.loads((course / 'site/site.json').read_bytes())['version']}.snapshot"
+    if not (_shared_folder / name).exists():
+        with watched(shared_chromium.new_context(), server) as context:
+            tab = Tab(context.new_page(), url)
+            tab.sees("Your student ID")
+            tab.wait_for_snapshot()
+            with tab.page.expect_download() as download:
+                tab.page.evaluate(DOWNLOAD_SNAPSHOT)
+            download.value.save_as(course / name)
+        (course / name).replace(_shared_folder / name)  # Another worker must not see half of it.
+    if not (server.folder / name).exists():
+        shutil.copy(_shared_folder / name, server.folder)
+    return USE_SHARED_SNAPSHOT
+
+
+@pytest.fixture
+def browser(
+    shared_chromium: Browser, shared_snapshot: str, server: Server, device: dict
+) -> Iterator[BrowserContext]:
+    """A private window with empty storage, in which the game starts from the shared snapshot."""
+    with watched(shared_chromium.new_context(**device), server) as context:
+        context.add_init_script(shared_snapshot)
+        yield context
 
 
 @pytest.fixture(scope="session")

@@ -93,6 +93,10 @@ class Tab:
     def wait_until_stored(self) -> None:
         self.page.evaluate("storage.update([])")
 
+    def wait_for_snapshot(self) -> None:
+        while not self.page.evaluate("storage.loadSnapshot(site.version).then(found => found?.byteLength)"):
+            self.page.wait_for_timeout(500)
+
     def photograph(self, name: str) -> None:
         """Save a screenshot in the folder `SCREENSHOTS`, if that is set."""
         if folder := os.environ.get("SCREENSHOTS"):

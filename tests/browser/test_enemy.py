@@ -85,9 +85,9 @@ def test_jobs_run_in_web_workers_while_keys_work(browser: BrowserContext, course
 
 
 def test_a_browser_without_jspi_says_that_the_enemy_cannot_run(
-    browser: BrowserContext, course: Path, url: str
+    first_visit: BrowserContext, course: Path, url: str
 ) -> None:
-    tab = Console(browser, course, url, "delete WebAssembly.Suspending; delete WebAssembly.promising;")
+    tab = Console(first_visit, course, url, "delete WebAssembly.Suspending; delete WebAssembly.promising;")
     tab.python(USE_STAND_IN)
     assert "lacks JavaScript Promise Integration" in tab.python("results([{}])")
 

@@ -10,9 +10,9 @@ from tests.browser.tab import Tab
 
 
 def test_play_reload_submit_and_move_to_another_browser(
-    browser: BrowserContext, server: Server, course: Path, url: str, tmp_path: Path
+    first_visit: BrowserContext, server: Server, course: Path, url: str, tmp_path: Path, shared_snapshot: str
 ) -> None:
-    tab = Tab(browser.new_page(), url)
+    tab = Tab(first_visit.new_page(), url)
     expect(tab.page.get_by_role("progressbar")).to_be_visible()
     tab.page.get_by_label("Your student ID").fill("ada")
     tab.press("Enter", "Student ID: ada")
@@ -31,6 +31,7 @@ def test_play_reload_submit_and_move_to_another_browser(
     tab.press("Space", "captures left 0 of 1")
     tab.press("Enter", "were decoys")
 
+    first_visit.add_init_script(shared_snapshot)
     server.requests.clear()
     tab.page.reload()
     tab.sees("10 of 20 points so far")
@@ -46,7 +47,7 @@ def test_play_reload_submit_and_move_to_another_browser(
     saved.value.save_as(progress := tmp_path / "progress.json")
 
     # A second tab waits. It takes over with empty storage, like a new browser.
-    second = Tab(browser.new_page(), url)
+    second = Tab(first_visit.new_page(), url)
     second.sees("The game is open in another tab")
     tab.page.evaluate("storage.update([...storage.files.keys()].map(path => ({path})))")
     tab.page.close()
@@ -115,13 +116,13 @@ def test_assignment_exam_oracle_and_war_room(
 
 
 def test_stop_ends_a_search_when_the_browser_cannot_pause_it(
-    browser: BrowserContext, course: Path, url: str
+    first_visit: BrowserContext, course: Path, url: str
 ) -> None:
     script = b"delete WebAssembly.Suspending; delete WebAssembly.promising;\n"
-    browser.route(
+    first_visit.route(
         "**/worker.js", lambda route: route.fulfill(body=script + (course / "site/worker.js").read_bytes())
     )
-    tab = Tab(browser.new_page(), f"{url}?play=long.toml")
+    tab = Tab(first_visit.new_page(), f"{url}?play=long.toml")
     tab.sees("step 0")
     tab.press("Enter", "step 1")
     expect(tab.page.locator("#busy")).to_be_hidden()

@@ -22,9 +22,9 @@ def published(server: Server) -> str:
     return f"{server.url}strategikon/"
 
 
-def test_the_first_level_is_played_from_a_sub_path(browser: BrowserContext, server: Server) -> None:
+def test_the_first_level_is_played_from_a_sub_path(first_visit: BrowserContext, server: Server) -> None:
     url, first = published(server), len(server.requests)
-    tab = Tab(browser.new_page(), url)
+    tab = Tab(first_visit.new_page(), url)
     tab.sees("One last letter")
     tab.press("Enter", "Outcome")
     tab.press("Space", "captures left 0 of 1")

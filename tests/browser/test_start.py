@@ -4,7 +4,6 @@ from playwright.sync_api import expect
 
 from tests.browser.tab import Tab
 
-SNAPSHOT_SIZE = "storage.loadSnapshot(site.version).then(snapshot => snapshot?.byteLength ?? 0)"
 DAMAGE = """async () => {
     const snapshot = await storage.loadSnapshot(site.version);
     new Uint8Array(snapshot)[snapshot.byteLength >> 1] ^= 1;
@@ -17,11 +16,6 @@ CONTAINS = """async text =>
 
 def python(tab, code):
     return tab.page.workers[0].evaluate("code => evaluate(code)", code)
-
-
-def wait_for_snapshot(tab):
-    while not tab.page.evaluate(SNAPSHOT_SIZE):
-        tab.page.wait_for_timeout(500)
 
 
 def restored(tab):
@@ -39,13 +33,13 @@ def test_the_title_picture_is_shown_before_any_script_arrives(browser, url):
     tab.photograph("loading")
 
 
-def test_a_return_visit_uses_a_snapshot_unless_it_is_stale_or_damaged(browser, course, url):
+def test_a_return_visit_uses_a_snapshot_unless_it_is_stale_or_damaged(first_visit, course, url):
     script = (course / "site/worker.js").read_bytes() + b"self.evaluate = (code) => python.runPython(code);"
-    browser.route("**/worker.js", lambda route: route.fulfill(body=script))
-    tab = Tab(browser.new_page(), url)
+    first_visit.route("**/worker.js", lambda route: route.fulfill(body=script))
+    tab = Tab(first_visit.new_page(), url)
     tab.page.get_by_label("Your student ID").fill("ada-lovelace")
     tab.press("Enter", "Student ID: ada-lovelace")
-    wait_for_snapshot(tab)
+    tab.wait_for_snapshot()
     assert (tab.page.evaluate(CONTAINS, "Narses"), tab.page.evaluate(CONTAINS, "ada-lovelace")) == (True, False)
 
     numbers = []
@@ -61,7 +55,7 @@ def test_a_return_visit_uses_a_snapshot_unless_it_is_stale_or_damaged(browser, c
     tab.page.evaluate(DAMAGE)
     assert not restored(tab)
     tab.sees("enter resume")
-    wait_for_snapshot(tab)
+    tab.wait_for_snapshot()
     assert restored(tab)
     tab.page.evaluate(MAKE_STALE)
     assert not restored(tab)
