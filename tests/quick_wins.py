@@ -17,6 +17,7 @@ _STEPS = {
     "FIXED_JOB_STEPS": 4_500,
     "BALLOT_STEPS": 2_000,
     "HARASSMENT_STEPS": 2_000,
+    "MARATHON_STEPS": 10,
 }
 
 
