@@ -13,7 +13,7 @@ ARGS ?=
 # If this is set, every subprocess that a test starts recompiles the whole game.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: play test check browser soak audit lint bench mutants snapshots pictures docs clean ready
+.PHONY: play test check released browser soak audit lint bench mutants snapshots pictures docs clean ready
 
 # `ready STAMP=...` creates the virtual environment, or recreates it if it is broken.
 ready:
@@ -27,16 +27,21 @@ play: ready
 # Run this before every commit. It has the tests without a marker.
 test: STAMP = test
 test: ready
-	$(BIN)/python -m pytest -m "not slow and not soak" -n $(JOBS) $(ARGS)
+	$(BIN)/python -m pytest -m "not slow and not soak" --ignore=tests/released -n $(JOBS) $(ARGS)
 
 # The linters, and the slow tests.
 check: lint
-	$(BIN)/python -m pytest -m "slow and not soak" -n $(JOBS) $(ARGS)
+	$(BIN)/python -m pytest -m "slow and not soak" --ignore=tests/released -n $(JOBS) $(ARGS)
+
+# Replays the saved games, packs and submissions of every release.
+released: STAMP = test
+released: ready
+	$(BIN)/python -m pytest -m "not soak" tests/released -n $(JOBS) $(ARGS)
 
 # Builds the page and plays it in the Chromium on PATH.
 browser: STAMP = browser
 browser: ready
-	$(BIN)/python -m pytest tests/browser $(ARGS)
+	$(BIN)/python -m pytest tests/browser -n $(JOBS) $(ARGS)
 
 # Tests too slow for every change. CI runs them weekly. LEVEL=id selects those of one level.
 # SCALE=2 doubles the examples of the random tests, and adds the cases that take minutes each.

@@ -2,6 +2,7 @@
 
 import gc
 import os
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import nullcontext
 from functools import cache, partial
@@ -67,7 +68,9 @@ def _collect_garbage(request: pytest.FixtureRequest) -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def _shared_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder that is new in each run, and the same for all of its workers."""
+    """A folder that is new in each run, and the same for all of its workers. `.ci/run` is one run."""
+    if given := os.environ.get("SHARED_ANSWERS"):
+        return Path(given)
     own = tmp_path_factory.getbasetemp()
     folder = (own.parent if os.environ.get("PYTEST_XDIST_WORKER") else own) / "answers"
     folder.mkdir(exist_ok=True)
@@ -168,7 +171,9 @@ def _zipped_game() -> Any:
 
 
 @pytest.fixture
-def quick_course(few_random_plays: None, _zipped_game: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+def quick_course(
+    few_random_plays: None, quick_workers: None, _zipped_game: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """For tests that pack, assign and grade: few random games, cheap hashes, and the game zipped only once."""
     monkeypatch.setattr("levels.course.guessers.FAILURES", 4)
     monkeypatch.setattr("levels.course.guessers.SLOW_FAILURES", 4)
@@ -226,6 +231,13 @@ def retired_levels_start(monkeypatch: pytest.MonkeyPatch) -> None:
 def ring(monkeypatch: pytest.MonkeyPatch) -> None:
     """Show small armies on the ring, with its drawer, like those that are too large for columns."""
     monkeypatch.setattr("tui.view.generals.scene._LARGEST_ARMY", 0)
+
+
+@pytest.fixture
+def quick_workers(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Fork the processes that grade, where that is safe. A new one would have to load the game again."""
+    if sys.platform == "linux":
+        monkeypatch.setattr("levels.course.grading.replaying.workers.START_METHOD", "fork")
 
 
 @pytest.fixture

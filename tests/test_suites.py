@@ -1,6 +1,7 @@
 """Markers divide the tests between the suites, and CI runs all but the weekly one on every change."""
 
 import re
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -18,11 +19,11 @@ def collected(*options):
 
 @pytest.mark.slow
 def test_every_test_is_in_exactly_one_suite():
-    markers = re.findall(r'pytest -m "([^"]+)" ', (ROOT / "Makefile").read_text(encoding="utf-8"))
-    files = "tests/released/test_scripts.py", "tests/test_architecture.py", "tests/test_class_depth.py"
-    suites = [collected("-m", each, *files) for each in markers]
-    assert (len(suites), all(suites)) == (3, True)
-    assert sorted(test for each in suites for test in each) == sorted(collected("-m", "", *files))
+    selections = re.findall(r'pytest (-m "[^"]+"[^$]*?)(?: -n)? \$', (ROOT / "Makefile").read_text("utf-8"))
+    sample = "-o", "python_files=test_scripts.py test_architecture.py test_class_depth.py"
+    suites = [collected(*shlex.split(each), *sample) for each in selections]
+    assert (len(suites), all(suites)) == (4, True)
+    assert sorted(test for each in suites for test in each) == sorted(collected("-m", "", *sample))
 
 
 @pytest.mark.slow
@@ -31,6 +32,6 @@ def test_a_level_selects_its_own_tests():
     assert [each.rpartition("[")[2] for each in found] == ["two-traitors]"]
 
 
-def test_ci_runs_both_suites_and_the_browser_tests():
+def test_ci_runs_every_suite_but_the_weekly_one():
     targets = re.findall(r"(?m)^make (\w+)$", (ROOT / ".ci/run").read_text(encoding="utf-8"))
-    assert targets == ["test", "check", "browser"]
+    assert targets == ["test", "check", "released", "browser"]

@@ -20,7 +20,7 @@ jobs:
         with:
           python-version: "3.15"
           cache: pip
-      - run: make test check PYTHON=python
+      - run: make test check released PYTHON=python
   # The runner's image has Chrome and npm. With CI set, the tests fail if either is missing.
   browser:
     runs-on: ubuntu-latest

@@ -8,7 +8,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from tests.levels.nonsense import GAMES
-from tests.levels.store.test_released_plays import EXPECTED
+from tests.released.test_first_release import EXPECTED
 from tests.soak import soak
 
 PARTS = 6

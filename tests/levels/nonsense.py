@@ -19,8 +19,8 @@ from levels.certification.reference_play import follow
 from levels.format.campaign import shipped
 from levels.game.session import LevelSession
 from levels.stage import playable
-from tests.levels.store import test_released_plays as released
 from tests.quick_wins import quick_wins
+from tests.released import test_first_release as released
 from tests.released import test_stored_data as saved
 from tests.released.data import DATA
 from tui.view.game_board import board_of

@@ -1,9 +1,11 @@
-"""A student who wins every level of a homework and exports it: `course_student.py FILE ID SUBMISSION`.
+"""Students who win every level of a homework and export it: `course_student.py FOLDER ID=FILE...`.
 
-It uses only what release d6e8fee8 had, so it runs on every release with packs.
+Each one's submission is `FOLDER/ID/work.jsonl`.
+The script uses only what release d6e8fee8 had, so it runs on every release with packs.
 """
 
-import subprocess
+import os
+import runpy
 import sys
 from pathlib import Path
 
@@ -47,12 +49,23 @@ def win(game):
     assert game.status == "won", game.level.id
 
 
-if __name__ == "__main__":
-    file, student, submission = sys.argv[1:]
+def submit(folder, student, file):
+    (folder / student).mkdir(parents=True)
+    os.environ["STRATEGIKON_HOME"] = str(folder.resolve() / f"{student}-home")
     home, homework = Home.default(), open_homework(file)
     home.student = student
     look_at(home, homework)
     for level in homework.levels:
         win(open_session(level, student=student, home=home))
-    command = [sys.executable, "-m", "strategikon"]
-    subprocess.run([*command, "export", file, "--student", student, "-o", submission], check=True)
+    sys.argv[1:] = ["export", file, "--student", student, "-o", str(folder / student / "work.jsonl")]
+    try:
+        runpy.run_module("strategikon", run_name="__main__")
+    except SystemExit as exit:
+        if exit.code:
+            raise
+
+
+if __name__ == "__main__":
+    folder, *students = sys.argv[1:]
+    for student in students:
+        submit(Path(folder), *student.split("="))

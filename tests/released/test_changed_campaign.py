@@ -27,11 +27,10 @@ from levels.game.opening import resume
 from levels.game.today import result_of
 from levels.store.home import Home
 from tests.released.data import DATA
-from tests.soak import soak, soak_except
 from tui.cli.entry import run
 from tui.view.game_board import board_of as board_of_game
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quick_course")]
+pytestmark = pytest.mark.usefixtures("quick_course")
 
 GAMES = DATA["d6e8fee8"] / "games"
 IDS = sorted(file.stem.removesuffix("-0001") for file in GAMES.iterdir())
@@ -62,7 +61,7 @@ def test_all_stars_are_kept(tmp_path):
     assert home_with(tmp_path, *map(game, IDS)).progress().earned == {id: game(id)[-1]["stars"] for id in IDS}
 
 
-@pytest.mark.parametrize("id", soak_except(IDS, "last-word", "three-tents", "reliable"))
+@pytest.mark.parametrize("id", IDS)
 @pytest.mark.usefixtures("shared_answers")
 def test_a_half_played_game_can_be_finished(id, tmp_path):
     *lines, end = game(id)
@@ -87,6 +86,7 @@ def test_unfinished_games_of_the_first_release_open(tmp_path):
         assert board_of_game(session).describe
 
 
+@pytest.mark.replays(DATA["d6e8fee8"] / "codex.tsv")
 def test_no_codex_entry_needs_more_wins_than_it_did():
     needs = {entry.id: (entry.after, entry.or_after or entry.after) for entry in entries()}
     for line in (DATA["d6e8fee8"] / "codex.tsv").read_text(encoding="utf-8").splitlines():
@@ -95,6 +95,7 @@ def test_no_codex_entry_needs_more_wins_than_it_did():
         assert any(set(levels) <= set(won) for levels in needs[id]), id
 
 
+@pytest.mark.replays(DATA["1912e0c9"] / "codex.tsv")
 def test_whatever_unlocked_a_codex_entry_in_1912e0c9_still_does():
     """Each row has an entry, a smallest set of wins that unlocked it, and the number of papers then shown."""
     by_id = {entry.id: entry for entry in entries()}
@@ -114,7 +115,7 @@ def test_the_codex_keeps_the_idea_of_a_retired_level():
 WEEKENDS = [day for n in range(42) if short_level(day := date(2026, 11, 2) + timedelta(n))]
 
 
-@pytest.mark.parametrize("day", soak_except(WEEKENDS, *WEEKENDS[:2]), ids=short_level)
+@pytest.mark.parametrize("day", WEEKENDS, ids=short_level)
 def test_a_daily_level_keeps_its_result(day, tmp_path):
     lines = game(short_level(day), level=today_id(day))
     result = result_of(shipped().level(today_id(day)), home_with(tmp_path, lines))
@@ -167,7 +168,6 @@ def test_a_student_keeps_the_stars_of_a_pack(pack, tmp_path):
     assert home.progress().earned == {"hold-the-line": 2}
 
 
-@pytest.mark.soak
 def test_the_report_draws_a_losing_move_on_the_version_that_was_played():
     lines = [*game("seven-tents")[:2], {"move": "dispatch"}, {"move": "dispatch"}]
     (attempt,) = Grader(homework_of(None), courses=True).grade(Submission("ada.jsonl", encoded(lines))).attempts
@@ -176,9 +176,8 @@ def test_the_report_draws_a_losing_move_on_the_version_that_was_played():
     assert (session.level.play_digest, session.run.picks) == (lines[0]["digest"], loss.picks)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("pack", ["copied"], indirect=True)
-@pytest.mark.parametrize("source", ["week", soak("week.pack")])
+@pytest.mark.parametrize("source", ["week", "week.pack"])
 def test_a_late_student_gets_the_version_that_was_assigned(pack, source, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     Path("course.key").write_text("ab" * 32, encoding="utf-8")

@@ -7,15 +7,13 @@ from zipfile import ZipFile
 
 import pytest
 
-from tests.released.data import in_every_release
+from tests.released.data import cases, in_every_release
 from tui.cli.entry import run
-
-pytestmark = pytest.mark.slow
 
 MARK = ("student", "level", "points", "verdict", "decision", "total", "total_status", "late_days", "penalty")
 
 
-@pytest.fixture(params=in_every_release("course-folder"), ids=lambda folder: folder.parent.name)
+@pytest.fixture(params=cases("course-folder"))
 def recorded(request, tmp_path, monkeypatch):
     """The current folder is a copy of it."""
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
@@ -41,6 +39,7 @@ def add_decision(week, row):
         file.write(f"{row}\n")
 
 
+@pytest.mark.replays(*in_every_release("course-folder-*.csv"))
 @pytest.mark.parametrize(("week", "feedback"), [("liars", "out/liars/feedback"), ("week-01", "feedback")])
 def test_the_same_marks_feedback_and_questions_are_derived_and_kept_current(recorded, week, feedback):
     assert run(["grade", f"{week}.zip", "--format", "csv", "-o", "plain.csv"]) == 0

@@ -17,6 +17,7 @@ import pytest
 from levels.course.grading.platforms.platform_runs import grade_submission
 from levels.course.pack import open_pack
 from levels.format.load import load
+from tests.released.data import game_of
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("quick_course")
@@ -59,7 +60,7 @@ def python(tmp_path_factory):
     """Run Python in the current folder, with the code of a release."""
     trees = {"now": ROOT}
 
-    def run_with(release, *arguments, home="lecturer"):
+    def run_with(release, *arguments):
         if release not in trees:
             command = ["git", "archive", "--format=zip", release, "engine", "levels", "tui", "strategikon"]
             archive = subprocess.run(command, cwd=ROOT, capture_output=True, check=False)
@@ -68,7 +69,11 @@ def python(tmp_path_factory):
             trees[release] = tmp_path_factory.mktemp(release)
             with ZipFile(BytesIO(archive.stdout)) as files:
                 files.extractall(trees[release])
-        env = {**os.environ, "PYTHONPATH": str(trees[release]), "STRATEGIKON_HOME": str(Path(home).resolve())}
+        env = {
+            **os.environ,
+            "PYTHONPATH": str(trees[release]),
+            "STRATEGIKON_HOME": str(Path("lecturer").resolve()),
+        }
         done = subprocess.run(
             [sys.executable, "-P", *arguments],
             env={**env, "PYTHONWARNINGS": "ignore"},
@@ -119,21 +124,19 @@ def marks_by_every_route(capsys, student, course, players):
     return marks
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("maker", RELEASES)
 def test_an_honest_win_gets_full_marks_by_every_route(python, maker, capsys):
     players, script = RELEASES[RELEASES.index(maker) :], str(Path(__file__).with_name("course_student.py"))
     make_course(python, maker, random.Random(maker))
     assert run(["pack", "week", "-o", "repacked.pack"]) == 0
-    for student, file, course in (("ada", "out/ada.assignment", COURSE), ("bob", "week.pack", COURSE[:2])):
-        for player in players:
-            (work := Path(player, student)).mkdir(parents=True)
-            python(player, script, file, student, work / "work.jsonl", home=f"{work}-home")
-        marks = marks_by_every_route(capsys, student, course, players)
+    for player in players:
+        python(player, script, player, "ada=out/ada.assignment", "bob=week.pack")
+    for student, course in (("ada", COURSE), ("bob", COURSE[:2])):
+        different = {game_of(Path(player, student, "work.jsonl")): player for player in players}
+        marks = marks_by_every_route(capsys, student, course, different.values())
         assert marks == dict.fromkeys(marks, [10] * 4)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("release", "rules"), [("7db26e8c", 3), ("e05eec07", 4)])
 def test_a_reference_of_picks_keeps_the_rules_of_the_release_that_wrote_it(python, release, rules):
     Path("picks.toml").write_text(TIMERS.format(id="picks", tries=3), encoding="utf-8")

@@ -16,7 +16,6 @@ from levels.typed.puzzle import typed_puzzle_file
 from tests.levels.typed.doorbell import STARTER
 from tests.released.data import in_every_release
 from tests.released.record_rules import CASES, ONCE, host, level_text, write_pack
-from tests.soak import soak
 from tui.cli.entry import run
 
 RECORDED = {
@@ -24,7 +23,7 @@ RECORDED = {
     for file in in_every_release("rules.json")
     for name, case in json.loads(file.read_text("utf-8")).items()
 }
-QUICK = ("7be87469/values-compared", "7be87469/some-weathers", "40c156d8/third-deed")
+DISPUTED = "7be87469/values-compared"
 
 
 @pytest.fixture(autouse=True)
@@ -45,7 +44,8 @@ def graded(capsys, *options):
     return [json.loads(line) for line in capsys.readouterr().out.splitlines()]
 
 
-@pytest.mark.parametrize("id", [each if each in QUICK else soak(each) for each in RECORDED])
+@pytest.mark.replays(*in_every_release("rules.json"))
+@pytest.mark.parametrize("id", RECORDED)
 def test_a_submission_keeps_its_mark_or_the_lecturer_decides(id, capsys):
     level, earned = submitted(id), RECORDED[id]["mark"]
     Path("class.csv").write_text("id\nada\n")
@@ -72,7 +72,7 @@ def test_a_submission_keeps_its_mark_or_the_lecturer_decides(id, capsys):
 
 
 def test_the_rule_holds_in_the_last_format_of_another_judge(capsys):
-    submitted(QUICK[0], 9)
+    submitted(DISPUTED, 9)
     Path("class.csv").write_text("id\nada\n")
     assert [row["verdict"] for row in graded(capsys)] == ["disputed", "unfinished"]
 
@@ -95,7 +95,7 @@ def test_a_win_that_no_release_can_have_recorded_is_edited_and_never_paid(format
 
 
 def test_the_lecturer_is_told_which_word_gives_which_figure(capsys):
-    submitted(QUICK[0])
+    submitted(DISPUTED)
     Path("class.csv").write_text("id\nada\n")
     graded(capsys, "--decisions", "decisions.csv")
     advice = "earned 10, and today's judge gives 0. Write accepted for the first figure, or confirmed for the"
@@ -103,7 +103,7 @@ def test_the_lecturer_is_told_which_word_gives_which_figure(capsys):
 
 
 def test_an_autograder_says_that_the_mark_is_not_final():
-    submitted(QUICK[0])
+    submitted(DISPUTED)
     Path("grader").mkdir()
     Path("grader", PACK).write_bytes(public_pack(open_pack("week")))
     scores, notes = grade_submission(Path("grader"), Path("ada.jsonl"), [])

@@ -15,18 +15,19 @@ from levels.game.opening import resume
 from levels.store.home import Home
 from levels.typed.rulings import rule, tidied
 from tests.released.data import DATA
-from tests.released.test_stored_data import marks, run
-from tests.soak import soak_except
+from tests.released.marks import marks
+from tui.cli.entry import run
 
-pytestmark = pytest.mark.slow
-
+RECORDED = DATA["825033cb"] / "edge-cases"
 COURSE = ["--roster", "students.csv", "--key-file", "course.key"]
+
+pytestmark = pytest.mark.replays(RECORDED)
 
 
 @pytest.fixture(autouse=True)
 def _files(tmp_path, monkeypatch):
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "lecturer"))
-    monkeypatch.chdir(shutil.copytree(DATA["825033cb"] / "edge-cases", tmp_path / "course"))
+    monkeypatch.chdir(shutil.copytree(RECORDED, tmp_path / "course"))
 
 
 def wins(level):
@@ -40,7 +41,7 @@ def test_a_saved_win_keeps_its_stars_and_shows_the_run():
     assert (home.progress().stars(level.id), game.overturned.weather.title) == (2, "Storm")
 
 
-@pytest.mark.parametrize("levels", soak_except(["week", "week.pack"], "week"))
+@pytest.mark.parametrize("levels", ["week", "week.pack"])
 def test_a_submission_keeps_its_marks_once_the_lecturer_accepts(levels):
     command = ["grade", "submissions", "--levels", levels, *COURSE, "--format", "csv", "-o", "new.csv"]
     assert run(command) == 1

@@ -33,7 +33,7 @@ from tests.released.data import DATA
 from tui.cli.commands.export import export_levels
 from tui.cli.commands.replay import replay_files
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
+pytestmark = pytest.mark.usefixtures("shared_answers")
 
 RELEASED = DATA["2807cc6"]
 EXPECTED: dict[str, dict[str, Any]] = json.loads((RELEASED / "expected.json").read_text(encoding="utf-8"))
@@ -70,6 +70,7 @@ def replayed(file: Path) -> Replayed:
             return replay(transcript, campaign.shipped().level(id))
 
 
+@pytest.mark.replays(RELEASED / "home", RELEASED / "expected.json", OWN)
 @pytest.mark.parametrize("name", EXPECTED)
 def test_every_game_replays_to_the_same_result(name: str) -> None:
     found = replayed(RELEASED / "home" / "transcripts" / name)
@@ -119,7 +120,6 @@ def played_on(id: str) -> Path:
     return Path(archived_levels.played_version(campaign.shipped().level(id), digest).file)
 
 
-@pytest.mark.soak
 def test_wins_survive_edits_to_every_text(home: Home, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pack = changed_campaign(rewritten, *LESSON)
     for id in LESSON:
@@ -217,7 +217,6 @@ def test_a_custom_level_keeps_its_games_when_a_text_changes(tmp_path: Path) -> N
         resume(path, harder, home)
 
 
-@pytest.mark.soak
 def test_every_old_version_loads_and_is_named_after_its_play_digest() -> None:
     for file in archived_levels.FOLDER.glob("*.*.toml"):
         level = load(file)
@@ -225,7 +224,6 @@ def test_every_old_version_loads_and_is_named_after_its_play_digest() -> None:
         assert level.play_digest != campaign.shipped().level(level.id).play_digest
 
 
-@pytest.mark.soak
 @quick_wins()
 def test_every_old_version_can_still_be_won() -> None:
     for file in archived_levels.FOLDER.glob("*.*.toml"):

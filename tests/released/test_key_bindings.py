@@ -14,8 +14,6 @@ from tui.app.input.key_bindings import KeyBindings
 from tui.app.input.keymap import Scope, scope_commands
 from tui.app.input.own_keys import on_screen, validate_bindings
 
-pytestmark = pytest.mark.slow
-
 SCREENS = defaultdict(dict)
 """Release -> screen -> its commands."""
 REFUSED = defaultdict(set)

@@ -15,8 +15,6 @@ from levels.format.io.toml_text import toml_text
 from levels.format.play_digest import wording_of
 from levels.format.upgrade.archived_levels import FOLDER, RELEASED_FILE, played_version
 
-pytestmark = pytest.mark.slow
-
 FORMS = Path(__file__).with_name("level-forms.tsv")
 RELEASED = [tuple(line.split("\t")) for line in FORMS.read_text(encoding="utf-8").splitlines()]
 

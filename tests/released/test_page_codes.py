@@ -24,8 +24,6 @@ from levels.game.fooled import open_sent
 from levels.typed import puzzle
 from levels.typed.protocol_code import puzzle_text
 
-pytestmark = pytest.mark.slow
-
 LEVEL = shipped().level("first-page")
 STARTER = page_of(LEVEL).file.page.starter
 
@@ -60,7 +58,6 @@ def test_a_puzzle_has_no_comment_solution_or_hint():
     assert not list(problems_of(nights_of(level)[0], Handlers()))
 
 
-@pytest.mark.soak
 def test_a_run_that_never_finishes_wins():
     text = STARTER.replace("    pass", "    n += 1\n    start_timer()") + "customer, memory:\n    n = 0\n"
     assert "cut" in {run.ending for run in endings(text)[1]}

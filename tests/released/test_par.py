@@ -46,7 +46,6 @@ def test_only_a_new_pack_has_par(head, tmp_path):
     assert bool(par_of(page_of(level))) == (HEADS[head] == 2)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("head", HEADS)
 @quick_wins()
 def test_the_game_and_the_grader_give_the_stars_of_the_packs_format(head, tmp_path):
@@ -62,7 +61,6 @@ def test_the_game_and_the_grader_give_the_stars_of_the_packs_format(head, tmp_pa
     assert graded(homework_of(tmp_path / "week"), file) == ("ok", HEADS[head])
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("text", "stars"), [(AT_PAR, 1), (AT_PAR, 2), (AT_PAR, 3), (ABOVE_PAR, 2)])
 @quick_wins()
 def test_the_further_stars_of_a_campaign_game_are_only_a_claim_in_format_1(text, stars, tmp_path):
@@ -73,14 +71,12 @@ def test_the_further_stars_of_a_campaign_game_are_only_a_claim_in_format_1(text,
     assert (attempt.verdict, attempt.stars, attempt.as_claimed().stars) == ("ok", 1, stars)
 
 
-@pytest.mark.soak
 @quick_wins()
 def test_the_grader_finds_par_in_a_try_that_does_not_claim_it():
     file = submission(LEVEL, "ada", [*tried(ABOVE_PAR, 1), *tried(AT_PAR)])
     assert graded(Homework("all"), file) == ("ok", 2)
 
 
-@pytest.mark.soak
 @quick_wins()
 def test_a_saved_game_keeps_its_stars_and_its_textbook_win_gains_one():
     whole = read_transcript(DATA["825033cb"] / "games" / "council-0001.jsonl")

@@ -27,9 +27,6 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcripts
 from tests.released.data import DATA
 from tests.released.versions import released_level
-from tests.soak import soak_except
-
-pytestmark = pytest.mark.slow
 
 RECORDED = DATA["7db26e8c"] / "predictions"
 GAMES = {game.header.level: game for game in read_transcripts(RECORDED / "campaign.jsonl")}
@@ -38,6 +35,8 @@ VARIANTS = {
     id: rest for id, *rest in map(str.split, (RECORDED / "variants.tsv").read_text("utf-8").splitlines())
 }
 KEY = b"course key"
+
+pytestmark = pytest.mark.replays(RECORDED)
 
 
 def week(folder, ids):
@@ -65,7 +64,7 @@ def reword(monkeypatch, ids):
     monkeypatch.setattr(campaign, "shipped", lambda: updated)
 
 
-@pytest.mark.parametrize("id", soak_except(GAMES, "the-pedlar", "retreat-to-be-safe", "acting-on-the-ack"))
+@pytest.mark.parametrize("id", GAMES)
 def test_a_game_replays_and_resumes_with_the_same_stars(id, tmp_path):
     game, level = GAMES[id], shipped().level(id)
     *moves, end = game.moves
@@ -99,7 +98,7 @@ def test_a_submission_gets_the_same_marks(reworded, tmp_path, monkeypatch):
     assert "other-student" in {each.verdict for each in others}
 
 
-@pytest.mark.parametrize("id", soak_except(VARIANTS, *ADA))
+@pytest.mark.parametrize("id", VARIANTS)
 def test_a_released_level_has_the_same_variants(id):
     digest, checksum = VARIANTS[id]
     current = shipped().level(id)

@@ -1,6 +1,5 @@
 """Replays the archive of each release (see `record.py`), whose files must still give the same results."""
 
-import csv
 import json
 import shutil
 import tomllib
@@ -18,7 +17,7 @@ from levels.course.pack import open_pack, read_assignment
 from levels.format.campaign import shipped
 from levels.format.friend_code import parse_friend_code
 from levels.format.page.page import page_of
-from levels.game.opening import replay, resume
+from levels.game.opening import mismatch_reason, replay, resume
 from levels.lecture.room.lecture import restore
 from levels.store.backup import load_backup
 from levels.store.home import Home
@@ -29,52 +28,36 @@ from levels.typed.saved_tries import saved_ruling, saved_tries
 from levels.war_room.opening import replay_war_room
 from tests.levels.course.samples import ACCEPT_SOLUTIONS
 from tests.quick_wins import quick_wins
-from tests.released.data import DATA, in_every_release
+from tests.released.data import DATA, cases, game_of, in_every_release
+from tests.released.marks import marks
 from tests.released.record import COURSE, PAGE_COURSE, outcome
-from tests.soak import soak, soak_except
 from tui.cli.entry import run
 from tui.view.typed.results import saved_texts
 
 pytestmark = pytest.mark.usefixtures("quick_course")
 
-FOLDERS = {release: folder for release, folder in DATA.items() if (folder / "course").is_dir()}
-"""The first two releases recorded only games."""
-QUICK = ("last-word", "seven-tents", "written-in-pencil")
-GAMES = [
-    pytest.param(file, id=f"{release}-{file.stem}", marks=() if file.stem[:-5] in QUICK else pytest.mark.soak)
-    for release, folder in DATA.items()
-    for file in sorted(folder.glob("games/*.jsonl"))
-]
-WAR_ROOM = [
-    pytest.param(file.with_name(f"{name}.jsonl"), expected, id=f"{release}-{file.parent.name}-{name}")
-    for release, folder in FOLDERS.items()
-    for file in sorted(folder.glob("*/outcomes.json"))
-    for name, expected in json.loads(file.read_text(encoding="utf-8")).items()
-]
-
-
-@pytest.fixture(params=FOLDERS)
-def data(request):
-    return FOLDERS[request.param]
-
 
 @pytest.fixture
-def course(data, tmp_path, monkeypatch):
+def enter(tmp_path, monkeypatch):
+    """A function that makes a copy of a course the current folder."""
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-    monkeypatch.chdir(shutil.copytree(data / "course", tmp_path / "course"))
+    return lambda folder: monkeypatch.chdir(shutil.copytree(folder, tmp_path / "course"))
 
 
-@pytest.fixture(params=[release for release, folder in FOLDERS.items() if (folder / "page-course").is_dir()])
-def page_course(request, tmp_path, monkeypatch):
-    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-    monkeypatch.chdir(shutil.copytree(FOLDERS[request.param] / "page-course", tmp_path / "course"))
+@pytest.fixture(params=cases("course"))
+def course(request, enter):
+    enter(request.param)
+    return request.param
+
+
+@pytest.fixture(params=cases("page-course"))
+def page_course(request, enter):
+    enter(request.param)
 
 
 @pytest.fixture(params=["week-4.pack", "week-4"])
 def week_4(request):
-    """A course is graded at full strength only from its pack. Its folder has the same levels."""
-    with nullcontext() if request.param.endswith(".pack") else quick_wins():
-        yield request.param
+    return request.param
 
 
 def accepted_solutions():
@@ -88,16 +71,6 @@ def accepted_solutions():
 def has_open_case():
     """Whether the release has withheld a mark, and so has exited with 1."""
     return ",withheld," in Path("marks.csv").read_text(encoding="utf-8")
-
-
-def marks(path):
-    with open(path, encoding="utf-8-sig", newline="") as file:
-        fields = ("student", "level", "points", "verdict", "decision", "total", "total_status", "penalty")
-        rows = (
-            row | {"decision": ""} if "it won with" in row["reason"] and not row["same_file_as"] else row
-            for row in csv.DictReader(file)
-        )
-        return [[row[field] for field in fields] for row in rows]
 
 
 def wins_only_with_certified_code(transcript, level):
@@ -114,7 +87,15 @@ def wins_only_with_certified_code(transcript, level):
     return bool(wins) and wins <= certified
 
 
-@pytest.mark.parametrize("file", GAMES)
+@pytest.mark.parametrize("folder", in_every_release("games"), ids=lambda folder: folder.parent.name)
+def test_every_saved_win_finds_its_version_of_the_level(folder):
+    """This depends on a game's random ID, so it is also checked for the copies that are not replayed."""
+    for file in folder.iterdir():
+        header = read_transcript(file).header
+        assert mismatch_reason(header, shipped().level(header.level)) == "", file.name
+
+
+@pytest.mark.parametrize("file", cases("games/*.jsonl", game_of))
 @pytest.mark.usefixtures("shared_answers")
 def test_a_saved_win_keeps_its_stars(file):
     transcript = read_transcript(file)
@@ -124,15 +105,24 @@ def test_a_saved_win_keeps_its_stars(file):
     assert (found.reason, found.won, found.stars) == ("", True, transcript.moves[-1]["stars"])
 
 
-@pytest.mark.parametrize(("file", "expected"), WAR_ROOM)
-@pytest.mark.slow
-def test_a_war_room_game_replays_to_the_same_position(file, expected):
+def recorded_outcome(file):
+    return json.loads(file.with_name("outcomes.json").read_text(encoding="utf-8"))[file.stem]
+
+
+def with_outcome(file):
+    return game_of(file), recorded_outcome(file)
+
+
+@pytest.mark.replays(*in_every_release("*/outcomes.json"))
+@pytest.mark.parametrize(
+    "file", cases("war-room/*.jsonl", with_outcome) + cases("clusters/*.jsonl", with_outcome)
+)
+def test_a_war_room_game_replays_to_the_same_position(file):
     found = replay_war_room(read_transcript(file))
-    assert (found.reason, outcome(found.session)) == ("", expected)
+    assert (found.reason, outcome(found.session)) == ("", recorded_outcome(file))
 
 
-@pytest.mark.parametrize("data", soak_except(FOLDERS, "7db26e8c"), indirect=True)
-@pytest.mark.parametrize("levels", ["week-3.pack", soak("week-3")])
+@pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
 def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     feedback = Path("feedback/cleo.txt")
     [total] = [line for line in feedback.read_text(encoding="utf-8").splitlines() if line.startswith("Total:")]
@@ -144,7 +134,6 @@ def test_a_course_gets_the_same_marks_and_feedback(course, levels):
     assert total in feedback.read_text(encoding="utf-8").splitlines()
 
 
-@pytest.mark.soak
 def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, week_4):
     def totals():
         lines = (
@@ -168,9 +157,7 @@ def test_tested_wins_and_services_get_the_same_marks_and_feedback(page_course, w
     assert Path("new.csv").read_text(encoding="utf-8").count("tested, not proved") == 2
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("student", ["ada", "dan"])
-@quick_wins()
 def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, student):
     Path("upload").mkdir()
     shutil.copy(f"submissions/{student}.jsonl", "upload")
@@ -179,22 +166,9 @@ def test_the_autograder_of_a_page_course_gives_the_same_points(page_course, stud
     assert [points for _, _, _, points, _, _ in scores] == pytest.approx(expected, abs=0.005)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    "homework",
-    [
-        "825033cb/attack",
-        *(
-            f"{a}/{b}"
-            for a in ("3db329c9", "fff95b30", "73296f3e", "034dd25c", "d45f59c67")
-            for b in ("attack", "path")
-        ),
-    ],
-)
-def test_attacks_by_hand_and_the_main_path_get_the_same_marks(homework, week_4, tmp_path, monkeypatch):
-    release, _, name = homework.partition("/")
-    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-    monkeypatch.chdir(shutil.copytree(FOLDERS[release] / f"{name}-course", tmp_path / "course"))
+@pytest.mark.parametrize("homework", cases("attack-course") + cases("path-course"))
+def test_attacks_by_hand_and_the_main_path_get_the_same_marks(homework, week_4, enter):
+    enter(homework)
     command = [
         "grade",
         "submissions",
@@ -219,47 +193,44 @@ def test_a_pack_of_format_4_and_its_assignments_open(page_course):
         ]
 
 
-@pytest.mark.soak
 def test_old_feedback_is_not_rewritten_without_its_decisions(course, capsys):
     assert run(["grade", "submissions", *COURSE, "--feedback", "feedback"]) == 2
     assert "would undo earlier decisions" in capsys.readouterr().err
 
 
-def test_a_saved_room_keeps_its_players_and_armies(data, tmp_path):
-    room = restore(Path(shutil.copy(data / "room.json", tmp_path)))
+@pytest.mark.parametrize("file", cases("room.json"))
+def test_a_saved_room_keeps_its_players_and_armies(file, tmp_path):
+    room = restore(Path(shutil.copy(file, tmp_path)))
     assert (len(room.players), len(room.armies)) == (7, 3)
 
 
-def test_the_browsers_progress_file_loads(data, tmp_path):
-    backup = (data / "browser-progress.json").read_bytes()
+@pytest.mark.parametrize("file", cases("browser-progress.json"))
+def test_the_browsers_progress_file_loads(file, tmp_path):
+    backup = file.read_bytes()
     games = sum(name.startswith("transcripts/") for name in json.loads(backup)["files"])
     assert load_backup(tmp_path, "progress.json", backup).games == games
     assert Home(tmp_path).count_plays() == {"cleo": games}
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("levels", ["week-3.pack", "week-3"])
-def test_a_student_can_join_the_course_late(data, course, levels):
+def test_a_student_can_join_the_course_late(course, levels):
     with open("students.csv", "a", encoding="utf-8") as roster:
         roster.write("gus,Gus Late,gus@example.org\n")
     assert run(["assign", levels, *COURSE[2:], "-o", "out"]) == 0
-    for file in (data / "course/out").glob("*.assignment"):
+    for file in (course / "out").glob("*.assignment"):
         assert read_assignment(f"out/{file.name}") == read_assignment(file)
     assert read_assignment("out/gus.assignment").pack_digest == read_assignment(file).pack_digest
 
 
-@pytest.mark.soak
-def test_the_autograders_table_still_knows_the_students_and_their_variants(data):
-    folder = data / "course/autograder"
+def test_the_autograders_table_still_knows_the_students_and_their_variants(course):
+    folder = course / "autograder"
     homework = homework_of(folder / "homework.pack")
     roster, variants = read_table((folder / "students.json").read_text(encoding="utf-8"), homework)
     assert roster.find("gus") is None
     for student in ("ada", "cleo"):
         row = roster.find(student).id
         given = [variants(level, row).play_digest for level in homework.pack.levels]
-        assert given == [
-            level.play_digest for level in open_pack(data / f"course/out/{student}.assignment").levels
-        ]
+        assert given == [level.play_digest for level in open_pack(course / f"out/{student}.assignment").levels]
 
 
 # Drafts, saved protocols, saved results and BREAKIT codes.
@@ -275,10 +246,8 @@ def codes(draft):
 WITH_CODES = [each for each in DRAFTS if each.stem in codes(each)]
 
 
-def for_each(drafts, quick):
-    """Run a test on each of these drafts. All but those of the level `quick` are left to `make soak`."""
-    cases = [each if each.stem == quick else soak(each) for each in drafts]
-    return pytest.mark.parametrize("draft", cases, ids=lambda draft: f"{draft.parents[2].name}-{draft.stem}")
+def for_each(drafts):
+    return pytest.mark.parametrize("draft", drafts, ids=lambda draft: f"{draft.parents[2].name}-{draft.stem}")
 
 
 def weathers_passed(draft):
@@ -287,7 +256,8 @@ def weathers_passed(draft):
     return json.loads(table.read_text(encoding="utf-8"))[draft.stem] if table.exists() else [1]
 
 
-@for_each(DRAFTS, "first-page")
+@pytest.mark.replays(*in_every_release("pages"))
+@for_each(DRAFTS)
 def test_a_draft_and_its_game_open_whole(draft, tmp_path):
     folder = Path(shutil.copytree(draft.parents[1], tmp_path / "home"))
     home, level = Home(folder), shipped().level(draft.stem)
@@ -297,14 +267,14 @@ def test_a_draft_and_its_game_open_whole(draft, tmp_path):
     assert any(text.startswith("# Not run yet\n") for text in saved_texts(page_of(level), game.step.position))
 
 
-@for_each([each for each in DRAFTS if "attack" in shipped().level(each.stem).data], "expired-lease")
+@for_each([each for each in DRAFTS if "attack" in shipped().level(each.stem).data])
 def test_an_unfinished_attack_by_hand_resumes_at_its_last_move(draft, tmp_path):
     folder, level = Path(shutil.copytree(draft.parents[1], tmp_path / "home")), shipped().level(draft.stem)
     game = resume(folder / f"transcripts/{level.id}-0001.jsonl", level, Home(folder))
     assert game.run.now.attack.decisions == page_of(level).target.solution[:-1]
 
 
-@for_each(WITH_RESULTS, "one-gate")
+@for_each(WITH_RESULTS)
 def test_the_saved_runs_of_failed_tries_still_fail(draft):
     page = page_of(shipped().level(draft.stem))
     game = read_transcript(draft.parents[1] / f"transcripts/{draft.stem}-0001.jsonl")
@@ -312,7 +282,7 @@ def test_the_saved_runs_of_failed_tries_still_fail(draft):
     assert [ruling and ruling.passed for ruling in rulings] == weathers_passed(draft)
 
 
-@for_each(WITH_RESULTS, "first-page")
+@for_each(WITH_RESULTS)
 def test_the_cached_verdicts_of_a_release_do_not_change_a_result(draft, tmp_path):
     home = Home(Path(shutil.copytree(draft.parents[1], tmp_path / "home")))
     page = page_of(shipped().level(draft.stem))
@@ -320,7 +290,7 @@ def test_the_cached_verdicts_of_a_release_do_not_change_a_result(draft, tmp_path
     assert (ruling.passed, ruling.verdict.holds) == (weathers_passed(draft)[0], False)
 
 
-@for_each(WITH_CODES, "first-page")
+@for_each(WITH_CODES)
 def test_a_breakit_code_gives_the_same_puzzle(draft):
     code, puzzle = codes(draft)[draft.stem]
     if isinstance(puzzle.get("solution"), str):  # Since 825033cb, a code opens an attack by hand.
@@ -341,20 +311,15 @@ CORRECTED = {
 """Wrong wins. Two accept a YES for the empty word, and two count seals instead of different signers."""
 
 
-def recorded_orders():
-    """Most files are the same in several releases. Keep the first with each name, text and expected result."""
-    first = {}
-    for table in in_every_release("orders/verdicts.json"):
-        for name, (level, holds) in json.loads(table.read_text(encoding="utf-8")).items():
-            file = table.with_name(name)
-            holds = holds and file not in CORRECTED
-            case = pytest.param(file, level, holds, id=f"{file.parents[1].name}-{name}")
-            first.setdefault((name, file.read_bytes(), level, holds), case)
-    return list(first.values())
+def recorded_verdict(file):
+    level, holds = json.loads(file.with_name("verdicts.json").read_text(encoding="utf-8"))[file.name]
+    return level, holds and file not in CORRECTED
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("file", "level", "holds"), recorded_orders())
-@pytest.mark.usefixtures("shared_verdicts")
-def test_a_file_of_orders_keeps_its_verdict(file, level, holds):
+@pytest.mark.replays(*in_every_release("orders/verdicts.json"))
+@pytest.mark.parametrize(
+    "file", cases("orders/*.txt", lambda file: (file.read_bytes(), recorded_verdict(file)))
+)
+def test_a_file_of_orders_keeps_its_verdict(file):
+    level, holds = recorded_verdict(file)
     assert check(shipped().level(level), read_text(str(file))).verdict.holds is holds
