@@ -9,6 +9,8 @@ import pytest
 from tests.released.data import in_every_release
 
 FOLDER = Path(__file__).parent
+SCRIPTS = "scripts.tsv", "034dd25c/orders/*.script"
+"""Input for plain mode, which the game never stores. `test_scripts.py` runs that of the last release."""
 
 
 class PrintReplayed:
@@ -21,7 +23,6 @@ class PrintReplayed:
 
 
 def test_every_stored_file_is_replayed_on_every_change():
-    """`scripts.tsv` is no file of a user's: it has the recorder's own random games. See `test_scripts.py`."""
     command = [sys.executable, "-X", "utf8", "-m", __name__]
     listing = subprocess.run(command, cwd=FOLDER.parents[1], capture_output=True, encoding="utf-8", check=True)
     replayed = {
@@ -29,7 +30,7 @@ def test_every_stored_file_is_replayed_on_every_change():
         for line in listing.stdout.splitlines()
         if line.startswith("replays ")
     }
-    files = [path for path in in_every_release("**/*") if path.is_file() and path.name != "scripts.tsv"]
+    files = [path for path in in_every_release("**/*") if path.is_file() and not any(map(path.match, SCRIPTS))]
     assert files
     assert [file for file in files if replayed.isdisjoint((file, *file.parents))] == []
 
