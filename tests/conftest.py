@@ -2,6 +2,7 @@
 
 import gc
 import os
+import pickle
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import nullcontext
@@ -83,6 +84,20 @@ def _share_replies(_shared_folder: Path) -> None:
         os.environ[shared_replies.FOLDER] = str(_shared_folder)
         shared_replies.share_replies()
         rulings._searched = SharedRulings(_shared_folder)
+
+
+def _is_in(request: pytest.FixtureRequest, *folders: str) -> bool:
+    return request.node.nodeid.startswith(tuple(f"tests/{folder}/" for folder in folders))
+
+
+@pytest.fixture(autouse=True)
+def _share_replies_on_pages(
+    request: pytest.FixtureRequest, _shared_folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Outside `make soak`, only these tests share the simulator's replies. Others may time it or watch it."""
+    if _is_in(request, "campaign", "levels/typed", "released"):
+        monkeypatch.setenv(shared_replies.FOLDER, str(_shared_folder))
+        monkeypatch.setattr("engine.simulator.deno_host._Child", shared_replies.SharingChild)
 
 
 @pytest.fixture(autouse=True, scope="session")
@@ -171,9 +186,7 @@ def _zipped_game() -> Any:
 
 
 @pytest.fixture
-def quick_course(
-    few_random_plays: None, quick_workers: None, _zipped_game: Any, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def quick_course(few_random_plays: None, _zipped_game: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     """For tests that pack, assign and grade: few random games, cheap hashes, and the game zipped only once."""
     monkeypatch.setattr("levels.course.guessers.FAILURES", 4)
     monkeypatch.setattr("levels.course.guessers.SLOW_FAILURES", 4)
@@ -233,11 +246,22 @@ def ring(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tui.view.generals.scene._LARGEST_ARMY", 0)
 
 
-@pytest.fixture
-def quick_workers(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Fork the processes that grade, where that is safe. A new one would have to load the game again."""
-    if sys.platform == "linux":
-        monkeypatch.setattr("levels.course.grading.replaying.workers.START_METHOD", "fork")
+@pytest.fixture(autouse=True)
+def _quick_workers(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Fork the processes that grade, where that is safe. A new process would have to load the game again.
+
+    The grader is still pickled, as it is for a new process. `test_workers.py` starts real ones.
+    """
+    is_wanted = _is_in(request, "docs", "levels", "released", "tui/cli") and request.path.stem != "test_workers"
+    if is_wanted and sys.platform == "linux" and "forked_workers" not in request.fixturenames:
+        from levels.course.grading.replaying import workers
+
+        def work(pipe: Any, grader: Any, ours: Any) -> None:
+            own_work(pipe, pickle.loads(pickle.dumps(grader)), ours)
+
+        own_work = workers._work
+        monkeypatch.setattr(workers, "START_METHOD", "fork")
+        monkeypatch.setattr(workers, "_work", work)
 
 
 @pytest.fixture

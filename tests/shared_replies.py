@@ -1,4 +1,4 @@
-"""Lets the workers of one `make soak` reuse the simulator's replies to identical jobs.
+"""Lets the workers of one run reuse the simulator's replies to identical jobs.
 
 Many tests win the same pages, and a win takes millions of steps. A reply depends only on the protocol and the
 job, which `test_a_verdict_is_the_same_with_any_number_of_cores` checks without sharing.

@@ -34,10 +34,6 @@ class SharedRulings:
 
 
 @pytest.fixture(autouse=True)
-def _shared_searches(
-    shared_verdicts: None, quick_workers: None, _shared_folder: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def _shared_searches(shared_verdicts: None, _shared_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The processes that grade inherit these caches if they are forked."""
     monkeypatch.setattr("levels.typed.rulings._searched", SharedRulings(_shared_folder))
-    monkeypatch.setenv(shared_replies.FOLDER, str(_shared_folder))
-    monkeypatch.setattr("engine.simulator.deno_host._Child", shared_replies.SharingChild)
