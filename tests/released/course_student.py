@@ -1,13 +1,15 @@
-"""Students who win every level of a homework and export it: `course_student.py FOLDER ID=FILE...`.
+"""Students who win every level of a homework and export it. The argument is a JSON list of `submit`'s jobs.
 
-Each one's submission is `FOLDER/ID/work.jsonl`.
-The script uses only what release d6e8fee8 had, so it runs on every release with packs.
+It uses only what release d6e8fee8 had, so it runs on every release with packs.
 """
 
+import json
 import os
 import runpy
 import sys
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from unittest.mock import patch
 
 import levels
 from levels.stage.solution import batch_along
@@ -49,15 +51,21 @@ def win(game):
     assert game.status == "won", game.level.id
 
 
-def submit(folder, student, file):
-    (folder / student).mkdir(parents=True)
-    os.environ["STRATEGIKON_HOME"] = str(folder.resolve() / f"{student}-home")
-    home, homework = Home.default(), open_homework(file)
-    home.student = student
-    look_at(home, homework)
-    for level in homework.levels:
-        win(open_session(level, student=student, home=home))
-    sys.argv[1:] = ["export", file, "--student", student, "-o", str(folder / student / "work.jsonl")]
+def submit(strategikon, student, file, folder):
+    """Play a homework file in a new data folder, and export it as `work.jsonl` in `folder`."""
+    Path(folder).mkdir(parents=True)
+    with TemporaryDirectory(ignore_cleanup_errors=True) as data, patch.dict(os.environ, STRATEGIKON_HOME=data):
+        home, homework = Home.default(), open_homework(file)
+        home.student = student
+        look_at(home, homework)
+        for level in homework.levels:
+            win(open_session(level, student=student, home=home))
+        strategikon("export", file, "--student", student, "-o", f"{folder}/work.jsonl")
+
+
+def run_command(*arguments):
+    """The module that has the commands differs between the releases, but `python -m strategikon` does not."""
+    sys.argv[1:] = arguments
     try:
         runpy.run_module("strategikon", run_name="__main__")
     except SystemExit as exit:
@@ -66,6 +74,5 @@ def submit(folder, student, file):
 
 
 if __name__ == "__main__":
-    folder, *students = sys.argv[1:]
-    for student in students:
-        submit(Path(folder), *student.split("="))
+    for job in json.loads(sys.argv[1]):
+        submit(run_command, *job)

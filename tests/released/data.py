@@ -17,7 +17,7 @@ _VARYING = re.compile(rb'"(play|began)":"[^"]*"|"at":[\d.]+')
 _CACHE = Path(__file__).parents[2] / ".pytest_cache" / "released"
 
 
-def _unpacked(archive: Path) -> Path:
+def unpacked(archive: Path) -> Path:
     folder = _CACHE / sha256(archive.read_bytes()).hexdigest()[:12] / archive.name.partition(".")[0]
     if not folder.exists():
         folder.parent.mkdir(parents=True, exist_ok=True)
@@ -29,9 +29,7 @@ def _unpacked(archive: Path) -> Path:
     return folder
 
 
-DATA = {
-    folder.name: folder for folder in map(_unpacked, sorted(Path(__file__).with_name("archives").iterdir()))
-}
+DATA = {folder.name: folder for folder in map(unpacked, sorted(Path(__file__).with_name("archives").iterdir()))}
 """By the release's commit."""
 
 
