@@ -30,9 +30,9 @@ def shared_verdict(folder, setups, orders, limits):
 class SharedRulings(dict):
     """The cache of verdicts on blank pages. A test that changes the enemy must set a cache of its own."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, trusts_forks=False):
         super().__init__()
-        self._folder, self._process = folder, os.getpid()
+        self._folder, self._process, self._trusts_forks = folder, os.getpid(), trusts_forks
 
     def get(self, key):
         if key not in self and (file := self._folder / _digest(key)).exists():
@@ -41,7 +41,7 @@ class SharedRulings(dict):
 
     def __setitem__(self, key, verdict):
         super().__setitem__(key, verdict)
-        if os.getpid() == self._process:  # A forked worker may have been patched to fail.
+        if self._trusts_forks or os.getpid() == self._process:  # A forked worker may have been patched to fail.
             save(self._folder / _digest(key), json.dumps(verdict))
 
 
