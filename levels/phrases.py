@@ -11,9 +11,7 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.properties import find_property
 from engine.model.transitions import Model
 from engine.protocols.two_generals.messengers import BundleMessage
-from engine.util.grammar import join_names as join_names
-from engine.util.grammar import quantity
-from engine.util.grammar import upper as upper
+from engine.util.grammar import quantity, upper
 
 count = quantity
 

@@ -40,8 +40,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.setup import Handlers, Setup
 from engine.oracle.question import Result, SearchLimits
 from engine.simulator import schedule
-from engine.simulator.attacker import Attacker
-from engine.simulator.attacker import SetupGroup as SetupGroup
+from engine.simulator.attacker import Attacker, SetupGroup
 from engine.simulator.compiled import CompiledAttacker, compiled_attacker
 
 

@@ -14,11 +14,12 @@ from engine.language.parse.sharing.nodes import SHARING
 from engine.language.parse.statements import Checker
 from engine.language.parse.syntax import PROTOCOL_LIMITS, Code, CodeError, refuse
 from engine.language.readable import readable
-from engine.language.run.typed_machine import IN_PROTOCOL, TypedMachine
+from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import (
     CLIENT_EVENTS,
     DAWN,
     DONE,
+    IN_PROTOCOL,
     REPLY,
     REQUEST,
     RESTART,

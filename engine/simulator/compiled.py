@@ -24,10 +24,11 @@ from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import Handlers, Setup
 from engine.simulator import schedule
 from engine.simulator.attacker import Attacker, SetupGroup
+from engine.simulator.host import SimulatorUnavailableError
 from engine.simulator.schedule import Job
 from engine.simulator.translation.program import Translation, translated
 from engine.simulator.wire import path_data, path_from, setup_data
-from engine.simulator.workers import SimulatorUnavailableError, Workers
+from engine.simulator.workers import Workers
 
 RULES: Final = {
     "maxTimeouts": MAX_TIMEOUTS, "maxMessages": MAX_MESSAGES,

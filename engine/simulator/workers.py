@@ -12,8 +12,7 @@ from hashlib import sha256
 from typing import Any, Final, Self
 
 from engine.simulator.deno_host import DenoHost
-from engine.simulator.host import Host
-from engine.simulator.host import SimulatorUnavailableError as SimulatorUnavailableError
+from engine.simulator.host import Host, SimulatorUnavailableError
 
 POLL_SECONDS: Final = 0.025
 MAX_JOBS_AHEAD: Final = 1_000

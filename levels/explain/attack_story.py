@@ -8,8 +8,8 @@ from engine.checker.world.acts import move_for
 from engine.checker.world.state import Move, Reaction, State
 from engine.checker.world.trace import Ending, Trace
 from engine.language.program import Program
-from levels.explain.scenes import SceneBuilder
-from levels.explain.story import CALM, Story, StoryStep
+from levels.explain.scenes import CALM, SceneBuilder, StoryStep
+from levels.explain.story import Story
 from levels.explain.why.record import is_idle
 
 WAIT: Final = "a wait"

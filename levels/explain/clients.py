@@ -11,7 +11,8 @@ from engine.language.parse.syntax import CodeError
 from engine.language.readable import readable, shortened_together
 from engine.language.setup import CLIENT_EVENTS, REPLY, REQUEST, Model, Payload
 from engine.language.values import brief, unboxed
-from levels.explain.story import Story, StoryStep
+from levels.explain.scenes import StoryStep
+from levels.explain.story import Story
 
 _MAX_NODES: Final = 5_000
 _MAX_REPLIES: Final = 2

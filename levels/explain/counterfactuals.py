@@ -21,7 +21,8 @@ from engine.language.parse.syntax import CodeError
 from engine.language.run.interpreter import Record
 from engine.language.setup import RESTART
 from engine.util.cached import cache_by_identity
-from levels.explain.story import CALM, Sent, Story, StoryStep
+from levels.explain.scenes import CALM, Sent, StoryStep
+from levels.explain.story import Story
 
 _AFTER_STALL: Final = Limits(timeouts=40, messages=300, steps=400, watched=60)
 _AFTER_VIOLATION: Final = Limits(timeouts=5, messages=50, steps=50, watched=0)

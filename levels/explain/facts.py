@@ -18,7 +18,8 @@ from engine.language.values import items_of
 from engine.util.grammar import join_names
 from levels.explain.counterfactuals import counterfactuals
 from levels.explain.long_values import changed_part
-from levels.explain.story import Sent, Story, StoryStep, as_call
+from levels.explain.scenes import Sent, StoryStep
+from levels.explain.story import Story, as_call
 
 # Describes one step: its trigger, the variables that its code looks at, and what it does.
 

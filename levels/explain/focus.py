@@ -6,7 +6,8 @@ from itertools import groupby
 from typing import Final
 
 from engine.language.setup import REQUEST
-from levels.explain.story import DEATH, Story, StoryStep
+from levels.explain.scenes import DEATH, StoryStep
+from levels.explain.story import Story
 from levels.explain.why.inquiry import Inquiry
 from levels.explain.why.questions import AboutStep, Ran, Trigger, Value
 from levels.explain.why.record import is_lie

@@ -5,7 +5,8 @@ from typing import NamedTuple
 
 from engine.language.readable import readable
 from engine.language.run.machine import Variables
-from levels.explain.story import DEATH, Story
+from levels.explain.scenes import DEATH
+from levels.explain.story import Story
 
 
 class Holding(NamedTuple):

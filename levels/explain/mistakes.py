@@ -10,7 +10,8 @@ from levels.explain import facts
 from levels.explain.clients import ClientView
 from levels.explain.counterfactuals import counterfactuals
 from levels.explain.facts import has_read_before
-from levels.explain.story import DEATH, Story
+from levels.explain.scenes import DEATH
+from levels.explain.story import Story
 from levels.explain.why.phrases import Phrases
 from levels.explain.why.record import Record, is_idle, is_lie
 from levels.explain.why.reversals import lost_entry

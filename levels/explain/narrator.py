@@ -24,8 +24,9 @@ from levels.explain.facts import request_words, short
 from levels.explain.focus import LONG_RUN, cited_steps, folds, hidden_steps, request_series
 from levels.explain.holdings import Holding, holdings
 from levels.explain.long_values import changed_entry, without_repeats
+from levels.explain.scenes import CALM, DEATH, HEAL, PARTITION, ROUND, Sent, StoryStep
 from levels.explain.servers import Servers
-from levels.explain.story import CALM, DEATH, HEAL, PARTITION, ROUND, Sent, Story, StoryStep
+from levels.explain.story import Story
 from levels.explain.why.inquiry import Inquiry, Telling
 from levels.explain.why.record import is_lie
 from levels.format.page.page import Page

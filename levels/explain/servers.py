@@ -9,7 +9,8 @@ from typing import Any, Final
 from engine.language.readable import readable
 from engine.language.setup import RESTART
 from engine.language.values import items_of
-from levels.explain.story import CALM, DEATH, Story, StoryStep
+from levels.explain.scenes import CALM, DEATH, StoryStep
+from levels.explain.story import Story
 
 _MAX_SHORT: Final = 15
 

@@ -17,14 +17,7 @@ from engine.language.run.prints import Printed, printed
 from engine.language.run.typed_machine import Effect, TypedMachine
 from engine.language.setup import CLIENT, ERROR, REQUEST, TIMER, HandlerId, Payload, Role
 from engine.model.events import Send
-from levels.explain.scenes import CALM as CALM
-from levels.explain.scenes import DEATH as DEATH
-from levels.explain.scenes import HEAL as HEAL
-from levels.explain.scenes import PARTITION as PARTITION
-from levels.explain.scenes import ROUND as ROUND
-from levels.explain.scenes import SceneBuilder
-from levels.explain.scenes import Sent as Sent
-from levels.explain.scenes import StoryStep as StoryStep
+from levels.explain.scenes import DEATH, HEAL, PARTITION, SceneBuilder, Sent, StoryStep
 
 
 def as_call(letter: Payload) -> str:

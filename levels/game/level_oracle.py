@@ -13,8 +13,9 @@ from levels.game.level_cache import LevelCache
 from levels.game.position import Position
 from levels.stage.advice import hints
 from levels.stage.advice.solver_cache import last_winnable
+from levels.stage.amounts import amount
 from levels.stage.preview import is_answered
-from levels.stage.solution import Solution, amount
+from levels.stage.solution import Solution
 from levels.stage.task import TIERS, Hint, Task, Tier
 from levels.stage.tree import Entry
 from levels.stage.turns import Stopped

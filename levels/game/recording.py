@@ -16,8 +16,9 @@ from levels.game.viewing import HistoryViewing
 from levels.option_text import brief_title
 from levels.phrases import count
 from levels.stage.advice.solver_cache import losing_step
+from levels.stage.amounts import amount
 from levels.stage.snapshot import MoveKind, Snapshot
-from levels.stage.solution import Solution, amount
+from levels.stage.solution import Solution
 from levels.stage.tree import TimelineStep, Tree
 
 # The steps of a saved game in chronological order, including those that were undone.

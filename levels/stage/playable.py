@@ -21,7 +21,7 @@ from levels.format.level import Stage
 from levels.format.stage_tables import MeasureName
 from levels.format.task_tables import task_form
 from levels.stage.agents import agents
-from levels.stage.solution import amount
+from levels.stage.amounts import amount
 from levels.stage.task import Judgement, Repaired, Task
 from levels.stage.turns import RandomAgent, Turns
 

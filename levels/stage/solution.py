@@ -11,7 +11,6 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.question import Explanation, FirstDeviation, Verdict
 from levels.option_text import Title, option_text
-from levels.stage.amounts import amount as amount
 from levels.stage.turns import Turns
 
 

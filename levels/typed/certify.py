@@ -10,9 +10,8 @@ from engine.checker.world.goals import JAM, TIMER_FLOOD, UNASKED
 from engine.checker.world.trace import Trace
 from engine.language.parse.syntax import CodeError
 from engine.language.program import Program
-from engine.language.run.typed_machine import IN_PROTOCOL
 from engine.language.seals import parts_of
-from engine.language.setup import CRASHES, HISTORY_NAMES
+from engine.language.setup import CRASHES, HISTORY_NAMES, IN_PROTOCOL
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story

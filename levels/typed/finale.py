@@ -9,10 +9,11 @@ from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
-from engine.language.run.typed_machine import IN_PROTOCOL
+from engine.language.setup import IN_PROTOCOL
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import full_stop
-from levels.explain.story import DEATH, Story
+from levels.explain.scenes import DEATH
+from levels.explain.story import Story
 from levels.typed.rulings import Ruling
 
 

@@ -12,7 +12,8 @@ from engine.language.setup import RESTART, START
 from engine.util.grammar import upper
 from levels.explain.edits import Edit, difference, edited_lines
 from levels.explain.narrator import Narrator
-from levels.explain.story import CALM, HEAL, PARTITION, ROUND, Sent, Story, StoryStep
+from levels.explain.scenes import CALM, HEAL, PARTITION, ROUND, Sent, StoryStep
+from levels.explain.story import Story
 from levels.explain.versions import SideBySide, Version
 from levels.typed.rulings import Ruling
 

@@ -33,8 +33,7 @@ from engine.language.parse.outline import MAX_CHARACTERS
 from engine.language.parse.syntax import CodeError
 from engine.language.program import Program, program_of
 from engine.language.run.interpreter import Record, evaluate
-from engine.language.run.typed_machine import IN_PROTOCOL
-from engine.language.setup import Setup, Simulation
+from engine.language.setup import IN_PROTOCOL, Setup, Simulation
 from engine.language.values import brief
 from engine.oracle.question import DEFAULT_LIMITS, Result, SearchLimits
 from engine.simulator.host import SimulatorUnavailableError

@@ -29,10 +29,10 @@ from levels.key_text import KeyText
 from levels.stage.advice.solver import SECRET_CHOICE, has_known_attack, secret_bound, with_probability
 from levels.stage.advice.solver_cache import SolverCache
 from levels.stage.agents import agent, oracle
+from levels.stage.amounts import amount
 from levels.stage.playable import spent
 from levels.stage.preview import cached_preview, hidden_answers
 from levels.stage.snapshot import MoveKind, Part, PropertyStatus, Snapshot
-from levels.stage.solution import amount
 from levels.stage.turns import RandomAgent, Turns
 from levels.war_room.setting import Setting, ValidatedSetting, part_name
 

@@ -13,7 +13,8 @@ from functools import cache
 from itertools import combinations, islice, product
 
 from engine.checker.liveness.fault_free import MAX_MESSAGES, MAX_TIMEOUTS
-from engine.checker.search.asynchronous.steps import DEATH, Act, Event, Locals, Options, Steps, replaced
+from engine.checker.search.asynchronous.steps import Locals, Options, Steps, replaced
+from engine.checker.world.acts import DEATH, Act, Event
 from engine.checker.world.state import Numbering
 from engine.language.setup import TIMER
 

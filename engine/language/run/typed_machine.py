@@ -26,6 +26,7 @@ from engine.language.setup import (
     DAWN,
     DONE,
     ERROR,
+    IN_PROTOCOL,
     OUTPUT_LOG,
     REQUEST,
     START,
@@ -36,7 +37,6 @@ from engine.language.setup import (
     Setup,
     level_variables,
 )
-from engine.language.setup import IN_PROTOCOL as IN_PROTOCOL
 from engine.language.values import boxed, brief, items_of, unboxed
 from engine.model.events import CancelTimer, Command, RestartTimer, Send
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from engine.language.setup import TIMER
-from levels.explain.story import DEATH, Sent
+from levels.explain.scenes import DEATH, Sent
 from levels.explain.why.omissions import (
     afterwards,
     handled_events,

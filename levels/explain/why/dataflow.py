@@ -21,7 +21,7 @@ from engine.language.run.recording.executions import (
     obstacles,
 )
 from engine.language.run.recording.sites import is_local
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from levels.explain.why.paths import Member, is_collection, paths_to
 from levels.explain.why.questions import Value
 from levels.explain.why.record import Change, Record

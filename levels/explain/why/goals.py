@@ -14,7 +14,8 @@ from engine.language.setup import CLIENT, REPLY, Payload
 from engine.model.events import Send
 from levels.explain.clients import ClientView
 from levels.explain.facts import breaks_goal
-from levels.explain.story import Story, StoryStep
+from levels.explain.scenes import StoryStep
+from levels.explain.story import Story
 from levels.explain.why.record import Record
 
 

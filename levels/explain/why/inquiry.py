@@ -8,7 +8,8 @@ from engine.language.parse.syntax import Template
 from engine.language.run.recording.sites import Site, is_local
 from engine.language.setup import TIMER
 from levels.explain.clients import ClientView
-from levels.explain.story import Story, StoryStep
+from levels.explain.scenes import StoryStep
+from levels.explain.story import Story
 from levels.explain.why.arrivals import why_awaited
 from levels.explain.why.contrasts import why_differ
 from levels.explain.why.histories import why_value

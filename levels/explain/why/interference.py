@@ -7,7 +7,8 @@ from typing import Final
 from engine.language.run.recording.executions import Execution
 from levels.explain.counterfactuals import counterfactuals
 from levels.explain.facts import overtakings
-from levels.explain.story import DEATH, HEAL, PARTITION, Sent, Story, StoryStep
+from levels.explain.scenes import DEATH, HEAL, PARTITION, Sent, StoryStep
+from levels.explain.story import Story
 from levels.explain.why.omissions import deaths, stopping_point, trigger_of, why_idle
 from levels.explain.why.phrases import Phrase, Phrases, finding, joined, step_links, steps_named
 from levels.explain.why.questions import AboutStep, Finding, Part, Question, Ran, Trigger

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from engine.language.run.recording.executions import ABSENT, Execution, deciding, has_run, obstacles
 from engine.language.run.recording.sites import Site, is_local
 from engine.language.setup import DAWN, RESTART, START, TIMER
-from levels.explain.story import DEATH, StoryStep
+from levels.explain.scenes import DEATH, StoryStep
 from levels.explain.why.dataflow import inputs, reads, resolved
 from levels.explain.why.parts import events_of
 from levels.explain.why.paths import is_collection

@@ -17,7 +17,7 @@ from engine.language.run.recording.executions import ABSENT, Evaluation, Executi
 from engine.language.run.recording.sites import Site, is_local
 from engine.language.setup import DAWN, RESTART, START, TIMER
 from levels.explain.attack_story import WAIT
-from levels.explain.story import DEATH, Sent, StoryStep
+from levels.explain.scenes import DEATH, Sent, StoryStep
 from levels.explain.why.dataflow import access, ending, reads, resolved
 from levels.explain.why.paths import Member, common_start, is_collection
 from levels.explain.why.questions import AboutStep, Finding, Part, Question, Ran, Trigger, Value

@@ -20,7 +20,8 @@ from engine.language.setup import CLIENT, ERROR, TIMER, HandlerId
 from engine.language.values import boxed, unboxed
 from engine.model.events import Send
 from engine.util.cached import cache_by_identity
-from levels.explain.story import Sent, Story, StoryStep
+from levels.explain.scenes import Sent, StoryStep
+from levels.explain.story import Story
 from levels.explain.why.paths import Path, lookup
 from levels.explain.why.questions import END, Value
 

@@ -12,8 +12,8 @@ from engine.language.seals import words_in
 from engine.language.setup import RESTART
 from engine.language.values import unboxed
 from levels.explain.counterfactuals import counterfactuals
+from levels.explain.scenes import StoryStep
 from levels.explain.servers import Servers, entries_of
-from levels.explain.story import StoryStep
 from levels.explain.why.dataflow import (
     Slice,
     all_inputs,

@@ -7,7 +7,7 @@ from typing import Final
 from engine.language.run.recording.executions import Evaluation, Execution, deciding, guards, has_run
 from engine.language.seals import seals_in
 from engine.language.setup import TIMER
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from levels.explain.why.dataflow import inputs, operands_of
 from levels.explain.why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named
 from levels.explain.why.questions import Answer, Finding, Part, Ran, Trigger

@@ -11,7 +11,7 @@ from engine.language.run.recording.executions import ABSENT, Execution, guards
 from engine.language.setup import REPLY, RESTART, START
 from levels.explain.clients import ClientView
 from levels.explain.counterfactuals import counterfactuals
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from levels.explain.why import interference
 from levels.explain.why.contrasts import contrast, differing_inputs, origins, parting_step
 from levels.explain.why.dataflow import all_inputs, backward_slice, copied_from, reads, trail

@@ -8,7 +8,7 @@ from engine.language.run.recording.executions import ABSENT, Execution, guards
 from engine.language.run.recording.sites import Site
 from engine.language.setup import TIMER
 from levels.explain.counterfactuals import counterfactuals, route
-from levels.explain.story import DEATH, Sent
+from levels.explain.scenes import DEATH, Sent
 from levels.explain.why.arrivals import loss, sent_in
 from levels.explain.why.dataflow import all_inputs
 from levels.explain.why.goals import living

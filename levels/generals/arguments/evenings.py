@@ -6,12 +6,12 @@ Needs `acknowledgements` with 2 to 6 letters.
 from dataclasses import dataclass
 from typing import Final
 
+from engine.util.grammar import join_names
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.judges.letters import MARCH, STAY, Letters
-from levels.phrases import join_names
 
 DEPTHS: Final = range(2, 7)
 """The numbers of letters whose evenings fit in the picture."""

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any, ClassVar
 
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import upper
 from levels import registry
 from levels.format.level import Stage
 from levels.format.plan_tables import Knob, PlanTask
-from levels.phrases import upper
 
 if TYPE_CHECKING:
     from levels.format.io.problems import Problem

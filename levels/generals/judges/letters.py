@@ -14,10 +14,10 @@ from engine.model.run import Run, View
 from engine.model.transitions import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.oracle.two_generals.world_chain import Link, chain
+from engine.util.grammar import join_names, upper
 from levels.format.build_model import build
 from levels.format.plan_tables import Knob, KnobChoice
 from levels.generals.judges import Judge, Outcome, Setting
-from levels.phrases import join_names, upper
 
 MARCH, STAY = "march", "stay"
 ACTIONS = {ATTACK: MARCH, RETREAT: STAY}

@@ -18,10 +18,11 @@ from engine.oracle.plans.plan import Plan, bill, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
 from engine.protocols.graph import neighbours, path_between
+from engine.util.grammar import join_names, upper
 from levels.format.network import parse_network
 from levels.generals.judges import Judge, Outcome, Setting
 from levels.generals.support.display_names import with_display_names
-from levels.phrases import amount, join_names, plural, upper
+from levels.phrases import amount, plural
 
 _ENEMY: Final = {field.name for field in fields(Adversary)}
 _CHANCES: Final = ("loss", "risk", "success")

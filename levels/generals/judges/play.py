@@ -11,9 +11,9 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.paxos.messages import Acceptor
+from engine.util.grammar import upper
 from levels.format.build_model import build
 from levels.generals.judges import Judge, Outcome, Setting
-from levels.phrases import upper
 from levels.stage.agents import agents
 
 

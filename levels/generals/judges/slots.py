@@ -12,9 +12,10 @@ from engine.model.run import Run
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.landing_slots import LandingSlots, circling
+from engine.util.grammar import join_names
 from levels.generals.judges import Outcome, Setting
 from levels.generals.judges.oracle import Oracle, plan_of
-from levels.phrases import count, join_names
+from levels.phrases import count
 
 
 class Hour(NamedTuple):

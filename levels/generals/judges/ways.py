@@ -6,9 +6,10 @@ from engine.model.run import Run
 from engine.oracle.plans.adversary import behaviour_counts
 from engine.oracle.plans.assessment import assess, near_miss
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import join_names, upper
 from levels.generals.judges import Judge, Outcome, Setting
 from levels.generals.judges.oracle import enemy_of, plan_of
-from levels.phrases import join_names, shown, upper
+from levels.phrases import shown
 
 
 class RoutesJudge(Judge):

@@ -26,7 +26,8 @@ from levels.format.level import Stage
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
-from levels.stage.solution import Pick, Solution, amount
+from levels.stage.amounts import amount
+from levels.stage.solution import Pick, Solution
 from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
 from levels.stage.turns import Turns
 

@@ -14,7 +14,7 @@ from engine.model.journal import Entry
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.util.grammar import upper
+from engine.util.grammar import join_names, upper
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem, process_number_problems
 from levels.format.level import Stage
@@ -22,7 +22,7 @@ from levels.format.stage_checks import lieutenant_problems
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.phrases import TIE, join_names, shown
+from levels.phrases import TIE, shown
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Change, Hint, Judgement, Rejection, Task, Tier, move_hint
 from levels.stage.turns import Turns

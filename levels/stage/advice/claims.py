@@ -5,8 +5,9 @@ from typing import Final
 from engine.model.scripted_agents import Script
 from engine.oracle.oral.lemmas import sure_votes
 from engine.oracle.question import guaranteed_count
+from engine.util.grammar import join_names
 from levels.format.stage_tables import Claim
-from levels.phrases import format_sentence, join_names
+from levels.phrases import format_sentence
 from levels.stage.playable import PlayableStage
 from levels.stage.task import Task
 

@@ -14,7 +14,7 @@ from engine.checker.world.state import State
 from engine.judge.hand_attacks import known_wins, rests_of, searched_wins, simulated_wins
 from engine.language.parse.syntax import CodeError
 from engine.language.program import calls_in
-from engine.simulator.workers import SimulatorUnavailableError
+from engine.simulator.host import SimulatorUnavailableError
 from engine.util.grammar import join_names, quantity
 from levels.format.page.attack import Target
 from levels.typed.attack.progress import position_after

@@ -10,8 +10,8 @@ from time import process_time
 import pytest
 
 from engine.simulator import deno_host
-from engine.simulator.host import WORKER_BYTES, workers_for
-from engine.simulator.workers import SimulatorUnavailableError, Workers
+from engine.simulator.host import WORKER_BYTES, SimulatorUnavailableError, workers_for
+from engine.simulator.workers import Workers
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("scripts")]
 FOREVER = {"milliseconds": 10**9}
@@ -140,11 +140,12 @@ def test_an_unsuitable_deno_on_the_path_is_named(monkeypatch, tmp_path, script, 
 def test_a_limit_on_the_address_space_is_named(scripts):
     code = f"""{GAME}
 import resource
+from engine.simulator.host import SimulatorUnavailableError
 resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 resource.setrlimit(resource.RLIMIT_AS, (2**31, 2**31))
 try:
     list(pool.results([{{"code": ""}}]))
-except workers.SimulatorUnavailableError as error:
+except SimulatorUnavailableError as error:
     print(error)"""
     message = subprocess.check_output([sys.executable, "-c", code, scripts], encoding="utf-8")
     assert "`ulimit -v` limits its address space to 2 GiB" in message
@@ -216,9 +217,10 @@ list(pool.results([{FOREVER}]))"""
 def test_a_child_that_keeps_growing_is_stopped_below_its_memory_limit(scripts):
     code = f"""{GAME}
 import resource
+from engine.simulator.host import SimulatorUnavailableError
 try:
     list(pool.results([{{"code": "const all = []; for (;;) all.push(new Array(100).fill(all.length));"}}]))
-except workers.SimulatorUnavailableError as error:
+except SimulatorUnavailableError as error:
     assert "out of memory" in str(error)
     print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024)"""
     assert int(subprocess.check_output([sys.executable, "-c", code, scripts])) < min(WORKER_BYTES, 400e6)

@@ -10,7 +10,8 @@ import pytest
 from engine.checker.search.asynchronous.card_search import AsynchronousSearch
 from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.safety import ALL, Safety
-from engine.checker.search.asynchronous.steps import Act, Steps
+from engine.checker.search.asynchronous.steps import Steps
+from engine.checker.world.acts import Act
 from engine.checker.world.goals import JAM
 from engine.checker.world.transitions import World
 from engine.language.setup import HandlerId, Line

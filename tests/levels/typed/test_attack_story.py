@@ -6,7 +6,7 @@ import pytest
 
 from levels.explain.attack_story import WAIT, AttackStory
 from levels.explain.narrator import Narrator
-from levels.explain.story import CALM
+from levels.explain.scenes import CALM
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.typed.attack import words

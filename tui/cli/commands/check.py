@@ -36,7 +36,7 @@ from levels.format.scenario_file import ScenarioFile, scenario_in
 from levels.format.upgrade.archived_levels import DIGESTS_FILE, RELEASED_FILE
 from levels.game.level_cache import LevelCache
 from levels.phrases import count
-from levels.stage.solution import amount
+from levels.stage.amounts import amount
 from levels.store.outputs import REPLACED
 from tui.cli.commands.fix_level import fix_file, without_references
 from tui.cli.commands.output import output_files, print_json

@@ -10,8 +10,8 @@ from engine.model.run import Run
 from engine.model.transitions import Model
 from levels.format.io.sanitize import clean
 from levels.phrases import count
+from levels.stage.amounts import amount
 from levels.stage.playable import spent as costs
-from levels.stage.solution import amount
 
 Record = dict[str, Any]
 

@@ -19,8 +19,9 @@ from levels.format.load import is_scenario, level_in
 from levels.format.scenario_file import ScenarioFile, scenario_in
 from levels.format.stage_tables import Player
 from levels.stage.advice.solver import solve_within_limits
+from levels.stage.amounts import amount
 from levels.stage.playable import PlayableStage, measure_problem, measures_of
-from levels.stage.solution import Solution, amount
+from levels.stage.solution import Solution
 from tui.cli.commands.output import print_errors, print_json
 from tui.cli.commands.packed_files import levels_to_solve, read_level_source
 from tui.cli.progress import show_progress

@@ -11,7 +11,7 @@ from difflib import SequenceMatcher
 from itertools import zip_longest
 from typing import Final, Literal, NamedTuple
 
-from levels.phrases import upper
+from engine.util.grammar import upper
 from tui.view.draw.body import RenderContext
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Place, Span

@@ -7,7 +7,8 @@ from functools import lru_cache
 from itertools import groupby
 from typing import Final, Protocol
 
-from levels.phrases import shown, upper
+from engine.util.grammar import upper
+from levels.phrases import shown
 from tui.view.board.description import FEW_OPTIONS, Columns, Option, Tray, digit_for
 from tui.view.board.layout import draw_board, film_ticks
 from tui.view.draw.body import Body, Prose, RenderContext, Row, Table

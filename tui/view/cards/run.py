@@ -16,7 +16,8 @@ from engine.util.grammar import join_names, upper
 from levels.cards.explain.diagnosis import Explanation, explain
 from levels.cards.outcome_table import FilledTable, tally
 from levels.explain.narrator import Narrator
-from levels.explain.story import Story, StoryStep
+from levels.explain.scenes import StoryStep
+from levels.explain.story import Story
 from levels.fates import Journey, journeys_of, reactions_of
 from levels.format.orders.night import Card, Night
 from tui.view.draw.lines import Place

@@ -1,7 +1,8 @@
 """The account of oral messages: who voted for what in each tent, and which vote held."""
 
 from engine.model.orders import ATTACK, RETREAT, Ballot
-from levels.phrases import number_word, shown, upper
+from engine.util.grammar import upper
+from levels.phrases import number_word, shown
 from tui.view.draw.toned import CAMP_WIDTH, Caption, check_title, joined, wording_for
 from tui.view.stage.account import Account, Cause, Vote, missing_reports, score, tally
 from tui.view.stage.visibility import VisibleMessage

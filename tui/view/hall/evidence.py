@@ -7,13 +7,14 @@ from textwrap import wrap
 from typing import Final
 
 from engine.model.transitions import Model
+from engine.util.grammar import join_names
 from levels.format.level import Level
 from levels.game import moves
 from levels.game.level_cache import with_cases
 from levels.game.play import play, start
 from levels.game.position import Position
 from levels.lecture.hall.outcome import Outcome
-from levels.phrases import columns, format_sentence, join_names, received_text, shown
+from levels.phrases import columns, format_sentence, received_text, shown
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import Snapshot
 from levels.stage.solution import Solution

@@ -32,7 +32,6 @@ from tui.view.hall.evidence import (
 )
 from tui.view.hall.night import NightPages, is_sound
 from tui.view.hall.pages import HallSlide, answers, paragraphs, tally
-from tui.view.hall.presentation import MAX_COUNT as MAX_COUNT
 from tui.view.hall.presentation import Presentation
 
 BET: Final = "bet"

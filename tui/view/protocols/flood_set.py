@@ -6,7 +6,8 @@ from typing import Any
 
 from engine.model.actions import CrashSending
 from engine.protocols.synchronous.flood_set import FloodSet
-from levels.phrases import join_names, shown
+from engine.util.grammar import join_names
+from levels.phrases import shown
 from tui.view.board.description import SILENCE, Columns, Fate, Letter, Message, ShownRun
 from tui.view.board.scene import Scene
 from tui.view.draw.body import Row

@@ -1,7 +1,7 @@
 """Landing slots: which tower gave out which."""
 
 from engine.model.day import TimeoutAction
-from levels.phrases import join_names
+from engine.util.grammar import join_names
 from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
 from tui.view.stage.presenter import Presenter
 

@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from levels.phrases import shown, upper
+from engine.util.grammar import upper
+from levels.phrases import shown
 from tui.view.draw.toned import Caption
 from tui.view.stage.account import Account, Cause, score, tally
 from tui.view.stage.presenter import Presenter, order_counts

@@ -8,8 +8,8 @@ from typing import Any
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.protocols.two_generals.messengers import BundleMessage
-from engine.util.grammar import quantity
-from levels.phrases import join_names, number_word, plural, quoted
+from engine.util.grammar import join_names, quantity
+from levels.phrases import number_word, plural, quoted
 from tui.view.generals.panels.gate import is_chain
 from tui.view.stage.planned_letters import LetterBundle, PlannedLetter
 from tui.view.stage.presenter import Presenter

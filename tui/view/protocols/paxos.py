@@ -12,8 +12,8 @@ from engine.model.day import Line, TimeoutAction
 from engine.model.run import Run
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accept, Accepted, Acceptor, Prepare, Promise
-from engine.util.grammar import join_names
-from levels.phrases import plural, shown, upper
+from engine.util.grammar import join_names, upper
+from levels.phrases import plural, shown
 from tui.view.draw.lines import InkLine, Span
 from tui.view.generals.bands.chart_rows import Step
 from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator

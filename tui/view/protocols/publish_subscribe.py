@@ -4,7 +4,7 @@ from typing import Any
 
 from engine.model.day import Line, TimeoutAction
 from engine.protocols.middleware.pubsub.qos import Again, MessageId, Packet
-from levels.phrases import join_names
+from engine.util.grammar import join_names
 from tui.view.generals.bands.chart_rows import Step
 from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
 from tui.view.stage.presenter import Notes, Presenter

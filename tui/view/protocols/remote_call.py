@@ -4,7 +4,8 @@ from typing import Any
 
 from engine.model.day import TimeoutAction
 from engine.protocols.middleware.remote_call import CLIENT, DEBIT, SERVER
-from levels.phrases import plural, upper
+from engine.util.grammar import upper
+from levels.phrases import plural
 from tui.view.generals.bands.chart_rows import Step
 from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
 from tui.view.stage.presenter import Notes, Presenter

@@ -20,7 +20,8 @@ from levels.cards.puzzle import NoPuzzleError
 from levels.course.oral.flaws import Flaw, Protocol, flaws_of
 from levels.course.oral.questions import Answer, Arrow, Pool, Question, Step
 from levels.explain.narrator import Narrator
-from levels.explain.story import DEATH, Sent, Story
+from levels.explain.scenes import DEATH, Sent
+from levels.explain.story import Story
 from levels.format.page.page import page_of
 from levels.typed.attack.dare import dare_code
 from levels.typed.rulings import read

@@ -5,7 +5,8 @@ from typing import Any, NamedTuple
 
 from engine.model.run import Run
 from engine.model.timing.synchronous import by_round
-from levels.phrases import join_names, shown
+from engine.util.grammar import join_names
+from levels.phrases import shown
 from levels.stage.snapshot import Part, Snapshot
 from tui.view import snapshot_board as panels
 from tui.view.board.model import Board, Header

@@ -11,7 +11,7 @@ from engine.model.cluster.moment import Moment
 from engine.util.grammar import upper
 from levels.explain.highlights import summary_without_code
 from levels.explain.narrator import Narrator
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from levels.format.page.page import Page
 from levels.typed.live import AttackClock, Film, storm_film
 from levels.typed.rulings import Ruling

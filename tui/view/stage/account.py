@@ -10,7 +10,8 @@ from typing import Any, ClassVar, NamedTuple
 from engine.model.configuration import Choice
 from engine.model.nicknames import label_of
 from engine.model.orders import ORDERS
-from levels.phrases import initial, join_names, number_word, shown, upper
+from engine.util.grammar import join_names, upper
+from levels.phrases import initial, number_word, shown
 from tui.view.draw.toned import YOU, Caption, joined
 from tui.view.stage.visibility import Visibility, VisibleMessage
 

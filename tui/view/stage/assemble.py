@@ -5,8 +5,9 @@ from functools import partial
 from typing import Any
 
 from engine.model.transitions import Model
+from engine.util.grammar import join_names
 from levels.option_text import text_in_batch
-from levels.phrases import format_sentence, join_names, round_of_total
+from levels.phrases import format_sentence, round_of_total
 from levels.stage.snapshot import Snapshot
 from levels.stage.task import Task
 from tui.view.board.as_text import describe

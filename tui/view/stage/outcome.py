@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 
 from engine.model.orders import ATTACK, ORDERS
-from levels.phrases import format_sentence, join_names, quoted, shown
+from engine.util.grammar import join_names
+from levels.phrases import format_sentence, quoted, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose

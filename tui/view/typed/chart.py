@@ -10,7 +10,8 @@ from engine.language.setup import RESTART
 from engine.util.grammar import quantity
 from levels.explain.attack_story import WAIT, AttackStory
 from levels.explain.narrator import Narrator
-from levels.explain.story import CALM, DEATH, HEAL, PARTITION, Sent, Story, StoryStep
+from levels.explain.scenes import CALM, DEATH, HEAL, PARTITION, Sent, StoryStep
+from levels.explain.story import Story
 from levels.typed.attack.words import message_words
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs

@@ -9,7 +9,8 @@ from engine.language.readable import abbreviated, shortened, shortened_together
 from engine.util.grammar import quantity, upper
 from levels.explain.clients import Client, ClientView
 from levels.explain.narrator import Narrator
-from levels.explain.story import DEATH, Story, StoryStep
+from levels.explain.scenes import DEATH, StoryStep
+from levels.explain.story import Story
 from tui.view.draw.cells import cell_len
 from tui.view.draw.code_lines import caption_lines
 from tui.view.draw.glyphs import Glyphs

@@ -8,7 +8,8 @@ from typing import Final, NamedTuple
 from engine.language.setup import TIMER
 from engine.util.grammar import quantity, upper
 from levels.explain.narrator import Narrator
-from levels.explain.story import Story, StoryStep
+from levels.explain.scenes import StoryStep
+from levels.explain.story import Story
 from levels.explain.why.inquiry import Inquiry
 from levels.explain.why.questions import Answer, Awaited, Finding, Part, Question
 from tui.view.draw.cells import cell_len

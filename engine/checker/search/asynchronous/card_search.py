@@ -11,9 +11,10 @@ from engine.checker.liveness.fault_free import play
 from engine.checker.liveness.progress import Progress
 from engine.checker.search.asynchronous.failing_runs import unfinished_run, unsafe_run
 from engine.checker.search.asynchronous.safety import ALL, Reduction, Safety
-from engine.checker.search.asynchronous.steps import Act, Locals, Steps
+from engine.checker.search.asynchronous.steps import Locals, Steps
 from engine.checker.search.giving_up import is_exhausted, largest_variable
 from engine.checker.search.simplest_attack import SimplestSearch
+from engine.checker.world.acts import Act
 from engine.checker.world.goals import JAM
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World

@@ -12,7 +12,8 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from engine.checker.search.asynchronous.steps import ConflictError, Event, Local, Step, Steps, bits_of
+from engine.checker.search.asynchronous.steps import ConflictError, Local, Step, Steps, bits_of
+from engine.checker.world.acts import Event
 from engine.checker.world.state import Numbering
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import RESTART, START, TIMER

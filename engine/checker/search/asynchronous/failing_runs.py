@@ -6,8 +6,8 @@ from typing import Final
 
 from engine.checker.liveness.fault_free import SHOWN_TIMEOUTS, play
 from engine.checker.liveness.progress import Outcome, Progress
-from engine.checker.search.asynchronous.steps import Act, Event, Locals, Steps
-from engine.checker.world.acts import Replay as Replay
+from engine.checker.search.asynchronous.steps import Locals, Steps
+from engine.checker.world.acts import Act, Event, Replay
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.setup import TIMER

@@ -11,8 +11,9 @@ from itertools import combinations
 from typing import Final
 
 from engine.checker.search.asynchronous.exploration import Exploration, LocalGraph, Room, fields
-from engine.checker.search.asynchronous.steps import Act, Event, Locals, Options, Steps, bits_of
+from engine.checker.search.asynchronous.steps import Locals, Options, Steps, bits_of
 from engine.checker.search.reductions import goals_read
+from engine.checker.world.acts import Act, Event
 from engine.checker.world.state import Numbering
 
 CARDS: Final = Room(6_000, 1_000_000, 6_000_000)

@@ -13,7 +13,8 @@ from typing import Final, Literal, NamedTuple, get_args
 
 from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.relevance import Symmetry, local_graph, relevant_messages, symmetries
-from engine.checker.search.asynchronous.steps import Act, Locals, Options, Step, Steps, bits_of, replaced
+from engine.checker.search.asynchronous.steps import Locals, Options, Step, Steps, bits_of, replaced
+from engine.checker.world.acts import Act
 from engine.language.setup import RESTART, START
 
 Reduction = Literal["relevance", "postponing", "subsumption", "symmetry", "hurrying", "merging"]

@@ -5,9 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any, NamedTuple
 
-from engine.checker.world.acts import DEATH as DEATH
-from engine.checker.world.acts import Act as Act
-from engine.checker.world.acts import Event as Event
+from engine.checker.world.acts import DEATH, Act, Event
 from engine.checker.world.reactions import AfterOutput
 from engine.checker.world.state import Envelope, Failure, Numbering, State
 from engine.checker.world.transitions import World

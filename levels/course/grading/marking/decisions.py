@@ -7,13 +7,13 @@ from datetime import datetime, time, timedelta
 from itertools import combinations
 from typing import Final
 
+from engine.util.grammar import join_names
 from levels.course.clock import END_OF_DAY, AmbiguousDateError, end_of_minute, read_time
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.marking.doubts import LATE, NAMESAKE, TEAM, Doubt
 from levels.course.numbers import points_text
 from levels.course.roster import Roster
-from levels.phrases import join_names
 
 EVERYBODY: Final = ""
 """The key of the decisions that apply to the whole class."""

@@ -10,6 +10,7 @@ from math import inf
 from operator import itemgetter
 from typing import Final, NamedTuple
 
+from engine.util.grammar import join_names
 from levels.course.grading.graded import Attempt, Graded, Verdict
 from levels.course.grading.homework import Homework
 from levels.course.grading.ownership.owners import Source
@@ -30,7 +31,7 @@ from levels.course.pack import round_points
 from levels.course.roster import Roster
 from levels.format.level import Level
 from levels.game.stars import NightWin
-from levels.phrases import count, join_names
+from levels.phrases import count
 
 
 @dataclass(frozen=True, slots=True)

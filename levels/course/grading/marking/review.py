@@ -3,11 +3,12 @@
 from collections import Counter
 from collections.abc import Sequence
 
+from engine.util.grammar import join_names
 from levels.course.grading.marking.decisions import KINDS
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.marking.results import Case, Result
 from levels.format.io.sanitize import clean
-from levels.phrases import count, join_names
+from levels.phrases import count
 
 
 def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str = "") -> list[str]:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from html import escape
 from typing import Any, Final
 
+from engine.util.grammar import join_names
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
@@ -17,7 +18,7 @@ from levels.course.night_marks import has_attack, has_fix
 from levels.format import campaign
 from levels.format.io.sanitize import clean
 from levels.format.page.page import page_of
-from levels.phrases import count, join_names
+from levels.phrases import count
 
 COMMON: Final = 5
 """Work that this many students or teams share may be the obvious solution, so it must be twice as long."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
+from engine.util.grammar import join_names
 from levels.course.columns import PARTICIPANT
 from levels.course.grading.platforms.downloads import DownloadName, parse_path, path_parts
 from levels.course.identity import (
@@ -17,7 +18,6 @@ from levels.course.identity import (
     values,
 )
 from levels.course.roster import Roster, Student
-from levels.phrases import join_names
 
 Source = Literal["file name", "hand-in", "assignment", ""]
 

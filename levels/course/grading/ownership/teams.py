@@ -7,12 +7,12 @@ enough to give the others a mark.
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from engine.util.grammar import join_names
 from levels.course.grading.graded import Graded
 from levels.course.grading.ownership.owners import group_named, named_after
 from levels.course.grading.platforms.downloads import parse_path, path_parts
 from levels.course.identity import GROUP_WORDS, plain_words, same_id
 from levels.course.roster import Roster
-from levels.phrases import join_names
 
 _FIX = "If they worked together, pass --teams. The roster's “group” column must have them in one group"
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
+from engine.util.grammar import join_names
 from levels.course.archive import is_archive
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework, homework_of
@@ -20,7 +21,7 @@ from levels.course.pack import pack_id
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.phrases import count, join_names
+from levels.phrases import count
 from levels.store.outputs import REPLACED
 from levels.store.transcript import Transcript
 

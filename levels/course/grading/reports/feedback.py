@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
+from engine.util.grammar import join_names
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
@@ -20,7 +21,7 @@ from levels.course.numbers import out_of
 from levels.course.roster import Student
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.phrases import count, join_names
+from levels.phrases import count
 from levels.store.outputs import Outputs
 
 _DECISIONS: Final = {

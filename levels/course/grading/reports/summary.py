@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from engine.util.grammar import join_names
 from levels.course.columns import PARTICIPANT
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
@@ -18,7 +19,7 @@ from levels.course.identity import values
 from levels.course.numbers import points_text
 from levels.course.roster import Roster
 from levels.format.io.sanitize import clean
-from levels.phrases import count, join_names
+from levels.phrases import count
 
 
 def needs_review(row: Mark) -> bool:

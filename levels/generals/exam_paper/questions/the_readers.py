@@ -10,8 +10,8 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.protocols import machine
+from engine.util.grammar import upper
 from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
-from levels.phrases import upper
 
 LETTERS: Final = ("A1", "A2", "B1", "B2")
 """Anna's two letters and Bruno's two, in the order written."""

@@ -8,8 +8,8 @@ import pytest
 
 from engine.judge.driver import check
 from engine.simulator import deno_host
-from engine.simulator.host import SCRIPTS
-from engine.simulator.workers import SimulatorUnavailableError, Workers
+from engine.simulator.host import SCRIPTS, SimulatorUnavailableError
+from engine.simulator.workers import Workers
 from levels.course.grading.homework import homework_of
 from levels.course.grading.platforms.autograders import write_autograder
 from levels.course.grading.platforms.platform_runs import PACK, grade_submission

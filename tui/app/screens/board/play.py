@@ -15,9 +15,9 @@ from levels.game.play import play
 from levels.game.position import Position, Step
 from levels.game.session import Session
 from levels.stage.advice.claims import CLAIM_TERMS, NOT_SHOWN, TOO_EARLY
+from levels.stage.amounts import amount
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
-from levels.stage.solution import amount
 from levels.stage.task import Task
 from tui.app.input.keymap import BY_ID, Scope, scope_commands, shown
 from tui.app.screens.base import END_DISTANCE

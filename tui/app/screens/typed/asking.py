@@ -7,7 +7,7 @@ from weakref import WeakKeyDictionary
 from textual.app import App
 
 from levels.explain.narrator import Narrator
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from levels.explain.why.questions import Answer
 from tui.app.screens.base import GameScreen
 from tui.app.screens.dialogs import Menu

@@ -11,7 +11,8 @@ from engine.util.grammar import upper
 from levels.explain.edits import Edit
 from levels.explain.facts import short
 from levels.explain.narrator import Narrator
-from levels.explain.story import Story, StoryStep
+from levels.explain.scenes import StoryStep
+from levels.explain.story import Story
 from levels.format.level import Level
 from levels.game.dares import dare_with, may_dare_with
 from levels.game.move_rules import Refused

@@ -2,13 +2,13 @@
 
 from dataclasses import dataclass
 
+from engine.util.grammar import join_names
 from levels.generals.arguments.evenings import WrongEvening, changed
 from levels.generals.judges.letters import MARCH, STAY
-from levels.phrases import join_names
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.arguments import CaseView, Sketched
 from tui.view.generals.judges.letters import Evenings, evenings_of
-from tui.view.generals.plans.knobs import Dial
+from tui.view.generals.plans.draft import Dial
 
 
 @dataclass(frozen=True)

@@ -9,8 +9,9 @@ from engine.model.configuration import Choice
 from engine.model.machine import Machine
 from engine.model.nicknames import label_of
 from engine.model.orders import ATTACK, ORDERS, RETREAT
+from engine.util.grammar import upper
 from levels.game.answers import Answer
-from levels.phrases import shown, upper
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import (
     LOYAL,

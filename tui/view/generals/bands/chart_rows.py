@@ -28,9 +28,7 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Drawing, Place, Spot, fit, tone_of
-from tui.view.draw.sketch import TONES as TONES
 from tui.view.draw.sketch import Sketch
-from tui.view.draw.sketch import colour as colour
 from tui.view.stage.presenter import NOTHING, presenter_of
 
 CRASHES: Final = "crashes"

@@ -15,7 +15,7 @@ from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Place, Spot, fit, wrap
 from tui.view.draw.sketch import LARGE_TENT, TENT, Point, between, paste
 from tui.view.generals.exhibits.siege import Siege, ring
-from tui.view.generals.headline import inbox as inbox
+from tui.view.generals.headline import inbox
 from tui.view.stage.side_by_side import messages_by_key
 from tui.view.stage.visibility import Visibility, VisibleMessage
 

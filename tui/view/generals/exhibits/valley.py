@@ -6,7 +6,6 @@ from math import cos, pi
 from typing import Final
 
 from tui.view.draw.sketch import Sketch, paint_sky
-from tui.view.generals.gate_outcome import outcome as outcome
 
 Sprite = tuple[str, ...]
 

@@ -5,11 +5,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.run import Run
+from engine.util.grammar import upper
 from levels.generals.judges import Judge, Outcome, Setting
-from levels.phrases import upper
 from tui.view.draw.body import Body
 from tui.view.draw.lines import Line
-from tui.view.generals.plans.knobs import Draft, PlanView
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.knobs import PlanView
 from tui.view.stage import registry
 
 

@@ -5,7 +5,7 @@ from levels.generals.judges.changeover import EVENINGS, Changeover, Schedule
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.generals.judges import JudgeView
-from tui.view.generals.plans.knobs import Draft
+from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.props import Calendar, Track
 
 

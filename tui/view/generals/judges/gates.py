@@ -2,9 +2,10 @@
 
 from dataclasses import dataclass
 
+from engine.util.grammar import join_names, upper
 from levels.generals.judges import Outcome
 from levels.generals.judges.gates import Blockade, Forecast, Gates, ResidualRisk
-from levels.phrases import amount, join_names, upper
+from levels.phrases import amount
 from tui.view.board.letter_keys import choice_row
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line, fit
@@ -12,7 +13,8 @@ from tui.view.draw.rows import Rows
 from tui.view.draw.sketch import Sketch, columns
 from tui.view.generals.judges import JudgeView
 from tui.view.generals.plans import props
-from tui.view.generals.plans.knobs import Draft, PlanView
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.knobs import PlanView
 
 
 @dataclass(frozen=True, kw_only=True)

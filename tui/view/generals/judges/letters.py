@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.run import Run
+from engine.util.grammar import join_names, upper
 from levels.generals.judges import Outcome
 from levels.generals.judges.letters import MARCH, STAY, Letters, Trial
-from levels.phrases import join_names, upper
 from tui.view.board.letter_keys import choice_row
 from tui.view.draw.body import Body, Row
 from tui.view.draw.rows import Rows
@@ -15,7 +15,8 @@ from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
 from tui.view.generals.exhibits.valley import Camp
 from tui.view.generals.judges import JudgeView
-from tui.view.generals.plans.knobs import Dial, Draft, PlanView
+from tui.view.generals.plans.draft import Dial, Draft
+from tui.view.generals.plans.knobs import PlanView
 
 
 @dataclass(frozen=True)

@@ -1,8 +1,7 @@
 """The fixed world in words, for plain mode and presentations."""
 
-from engine.util.grammar import with_verb
+from engine.util.grammar import join_names, with_verb
 from levels.generals.judges.lookalike import LookalikeJudge, seen
-from levels.phrases import join_names
 from tui.view.generals.judges import JudgeView
 
 

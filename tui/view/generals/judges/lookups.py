@@ -10,7 +10,7 @@ from levels.generals.judges.lookups import Activity, Lookups, Traffic
 from tui.view.draw.body import Body, Row
 from tui.view.draw.rows import Rows
 from tui.view.generals.judges import JudgeView
-from tui.view.generals.plans.knobs import Draft
+from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.props import Calendar, Track
 
 SYMBOLS: Final = {

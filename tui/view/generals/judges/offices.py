@@ -1,13 +1,13 @@
 """The view of the judge "offices": a street of services, and the fault that hits each."""
 
+from engine.util.grammar import join_names, upper
 from levels.generals.judges import Outcome
 from levels.generals.judges.offices import Damage, Offices, Service
 from levels.generals.tasks.plan import GOODS
-from levels.phrases import join_names, upper
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.generals.judges import JudgeView
-from tui.view.generals.plans.knobs import Draft
+from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.props import Building, Street
 
 

@@ -6,17 +6,19 @@ from typing import Any, NamedTuple
 from engine.model.run import Run
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accepted, Proposer, chosen, voters
+from engine.util.grammar import join_names, upper
 from levels.generals.judges import Outcome, Setting
 from levels.generals.judges.play import Acceptors, Play
 from levels.generals.tasks.plan import Plan
-from levels.phrases import join_names, shown, upper
+from levels.phrases import shown
 from tui.view.board.pixels import portrait
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line, wrap
 from tui.view.draw.sketch import Sketch, between, columns
 from tui.view.generals.judges import JudgeView, verdict_line
 from tui.view.generals.plans import props
-from tui.view.generals.plans.knobs import Draft, PlanView
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.knobs import PlanView
 
 
 class Scribe(NamedTuple):

@@ -12,7 +12,8 @@ from tui.view.draw.lines import Line
 from tui.view.draw.sketch import Sketch, columns
 from tui.view.generals.judges import JudgeView
 from tui.view.generals.plans import props
-from tui.view.generals.plans.knobs import Draft, PlanView
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.knobs import PlanView
 
 FREE, CLASH = ".", "!"
 

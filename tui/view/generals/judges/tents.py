@@ -1,8 +1,9 @@
 """The three worlds of an army in tents, in words, for plain mode and presentations."""
 
+from engine.util.grammar import join_names
 from levels.generals.judges.tents import TentJudge
 from levels.generals.support.three_worlds import TENTS
-from levels.phrases import join_names, shown
+from levels.phrases import shown
 from tui.view.generals.judges import JudgeView
 
 

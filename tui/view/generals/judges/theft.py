@@ -1,13 +1,13 @@
 """The view of the judge "theft": a street of shops, and what a thief gains at each."""
 
+from engine.util.grammar import upper
 from levels.generals.judges import Outcome
 from levels.generals.judges.theft import BestThefts, Thefts
 from levels.generals.tasks.race import REWARD
-from levels.phrases import upper
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.generals.judges import JudgeView
-from tui.view.generals.plans.knobs import Draft
+from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.props import Building, Street
 
 

@@ -13,7 +13,8 @@ from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
 from tui.view.generals.exhibits.valley import Camp
 from tui.view.generals.judges import JudgeView
-from tui.view.generals.plans.knobs import Draft, PlanView
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.knobs import PlanView
 
 LEGEND = "X: you give up.  !: the rider arrives."
 MAX_NIGHTS = 6

@@ -5,9 +5,10 @@ from collections.abc import Iterable
 from engine.model.actions import Action, Choose
 from engine.model.configuration import Choice
 from engine.model.orders import Ballot
+from engine.util.grammar import join_names
 from levels.key_text import KeyText
 from levels.option_text import option_text
-from levels.phrases import NOTHING, initial, join_names, received_text, round_label, shown
+from levels.phrases import NOTHING, initial, received_text, round_label, shown
 from levels.stage.snapshot import NOTES, SUSPICIONS
 from tui.view.board.letter_keys import option_row
 from tui.view.board.model import Panel, Slot

@@ -7,10 +7,10 @@ from itertools import product
 from engine.model.configuration import Choice
 from engine.model.orders import ATTACK
 from engine.oracle.epistemic.knowledge import ladder as rungs_reached
-from engine.util.grammar import upper
+from engine.util.grammar import join_names, upper
 from levels.key_text import KeyText
 from levels.option_text import option_text
-from levels.phrases import join_names, number_word, plural, quoted
+from levels.phrases import number_word, plural, quoted
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row

@@ -7,19 +7,9 @@ from typing import Any
 from engine.model.configuration import Choice, Slot
 from engine.model.machine import Machine
 from engine.util.cached import cache_by_identity
+from engine.util.grammar import join_names, upper
 from levels.key_text import KeyText
-from levels.phrases import (
-    BOTH,
-    NOTHING,
-    initial,
-    join_names,
-    plural,
-    quote_chain,
-    round_label,
-    round_of_total,
-    shown,
-    upper,
-)
+from levels.phrases import BOTH, NOTHING, initial, plural, quote_chain, round_label, round_of_total, shown
 from levels.stage.preview import slots
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row

@@ -1,7 +1,8 @@
 """Builds the panel that shows each process's state, as its protocol describes it."""
 
 from engine.model.machine import Machine
-from levels.phrases import format_sentence, join_names, shown
+from engine.util.grammar import join_names
+from levels.phrases import format_sentence, shown
 from tui.view.board.model import Panel
 from tui.view.draw.grid import Cell, GridRow, StateTable
 from tui.view.stage.presenter import NOTHING, UNSAID, presenter_of

@@ -1,7 +1,7 @@
 """The board of a protocol run. Its panels depend on the kinds of the player's choices."""
 
+from engine.util.grammar import join_names
 from levels.key_text import KeyText
-from levels.phrases import join_names
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel
 from tui.view.generals.panels import (

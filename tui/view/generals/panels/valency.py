@@ -8,8 +8,9 @@ from engine.model.transitions import Model
 from engine.oracle.possible_decisions import needs_no_search, valences
 from engine.oracle.question import DEFAULT_LIMITS
 from engine.oracle.solver import Valences
+from engine.util.grammar import join_names
 from levels.option_text import option_text
-from levels.phrases import count, initial, join_names, shown
+from levels.phrases import count, initial, shown
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose, Row
 from tui.view.draw.lines import Line, Tone

@@ -5,8 +5,9 @@ from dataclasses import dataclass, field
 
 from engine.model.machine import Machine
 from engine.model.orders import ATTACK, ORDERS, Ballot
+from engine.util.grammar import join_names
 from levels.key_text import KeyText
-from levels.phrases import initial, join_names, plural, shown
+from levels.phrases import initial, plural, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose

@@ -8,12 +8,12 @@ from engine.model.machine import Timing
 from engine.model.orders import ORDERS
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.util.grammar import with_verb
+from engine.util.grammar import upper, with_verb
 from levels.format.plan_tables import Knob
 from levels.generals.judges.oracle import bottleneck, plan_of
-from levels.phrases import number_word, order_of, upper
+from levels.phrases import number_word, order_of
 from tui.view.generals.plans.army_map import Army, Camp, Pair, SignedDelivery
-from tui.view.generals.plans.knobs import Dial, Draft
+from tui.view.generals.plans.draft import Dial, Draft
 from tui.view.generals.plans.report import Report
 from tui.view.generals.plans.road_loads import loads_of
 from tui.view.stage.presenter import presenter_of

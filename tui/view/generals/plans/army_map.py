@@ -14,7 +14,8 @@ from tui.view.draw.body import Row
 from tui.view.draw.lines import Place, wrap
 from tui.view.draw.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point, Sketch, between
 from tui.view.generals.plans import props, road_loads, road_map
-from tui.view.generals.plans.knobs import Dial, PlanView
+from tui.view.generals.plans.draft import Dial
+from tui.view.generals.plans.knobs import PlanView
 from tui.view.generals.plans.report import Block, Leg
 from tui.view.generals.plans.road_loads import HUB, RoadLoads
 from tui.view.generals.plans.road_map import MIN_MAP, Column, RoadMap, paint_evidence

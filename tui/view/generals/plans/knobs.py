@@ -5,14 +5,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import ClassVar, Final
 
+from engine.util.grammar import upper
 from levels.format.plan_tables import TICK
-from levels.phrases import upper
 from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.sketch import Sketch
-from tui.view.generals.plans.draft import Dial as Dial
-from tui.view.generals.plans.draft import Draft as Draft
+from tui.view.generals.plans.draft import Dial
 
 TICKS: Final = 12
 

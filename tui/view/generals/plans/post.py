@@ -9,11 +9,13 @@ from engine.model.machine import Machine
 from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.transitions import Model
-from levels.phrases import join_names, shown, upper
+from engine.util.grammar import join_names, upper
+from levels.phrases import shown
 from tui.view.draw.lines import fit, wrap
 from tui.view.draw.sketch import Sketch, columns
 from tui.view.generals.plans import props
-from tui.view.generals.plans.knobs import Draft, PlanView
+from tui.view.generals.plans.draft import Draft
+from tui.view.generals.plans.knobs import PlanView
 from tui.view.stage.presenter import presenter_of
 
 

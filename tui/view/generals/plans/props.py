@@ -4,12 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
+from engine.util.grammar import upper
 from levels.format.plan_tables import TICK
-from levels.phrases import amount, shown, upper
+from levels.phrases import amount, shown
 from tui.view.draw.cells import cell_len
 from tui.view.draw.lines import Spot, fit, wrap
 from tui.view.draw.sketch import Point, Sketch, between, columns
-from tui.view.generals.plans.knobs import Dial, PlanView
+from tui.view.generals.plans.draft import Dial
+from tui.view.generals.plans.knobs import PlanView
 
 HOUSE = (" ▄▄███▄▄ ", "▀█▀▀▀▀▀█▀", " █ ▪ ▄ █ ")
 HUT = ("▄███▄", "█▀▀▀█", "█ ▄ █")

@@ -5,10 +5,11 @@ from functools import cached_property
 
 from engine.model.orders import ATTACK, ORDERS
 from engine.oracle.plans.narrow_roads import describe_congestion
-from engine.util.grammar import with_verb
-from levels.phrases import amount, join_names, number_word, shown, upper
+from engine.util.grammar import join_names, upper, with_verb
+from levels.phrases import amount, number_word, shown
+from tui.view.draw.toned import wording_for
 from tui.view.generals.exhibits.ring import picture
-from tui.view.generals.exhibits.ring.picture import wording_for
+from tui.view.generals.headline import account_of
 from tui.view.stage.account import Account
 from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import Visibility, VisibleMessage
@@ -105,7 +106,7 @@ class Report:
             return ()
         # The account prefers a note that its seats lied about. It would call a single seat "you".
         traitors = tuple(sorted(self.sight.run.now.traitors))
-        account = picture.account_of(replace(self.sight, seats=traitors if traitors[1:] else ()))
+        account = account_of(replace(self.sight, seats=traitors if traitors[1:] else ()))
         return tuple(account.cross_check(self.marked).splitlines())
 
     @cached_property
@@ -114,7 +115,7 @@ class Report:
 
     @cached_property
     def _account(self) -> Account:
-        return picture.account_of(self.sight)
+        return account_of(self.sight)
 
     @cached_property
     def _told(self) -> list[VisibleMessage]:

@@ -6,12 +6,13 @@ from functools import lru_cache
 from heapq import heappop, heappush
 from typing import Final
 
-from levels.phrases import shown, upper
+from engine.util.grammar import upper
+from levels.phrases import shown
 from tui.view.draw.cells import cell_len
 from tui.view.draw.lines import wrap
 from tui.view.draw.sketch import Point, Sketch
 from tui.view.generals.plans import props
-from tui.view.generals.plans.knobs import Dial
+from tui.view.generals.plans.draft import Dial
 from tui.view.generals.plans.report import WIDTH, Block
 
 Path = tuple[Point, ...]

@@ -8,15 +8,16 @@ from typing import Final
 from engine.model.orders import ATTACK
 from engine.oracle.plans.gates import odds
 from engine.oracle.two_generals.odds import Odds
-from engine.util.grammar import with_verb
+from engine.util.grammar import join_names, upper, with_verb
 from levels.generals.judges.gates import EVENINGS, probability
 from levels.generals.judges.oracle import enemy_of
-from levels.phrases import amount, join_names, upper
+from levels.phrases import amount
 from tui.view.draw.lines import Spot
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
 from tui.view.generals.exhibits.valley import Camp
-from tui.view.generals.plans.knobs import Dial, Draft, PlanView
+from tui.view.generals.plans.draft import Dial, Draft
+from tui.view.generals.plans.knobs import PlanView
 from tui.view.generals.plans.props import controls
 
 SENDERS: Final = {"copies": 0, "acks": 1}

@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from engine.model.orders import ORDERS
+from engine.util.grammar import join_names
 from levels.generals.tasks.ballots import Ballots, Phase, Picks
-from levels.phrases import format_sentence, initial, join_names, shown
+from levels.phrases import format_sentence, initial, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.key_action import KeyAction
 from tui.view.board.letter_keys import FAULT_KEYS, KEY_HELP, choice_row

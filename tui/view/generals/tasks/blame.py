@@ -9,8 +9,9 @@ from engine.model.orders import ORDERS
 from engine.model.run import Run
 from engine.oracle.epistemic.nearest_worlds import possible_worlds
 from engine.oracle.epistemic.possible_traitors import contradictions, received_orders
+from engine.util.grammar import join_names
 from levels.generals.tasks.blame import Blame
-from levels.phrases import initial, join_names, order_of, shown
+from levels.phrases import initial, order_of, shown
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel

@@ -3,9 +3,9 @@
 from dataclasses import replace
 from typing import Any, Literal
 
+from engine.util.grammar import upper
 from levels.generals.arguments import Marks
 from levels.generals.tasks.cases import NEXT, TICKS, Cases, CasesState
-from levels.phrases import upper
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row, option_row
 from tui.view.board.model import Board, Panel

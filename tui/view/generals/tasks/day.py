@@ -3,9 +3,10 @@
 from dataclasses import replace
 
 from engine.model.day import FaultSchedule
+from engine.util.grammar import join_names
 from levels.generals.tasks.day import WORDS, DayState, FaultInjectionTask
 from levels.key_text import KeyText
-from levels.phrases import format_sentence, join_names, shown
+from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.key_action import KeyAction
 from tui.view.board.letter_keys import FAULT_KEYS, KEY_HELP

@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from engine.model.day import FaultSchedule, Line, TimeoutAction
 from engine.model.transitions import Model
+from engine.util.grammar import join_names
 from levels.generals.tasks.day import FaultInjectionTask
-from levels.phrases import join_names
 from tui.view.generals.bands.chart_rows import Step, trace
 from tui.view.stage.presenter import presenter_of
 

@@ -6,10 +6,10 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import Any, ClassVar
 
+from engine.util.grammar import upper
 from levels.generals.exam_paper.question import DataTable, Question, QuestionPart
 from levels.generals.tasks.exam import Exam, ExamState
 from levels.key_text import KeyText
-from levels.phrases import upper
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row, option_row
 from tui.view.board.model import Board, Panel

@@ -3,8 +3,9 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from engine.util.grammar import upper
 from levels.generals.tasks.handover import FATES, LEADER, NEW, OLD, Handover, Outcome, Picks
-from levels.phrases import count, number_word, upper
+from levels.phrases import count, number_word
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Board, Panel

@@ -12,6 +12,7 @@ from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
 from engine.protocols.oral.oral_messages import OralMessages
+from engine.util.grammar import join_names
 from levels.generals.tasks.law import (
     CELLS,
     NAMES,
@@ -23,7 +24,7 @@ from levels.generals.tasks.law import (
     LawWorld,
     surviving_laws,
 )
-from levels.phrases import initial, join_names, shown
+from levels.phrases import initial, shown
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row

@@ -5,12 +5,13 @@ from dataclasses import replace
 from typing import Any, Final
 
 from engine.model.run import Run
+from engine.util.grammar import upper
 from levels.format.build_model import build
 from levels.format.plan_tables import TICK, Knob
 from levels.generals.judges import Outcome
 from levels.generals.tasks.plan import Plan, PlanState
 from levels.key_text import KeyText
-from levels.phrases import amount, shown, upper
+from levels.phrases import amount, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Board, Panel
@@ -25,7 +26,7 @@ from tui.view.generals.panels import log, timeline, votes
 from tui.view.generals.plans import army, post
 from tui.view.generals.plans import bands as plan_bands
 from tui.view.generals.plans import roads as two_generals
-from tui.view.generals.plans.knobs import Draft
+from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.road_loads import loads_of
 from tui.view.stage import goal
 from tui.view.stage import messages as messages_panel

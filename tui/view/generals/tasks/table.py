@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from typing import ClassVar
 
 from engine.model.orders import ATTACK
+from engine.util.grammar import join_names
 from levels.generals.tasks.table import Table
-from levels.phrases import TIE, initial, join_names, number_word, order_of, shown
+from levels.phrases import TIE, initial, number_word, order_of, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene, scene_of

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
+from engine.util.grammar import join_names
 from levels.game.position import Position
 from levels.generals.tasks.cases import Cases
-from levels.phrases import join_names
 from levels.stage.solution import Solution
 from tui.view.draw.rows import Rows
 from tui.view.hall.evidence import board_facts, dispatched, evidence_pages

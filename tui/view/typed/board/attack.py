@@ -12,7 +12,7 @@ from engine.language.program import Program
 from engine.language.readable import message_text
 from engine.language.setup import DAWN, HandlerId
 from engine.util.grammar import quantity
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from levels.typed.attack import words
 from levels.typed.attack.options import Item, is_idle, options
 from tui.view.board import pixels

@@ -14,7 +14,7 @@ from engine.language.readable import abbreviated
 from engine.language.setup import ERROR, HandlerId
 from levels.explain.long_values import changed_part
 from levels.explain.narrator import Narrator
-from levels.explain.story import DEATH, StoryStep
+from levels.explain.scenes import DEATH, StoryStep
 from tui.view.draw.code_lines import highlighted, paragraph_lines, scroll_marks, wrapped_line
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span, crop, fill, restyle

@@ -16,7 +16,7 @@ from engine.util.cached import cache_by_identity
 from engine.util.grammar import upper
 from levels.explain.highlights import highlights
 from levels.explain.narrator import Narrator
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from tui.view.draw.code_lines import between_columns
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, fill, plain, restyle

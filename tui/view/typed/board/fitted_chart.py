@@ -5,7 +5,7 @@ from typing import Final
 
 from engine.language.readable import shortened
 from levels.explain.narrator import Narrator
-from levels.explain.story import StoryStep
+from levels.explain.scenes import StoryStep
 from tui.view.draw.code_lines import wrapped_line
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import width_of

@@ -8,7 +8,8 @@ from engine.checker.world.trace import Trace
 from engine.language.parse.syntax import CodeError
 from engine.oracle.question import SearchLimits
 from engine.util.grammar import full_stop
-from levels.explain.story import DEATH, Story
+from levels.explain.scenes import DEATH
+from levels.explain.story import Story
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.game.session import Session

@@ -14,10 +14,9 @@ from tui.view.board.scene import Scene, scene_of
 from tui.view.generals.exhibits.ring import picture
 from tui.view.generals.exhibits.ring import scene as ending
 from tui.view.generals.exhibits.ring.picture import LIST_HEIGHT, MAX_AT_TENT, MAX_IN_RING, Rider, vote_table
-from tui.view.generals.exhibits.ring.scene import Ring, as_example, focused, letters, with_lies
-from tui.view.generals.headline import headline, outcome
+from tui.view.generals.exhibits.ring.scene import Ring, as_example, focused, letters
+from tui.view.generals.headline import account_of, headline, is_army, outcome, with_lies
 from tui.view.stage.optional.purse import balance
-from tui.view.stage.presenter import presenter_of as presenter_of
 from tui.view.stage.visibility import Visibility, run_visibility
 
 _MARKS = {BOTH: "A+R"} | {order: initial(order) for order in ORDERS}
@@ -29,7 +28,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
         return None
     example = ending.shows_example(snapshot)
     sight = run_visibility(with_lies(snapshot) if example else snapshot, model)
-    account, camps, army = picture.account_of(sight), picture.tents(sight), picture.is_army(sight)
+    account, camps, army = account_of(sight), picture.tents(sight), is_army(sight)
     revealed = sight.run.over and sight.viewers is None and bool(account.followers)
     missed = sight.run.over and goal is not None and (example or not snapshot.holds)
     cause = account.cause() if revealed and missed else None

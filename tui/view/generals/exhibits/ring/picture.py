@@ -31,13 +31,9 @@ from tui.view.draw.lines import (
     wrap,
 )
 from tui.view.draw.sketch import COMPUTER, LARGE_COMPUTER, LARGE_TENT, TENT, Point
-from tui.view.draw.toned import CAMP_WIDTH as CAMP_WIDTH
-from tui.view.draw.toned import YOU, in_tone, joined, lines_of, tones_of
-from tui.view.draw.toned import Caption as Caption
-from tui.view.draw.toned import wording_for as wording_for
+from tui.view.draw.toned import CAMP_WIDTH, YOU, Caption, in_tone, joined, lines_of, tones_of, wording_for
 from tui.view.generals.exhibits import siege as art
-from tui.view.generals.headline import account_of as account_of
-from tui.view.generals.headline import is_army as is_army
+from tui.view.generals.headline import account_of, is_army
 from tui.view.generals.panels import votes
 from tui.view.stage.account import Account
 from tui.view.stage.visibility import Visibility

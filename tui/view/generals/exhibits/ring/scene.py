@@ -9,9 +9,10 @@ from engine.model.actions import Action, Delay, Resend, Say
 from engine.model.configuration import Choice, Slot
 from engine.model.nicknames import label_of
 from engine.model.orders import ATTACK, ORDERS
+from engine.util.grammar import join_names
 from levels.key_text import KeyText
 from levels.option_text import option_text
-from levels.phrases import BOTH, NOTHING, join_names, order_of, shown
+from levels.phrases import BOTH, NOTHING, order_of, shown
 from levels.stage.preview import slots
 from tui.view.board.scene import MAX_EXHIBIT_TICKS, scene_of
 from tui.view.draw.body import Body, Prose, RenderContext, Row
@@ -27,8 +28,6 @@ from tui.view.generals.exhibits.ring.picture import (
     Rider,
     Tent,
 )
-from tui.view.generals.headline import shows_example as shows_example
-from tui.view.generals.headline import with_lies as with_lies
 from tui.view.stage.account import Account, Cause
 from tui.view.stage.visibility import Visibility
 
