@@ -11,7 +11,7 @@ from engine.model.faults import Faults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.oracle.ben_or.phase_graph import Graph, Rules
+from engine.oracle.ben_or.phase_graph import PhaseGraph, Rules
 from engine.oracle.possible_decisions import valences
 from engine.protocols.asynchronous.ben_or import ben_or
 
@@ -59,7 +59,7 @@ def _graph(n: int, aim: float) -> Figure:
     rules = Rules(n, n - f, n // 2, f, "parity")
 
     def built(generous: bool) -> Callable[[], object]:
-        return lambda: Graph(rules, generous).table(n)
+        return lambda: PhaseGraph(rules, generous).table(n)
 
     both = timed(built(False), 5) + timed(built(True), 5)
     return Figure(f"all starting states of a round, n={n}, f={f}", both, aim, "ms")

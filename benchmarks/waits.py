@@ -21,7 +21,7 @@ from levels.stage.turns import Stopped
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.senate.samples import text_of
 from tui.view.results.animation import win_film
-from tui.view.typed.results import Progress, following
+from tui.view.typed.results import AttackFindings, following
 
 BASELINE_AIM = {
     "strategikon levels": 1 / 10,
@@ -54,7 +54,7 @@ def _picture() -> Figure:
     page, stop, began = page_of(shipped().level("chronicle")), Event(), perf_counter()
     text, times = tidied(page.solutions[0]), list[float]()
 
-    def show(progress: Progress) -> None:
+    def show(progress: AttackFindings) -> None:
         if progress.contender and not times:
             win_film(progress.contender)
             times.append(perf_counter() - began)

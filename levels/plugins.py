@@ -64,7 +64,7 @@ def task(kind: str) -> "type[Task[Any]]":
         case "rows":
             from levels.generals.tasks.rows import RowExchange as found
         case "table":
-            from levels.generals.tasks.table import Table as found
+            from levels.generals.tasks.table import VoteTableTask as found
         case "today":
             from levels.generals.tasks.today import Today as found
         case _:
@@ -82,7 +82,7 @@ def judge(name: str) -> "type[Judge]":
         case "gates":
             from levels.generals.judges.gates import Gates as found
         case "letters":
-            from levels.generals.judges.letters import Letters as found
+            from levels.generals.judges.letters import LettersJudge as found
         case "lookalike":
             from levels.generals.judges.lookalike import LookalikeJudge as found
         case "lookups":
@@ -106,7 +106,7 @@ def judge(name: str) -> "type[Judge]":
         case "tolls":
             from levels.generals.judges.tolls import Tolls as found
         case "watch":
-            from levels.generals.judges.watch import Watch as found
+            from levels.generals.judges.watch import WatchJudge as found
         case "ways":
             from levels.generals.judges.ways import RoutesJudge as found
         case "worlds":
@@ -128,7 +128,7 @@ def argument(name: str) -> "type[Argument]":
         case "delays":
             from levels.generals.arguments.delays import Delays as found
         case "diagnosis":
-            from levels.generals.arguments.diagnosis import Diagnosis as found
+            from levels.generals.arguments.diagnosis import DiagnosisArgument as found
         case "evenings":
             from levels.generals.arguments.evenings import Evenings as found
         case "forgeries":

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
-from levels.format.campaign import Chapter, Pack, shipped
+from levels.format.campaign import Chapter, LevelCollection, shipped
 from levels.format.io.files import TextFile
 from levels.format.level import Level
 from levels.format.load import load
@@ -44,9 +44,9 @@ def earlier_level(id: str) -> Level:
     return load(earlier_file(id))
 
 
-def earlier_pack(*ids: str) -> Pack:
+def earlier_pack(*ids: str) -> LevelCollection:
     files = (TextFile(f"{id}.toml", earlier_file(id).read_text(encoding="utf-8")) for id in ids)
-    return Pack((Chapter(1, "Earlier levels", "", "", tuple(files)),))
+    return LevelCollection((Chapter(1, "Earlier levels", "", "", tuple(files)),))
 
 
 _NUMBER_CLAIMS = {
@@ -62,13 +62,13 @@ _NUMBER_CLAIMS = {
 
 
 @cache
-def number_claim_pack() -> Pack:
+def number_claim_pack() -> LevelCollection:
     """The campaign with those versions. Its `retreat-to-be-safe` has only the traitor's stage."""
     old = {}
     for id, digest in _NUMBER_CLAIMS.items():
         (file,) = archived_levels.FOLDER.glob(f"{id}.{digest}*.toml")
         old[f"{id}.toml"] = TextFile(f"{id}.toml", file.read_text(encoding="utf-8"))
-    return Pack(
+    return LevelCollection(
         tuple(
             replace(
                 chapter,

@@ -2,7 +2,7 @@
 
 import ast
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from graphlib import TopologicalSorter
 from pathlib import Path
 
@@ -37,6 +37,20 @@ def test_there_is_no_import_cycle_even_inside_functions_or_for_types():
 def test_no_context_variable_carries_data_past_the_signatures(sources):
     modules = ((file, getattr(node, "module", "")) for file, nodes in sources.items() for node in nodes)
     assert [file for file, module in modules if module == "contextvars"] == []
+
+
+@pytest.mark.parametrize("layer", LAYERS)
+def test_a_class_name_has_one_meaning_in_a_layer(layer, sources):
+    """The API fixes the names of events and moves, and the game shows those of a protocol's messages."""
+    fixed = ("engine/model/events.py", "engine/protocols/", "levels/game/moves.py")
+    names = Counter(
+        node.name
+        for file, nodes in sources.items()
+        if file.parts[0] == layer and not file.as_posix().startswith(fixed)
+        for node in nodes
+        if isinstance(node, ast.ClassDef) and node.col_offset == 0 and not is_private(node.name)
+    )
+    assert [name for name, times in names.items() if times > 1] == []
 
 
 def test_no_module_or_package_is_private(sources):

@@ -107,7 +107,7 @@ CHALLENGES: Final = {
 # The questions put to a user's general, and the table of its validated answers.
 
 
-class Question(NamedTuple):
+class CallArguments(NamedTuple):
     """The arguments of `say`, or of `decide` if `to` is None."""
 
     me: int
@@ -119,12 +119,12 @@ class Question(NamedTuple):
 class IllegalAnswerError(Exception):
     """A general gave an answer that the challenge does not allow."""
 
-    def __init__(self, question: Question, answer: object, allowed: tuple[Payload, ...]) -> None:
+    def __init__(self, question: CallArguments, answer: object, allowed: tuple[Payload, ...]) -> None:
         super().__init__(question, answer, allowed)
         self.question, self.answer, self.allowed = question, answer, allowed
 
 
-def validate_answer(challenge: Challenge, question: Question, answer: Any) -> Payload:
+def validate_answer(challenge: Challenge, question: CallArguments, answer: Any) -> Payload:
     """The canonical form of an answer, which may be any JSON value. Chains may repeat and come in any order.
 
     A valid chain that the receiver has already signed is dropped, so a general may relay to everyone. An answer
@@ -144,12 +144,12 @@ def validate_answer(challenge: Challenge, question: Question, answer: Any) -> Pa
     return allowed[allowed.index(message)]
 
 
-class Answers(dict[Question, Payload]):
+class Answers(dict[CallArguments, Payload]):
     """Memoizes answers, so that a stateful program cannot leak information between generals."""
 
-    def __init__(self, challenge: Challenge, ask: Callable[[Question], object]) -> None:
+    def __init__(self, challenge: Challenge, ask: Callable[[CallArguments], object]) -> None:
         self.challenge, self._ask = challenge, ask
 
-    def __missing__(self, question: Question) -> Payload:
+    def __missing__(self, question: CallArguments) -> Payload:
         answer = self[question] = validate_answer(self.challenge, question, self._ask(question))
         return answer

@@ -6,7 +6,7 @@ from itertools import combinations, count, product
 from math import inf
 from typing import Any, NamedTuple
 
-from engine.challenge.catalog import Answers, Challenge, Heard, Payload, Question
+from engine.challenge.catalog import Answers, CallArguments, Challenge, Heard, Payload
 from engine.model.configuration import Configuration
 from engine.model.events import Command, Decide, Event, RoundEnd, Send, Start
 from engine.model.faults import Faults
@@ -17,7 +17,7 @@ from engine.model.properties import agreement, consistency, find_property, valid
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 
 
 class _Outcome(NamedTuple):
@@ -45,7 +45,7 @@ class ChallengeVerdict:
 
     runs: int
     failures: int
-    answers: dict[Question, Payload]
+    answers: dict[CallArguments, Payload]
     simplest: Run[Configuration] | None = None
     why: str = ""
 
@@ -54,7 +54,7 @@ class ChallengeVerdict:
         """Whether agreement and validity hold in every run."""
         return not self.failures
 
-    def questions(self) -> list[Question]:
+    def questions(self) -> list[CallArguments]:
         """What the program is asked in the simplest failing run, round by round."""
         if self.simplest is None:
             return []
@@ -71,7 +71,7 @@ class ChallengeVerdict:
 
 def search(
     challenge: Challenge,
-    ask: Callable[[Question], object],
+    ask: Callable[[CallArguments], object],
     progress: Callable[[int], None] = lambda runs: None,
     stop: Callable[[], bool] = lambda: False,
 ) -> ChallengeVerdict:
@@ -182,12 +182,14 @@ class UserProtocol(Machine):
         if len(heard) == self.rounds:
             # A commander follows their own order. Only the board uses that decision.
             return (
-                Decide(answer(Question(me, None, order, heard)) if me in self.challenge.deciders else order),
+                Decide(
+                    answer(CallArguments(me, None, order, heard)) if me in self.challenge.deciders else order
+                ),
             )
         return tuple(
             Send(to, message)
             for to in self.challenge.receivers(me, len(heard) + 1)
-            if (message := answer(Question(me, to, order, heard))) is not None
+            if (message := answer(CallArguments(me, to, order, heard))) is not None
         )
 
     def byzantine_choices(
@@ -219,8 +221,12 @@ class UserProtocol(Machine):
         deciders = self.challenge.deciders
         valid = unanimity(deciders) if self.challenge.kind == "peers" else validity(0, deciders)
 
-        def unless_captured(model: Model, now: Configuration) -> Verdict:
-            return Verdict(True, "a message was lost", stated=False) if now.taken else valid.judge(model, now)
+        def unless_captured(model: Model, now: Configuration) -> PropertyVerdict:
+            return (
+                PropertyVerdict(True, "a message was lost", stated=False)
+                if now.taken
+                else valid.judge(model, now)
+            )
 
         parts = agreement(deciders), replace(valid, judge=unless_captured)
         return (consistency(parts), *parts)

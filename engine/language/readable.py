@@ -125,7 +125,7 @@ _MAX_DEPTH: Final = 40
 
 
 @dataclass(frozen=True)
-class Outline:
+class ValueOutline:
     """The text of a value as a tree: `start`, the items with `joint` between them, and `end`.
 
     An item is outlined only when it is asked for, so the middle of a long log costs nothing.
@@ -140,11 +140,11 @@ class Outline:
     start: str = ""
     end: str = ""
 
-    def item(self, at: int) -> Outline:
+    def item(self, at: int) -> ValueOutline:
         item = self.items[at]
         if self.holds == "entries":
-            return Outline((outline_of(item[0], is_key=True), item[1]), "pieces", ": ")
-        return Outline(item) if self.holds == "characters" else outline_of(item, self.holds == "keys")
+            return ValueOutline((outline_of(item[0], is_key=True), item[1]), "pieces", ": ")
+        return ValueOutline(item) if self.holds == "characters" else outline_of(item, self.holds == "keys")
 
     def text(self, limit: int) -> str:
         """The whole text, or else a beginning of it that is longer than `limit`."""
@@ -158,34 +158,34 @@ class Outline:
         return text + self.end
 
 
-def outline_of(value: Any, is_key: bool = False) -> Outline:
+def outline_of(value: Any, is_key: bool = False) -> ValueOutline:
     """Outlines a value without seals as `brief` writes it."""
-    if isinstance(value, Outline):
+    if isinstance(value, ValueOutline):
         return value
     if isinstance(value, dict):
-        return Outline(tuple(value.items()), "entries", ", ", "{", "}")
+        return ValueOutline(tuple(value.items()), "entries", ", ", "{", "}")
     if isinstance(value, frozenset) and value:
-        return Outline(items_of(value), "keys", ", ", "{", "}")
+        return ValueOutline(items_of(value), "keys", ", ", "{", "}")
     if isinstance(value, tuple):
         brackets = "()" if is_key or len(set(map(type, value))) > 1 else "[]"
-        return Outline(value, "keys" if is_key else "values", ", ", *brackets)
+        return ValueOutline(value, "keys" if is_key else "values", ", ", *brackets)
     return _word(brief(value))
 
 
-def parsed(text: str) -> Outline:
+def parsed(text: str) -> ValueOutline:
     """Outlines a text that has values in it. Its items are its words, each with any brackets that it opens."""
-    words = [list[Outline]()]
+    words = [list[ValueOutline]()]
     for piece in _pieces(iter(_TOKEN.findall(text)), "", 0):
-        if piece == Outline(", "):
-            words[-1].append(Outline(","))
-        if piece in (Outline(" "), Outline(", ")):
+        if piece == ValueOutline(", "):
+            words[-1].append(ValueOutline(","))
+        if piece in (ValueOutline(" "), ValueOutline(", ")):
             words.append([])
         else:
             words[-1].append(piece)
-    return Outline(tuple(map(_phrase, words)), "pieces", " ")
+    return ValueOutline(tuple(map(_phrase, words)), "pieces", " ")
 
 
-def _pieces(tokens: Iterator[str], closing: str, depth: int) -> Iterator[Outline]:
+def _pieces(tokens: Iterator[str], closing: str, depth: int) -> Iterator[ValueOutline]:
     """Yields the outlines of the next tokens, up to and including the `closing` bracket."""
     for token in tokens:
         is_opening = token[0] in _CLOSING and token != "<" and depth < _MAX_DEPTH
@@ -194,26 +194,26 @@ def _pieces(tokens: Iterator[str], closing: str, depth: int) -> Iterator[Outline
             return
 
 
-def _bracketed(start: str, tokens: Iterator[str], depth: int) -> Outline:
+def _bracketed(start: str, tokens: Iterator[str], depth: int) -> ValueOutline:
     end = _CLOSING[start[0]]
-    pieces, items = list(_pieces(tokens, end, depth)), [list[Outline]()]
-    is_closed = pieces[-1:] == [Outline(end)]
+    pieces, items = list(_pieces(tokens, end, depth)), [list[ValueOutline]()]
+    is_closed = pieces[-1:] == [ValueOutline(end)]
     for piece in pieces[: len(pieces) - is_closed]:
         if piece.items == ", " and not piece.start:
             items.append([])
         else:
             items[-1].append(piece)
-    return Outline(tuple(map(_phrase, items)), "values", ", ", start, end if is_closed else "")
+    return ValueOutline(tuple(map(_phrase, items)), "values", ", ", start, end if is_closed else "")
 
 
-def _phrase(pieces: list[Outline]) -> Outline:
-    return pieces[0] if len(pieces) == 1 else Outline(tuple(pieces), "pieces")
+def _phrase(pieces: list[ValueOutline]) -> ValueOutline:
+    return pieces[0] if len(pieces) == 1 else ValueOutline(tuple(pieces), "pieces")
 
 
 @lru_cache(maxsize=256)
-def _word(text: str) -> Outline:
+def _word(text: str) -> ValueOutline:
     is_quoted = len(text) > 1 and text[0] in "'\""
-    return Outline(text[1:-1], start=text[0], end=text[-1]) if is_quoted else Outline(text)
+    return ValueOutline(text[1:-1], start=text[0], end=text[-1]) if is_quoted else ValueOutline(text)
 
 
 def abbreviated(value: Any, limit: int = 70, beside: Any = NOTHING) -> str:
@@ -249,8 +249,10 @@ def message_text(kind: str, names: Sequence[str], values: Sequence[Any], limit: 
     Every field is named, even if that takes more than `limit`.
     """
     outlines = map(parsed, field_texts(kind, values)) if has_seals(tuple(values)) else map(outline_of, values)
-    fields = [Outline((each,), "pieces", start=f"{name}=") for name, each in zip(names, outlines, strict=True)]
-    return _Cutter().cut(Outline(fields, "pieces", ", ", f"{kind}(", ")"), limit) if fields else kind
+    fields = [
+        ValueOutline((each,), "pieces", start=f"{name}=") for name, each in zip(names, outlines, strict=True)
+    ]
+    return _Cutter().cut(ValueOutline(fields, "pieces", ", ", f"{kind}(", ")"), limit) if fields else kind
 
 
 @lru_cache(maxsize=256)
@@ -266,7 +268,7 @@ def shortened(text: str, limit: int = 70) -> str:
     return _GAP
 
 
-def _cut_together(outlines: list[Outline], limit: int) -> list[str]:
+def _cut_together(outlines: list[ValueOutline], limit: int) -> list[str]:
     texts = [_Cutter().cut(each, limit, outlines) for each in outlines]
     if are_told_apart(outlines, texts):
         return texts
@@ -282,7 +284,7 @@ class _Cutter:
 
     counts: bool = False
 
-    def cut(self, outline: Outline, room: int, others: Sequence[Outline] = ()) -> str:
+    def cut(self, outline: ValueOutline, room: int, others: Sequence[ValueOutline] = ()) -> str:
         """An outline's text in about `room` characters, keeping its first difference from each of `others`."""
         enough = max(room, _MIN_CUT if outline.holds == "characters" else 0)
         if len(whole := outline.text(enough)) <= enough:
@@ -295,7 +297,9 @@ class _Cutter:
         text = self._joined(outline, kept)
         return min(outline.text(len(text)), text, key=len)
 
-    def _sharing(self, outline: Outline, room: int, rivals: Mapping[int, list[Outline]]) -> dict[int, str]:
+    def _sharing(
+        self, outline: ValueOutline, room: int, rivals: Mapping[int, list[ValueOutline]]
+    ) -> dict[int, str]:
         """Divides the room among the items in `rivals`. What a short one leaves goes to the longer ones."""
         kept = dict.fromkeys(rivals, "")
         room -= len(self._joined(outline, kept))
@@ -304,7 +308,9 @@ class _Cutter:
             room -= len(kept[at])
         return kept
 
-    def _chosen(self, outline: Outline, room: int, rivals: Mapping[int, list[Outline]]) -> dict[int, str]:
+    def _chosen(
+        self, outline: ValueOutline, room: int, rivals: Mapping[int, list[ValueOutline]]
+    ) -> dict[int, str]:
         """Chooses the items to show, and returns their texts by index.
 
         Those that differ from `rivals` come first, then the items before those, and both ends. Any room left is
@@ -330,7 +336,7 @@ class _Cutter:
                 kept[at] = text
         return kept
 
-    def _joined(self, outline: Outline, kept: Mapping[int, str]) -> str:
+    def _joined(self, outline: ValueOutline, kept: Mapping[int, str]) -> str:
         texts, last = list[str](), -1
         for at in (*sorted(kept), len(outline.items)):
             if missing := at - last - 1:
@@ -341,9 +347,9 @@ class _Cutter:
         return outline.start + outline.joint.join(texts) + outline.end
 
 
-def _differences(outline: Outline, others: Sequence[Outline]) -> dict[int, list[Outline]]:
+def _differences(outline: ValueOutline, others: Sequence[ValueOutline]) -> dict[int, list[ValueOutline]]:
     """Each place where another outline first differs -> the items of those outlines in that place."""
-    found: dict[int, list[Outline]] = {}
+    found: dict[int, list[ValueOutline]] = {}
     for other in (each for each in others if each != outline and outline.items):
         pairs = enumerate(zip(outline.items, other.items, strict=False))
         if (at := next((at for at, (own, theirs) in pairs if own != theirs), None)) is not None:

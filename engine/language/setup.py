@@ -221,7 +221,7 @@ class Clock:
     timer: str
 
 
-class Model(NamedTuple):
+class ServiceModel(NamedTuple):
     """The sequential specification of a service: how it behaves on one machine.
 
     `apply` turns a state and a request into the next state and the reply.
@@ -253,7 +253,7 @@ class Service:
     operations: tuple[str, ...]
     requests: tuple[tuple[Payload, ...], ...]
     script: tuple[Payload, ...]
-    model: Model | None = None
+    model: ServiceModel | None = None
     asks: Literal["anywhere", "one server", "once"] = "anywhere"
     holds: bool = False
     script_at: tuple[int, ...] = ()

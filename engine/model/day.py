@@ -47,7 +47,7 @@ class Fault:
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class DayMessage:
     """A message in the run, and what happened to it.
 
     Attributes:
@@ -96,7 +96,7 @@ class FaultSchedule:
     """
 
     run: Run[Configuration]
-    lines: tuple[Line, ...]
+    lines: tuple[DayMessage, ...]
     coins: int
     deeds: tuple[TimeoutAction, ...] = ()
 
@@ -261,7 +261,7 @@ def _next_step(
 
 def _lines(
     run: Run[Configuration], carried: Mapping[int, Sequence[Message]], late: Collection[int]
-) -> tuple[Line, ...]:
+) -> tuple[DayMessage, ...]:
     waiting = () if run.over else {message.serial for message in run.now.wire}
     delivered = {entry.serial: entry.round for entry in run.journal if entry.kind == "delivered"}
     captured = {entry.serial for entry in run.journal if entry.kind == "captured"}
@@ -274,7 +274,7 @@ def _lines(
         else:
             fate = "captured" if message.serial in captured else "lost"
         step = min(steps, default=0)
-        lines.append(Line(number, message, fate, step, sent[message.serial], tuple(more)))
+        lines.append(DayMessage(number, message, fate, step, sent[message.serial], tuple(more)))
     return tuple(lines)
 
 

@@ -15,7 +15,7 @@ from engine.model.events import Message
 
 
 @dataclass(frozen=True, slots=True)
-class Cut:
+class LinkCut:
     """A link that is down for some rounds.
 
     Attributes:
@@ -63,7 +63,7 @@ class NetworkFaults:
     """
 
     edges: tuple[tuple[int, int], ...] | None = None
-    cuts: tuple[Cut, ...] = ()
+    cuts: tuple[LinkCut, ...] = ()
     delays: int = 0
     delay: int = 1
     rewrites: int = 0

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from engine.model.configuration import Configuration
 from engine.model.properties import describe_decisions
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 
 
 def unanimity(processes: Sequence[int]) -> Property:
@@ -14,20 +14,20 @@ def unanimity(processes: Sequence[int]) -> Property:
     Traitors do not count. Crashed processes do, with their inputs and with decisions made before the crash.
     """
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         honest = [p for p in processes if p not in configuration.traitors]
         inputs = {model.inputs[p] for p in honest}
         if len(inputs) != 1:
-            return Verdict(True, "they did not all start with the same order", stated=False)
+            return PropertyVerdict(True, "they did not all start with the same order", stated=False)
         order = inputs.pop()
         for p in honest:
             if configuration.decisions[p] not in (None, order):
                 text = model.machine.decision_text(configuration.decisions[p])
-                return Verdict(False, f"{model.name(p)} {text} though all started with {order.upper()}")
+                return PropertyVerdict(False, f"{model.name(p)} {text} though all started with {order.upper()}")
         decided = [p for p in honest if configuration.decisions[p] is not None]
         text = describe_decisions(model, configuration, decided) if decided else "nobody has decided"
         premise = f"all started with {order.upper()}"
-        return Verdict(True, f"{premise}: {text}", premise=premise)
+        return PropertyVerdict(True, f"{premise}: {text}", premise=premise)
 
     kept = "if all start with the same order, nobody decides differently"
     return Property(
@@ -38,19 +38,19 @@ def unanimity(processes: Sequence[int]) -> Property:
 def uniformity(processes: Sequence[int]) -> Property:
     """Uniform agreement: no two of these processes decide differently, even if one crashes afterwards."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         first: dict[object, int] = {}
         for p in processes:
             if p not in configuration.traitors and configuration.decisions[p] is not None:
                 first.setdefault(configuration.decisions[p], p)
         if len(first) < 2:
-            return Verdict(True, "no two decisions differ, not even after crashes")
+            return PropertyVerdict(True, "no two decisions differ, not even after crashes")
         two = [first[value] for value in model.machine.verdicts if value in first]
         decisions = []
         for p in two:
             down = " and then crashed" if p in configuration.crashed else ""
             decisions.append(f"{model.name(p)} {model.machine.decision_text(configuration.decisions[p])}{down}")
-        return Verdict(False, ", ".join(decisions))
+        return PropertyVerdict(False, ", ".join(decisions))
 
     kept = "all decisions are the same, even those of processes that crash later"
     broken = "two processes decide differently, even if one crashes later"

@@ -7,7 +7,7 @@ from engine.model.configuration import Configuration
 from engine.model.machine import Timing
 from engine.model.orders import ATTACK
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.grammar import join_names, with_verb
 
 
@@ -41,11 +41,11 @@ def agreement(
 ) -> Property:
     """Agreement (IC1): no two loyal processes among these decide differently."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         loyal = _loyal_among(model, configuration, processes)
         if len(loyal) < 2:
             who = "generals" if 0 in processes else "lieutenants"
-            return Verdict(True, f"there are fewer than two loyal {who}", stated=False)
+            return PropertyVerdict(True, f"there are fewer than two loyal {who}", stated=False)
         decided = [p for p in loyal if configuration.decisions[p] is not None]
         first: dict[Any, int] = {}
         for p in decided:
@@ -55,8 +55,8 @@ def agreement(
             why = ", ".join(
                 f"{model.name(p)} {model.machine.decision_text(configuration.decisions[p])}" for p in two
             )
-            return Verdict(False, why)
-        return Verdict(True, describe_decisions(model, configuration, loyal))
+            return PropertyVerdict(False, why)
+        return PropertyVerdict(True, describe_decisions(model, configuration, loyal))
 
     return Property("agreement", "always", judge, kept, broken)
 
@@ -64,25 +64,27 @@ def agreement(
 def validity(commander: int, processes: Sequence[int]) -> Property:
     """Validity (IC2): if the commander is loyal, every loyal process among these follows that order."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         if commander in configuration.traitors:
-            return Verdict(True, "the commander is a traitor", stated=False)
+            return PropertyVerdict(True, "the commander is a traitor", stated=False)
         if commander in configuration.crashed:
-            return Verdict(True, "the commander crashed", stated=False)
+            return PropertyVerdict(True, "the commander crashed", stated=False)
         order = model.inputs[commander]
         if order is None:
-            return Verdict(True, "the commander was given no order", stated=False)
+            return PropertyVerdict(True, "the commander was given no order", stated=False)
         loyal = _loyal_among(model, configuration, processes)
         if not loyal:
-            return Verdict(True, "there is no loyal lieutenant", stated=False)
+            return PropertyVerdict(True, "there is no loyal lieutenant", stated=False)
         wrong = [p for p in loyal if configuration.decisions[p] not in (None, order)]
         if wrong:
             did = model.machine.decision_text(configuration.decisions[wrong[0]], len(wrong) > 1)
             names = [model.name(p) for p in wrong]
             who = name_range(names) if wrong == list(range(wrong[0], wrong[-1] + 1)) else join_names(names)
-            return Verdict(False, f"{who} {did} though the loyal commander said {order.upper()}")
+            return PropertyVerdict(False, f"{who} {did} though the loyal commander said {order.upper()}")
         premise = f"the loyal commander said {order.upper()}"
-        return Verdict(True, f"{premise}: {describe_decisions(model, configuration, loyal)}", premise=premise)
+        return PropertyVerdict(
+            True, f"{premise}: {describe_decisions(model, configuration, loyal)}", premise=premise
+        )
 
     kept = "every loyal lieutenant obeys a loyal commander"
     return Property("validity", "always", judge, kept, "a loyal lieutenant disobeys a loyal commander")
@@ -91,13 +93,13 @@ def validity(commander: int, processes: Sequence[int]) -> Property:
 def consistency(parts: Sequence[Property]) -> Property:
     """The conjunction of several properties, such as IC1 and IC2."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         verdicts = [part.judge(model, configuration) for part in parts]
         for verdict in verdicts:
             if not verdict.holds:
                 return verdict
         stated = [verdict for verdict in verdicts if verdict.stated]
-        return stated[0] if stated else Verdict(True, verdicts[0].why, stated=False)
+        return stated[0] if stated else PropertyVerdict(True, verdicts[0].why, stated=False)
 
     kept = "all loyal lieutenants agree, and obey a loyal commander"
     broken = "two loyal lieutenants disagree, or one disobeys a loyal commander"
@@ -107,13 +109,13 @@ def consistency(parts: Sequence[Property]) -> Property:
 def termination(processes: Sequence[int]) -> Property:
     """Termination: every loyal process among these has decided by the end of the run."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         loyal = _loyal_among(model, configuration, processes)
         waiting = [model.name(p) for p in loyal if configuration.decisions[p] is None]
         if waiting:
-            return Verdict(False, f"{with_verb(waiting, 'has', 'have')} not decided")
+            return PropertyVerdict(False, f"{with_verb(waiting, 'has', 'have')} not decided")
         when = f" by round {configuration.round}" if model.machine.timing is Timing.ROUNDS else ""
-        return Verdict(True, f"everybody decided{when}")
+        return PropertyVerdict(True, f"everybody decided{when}")
 
     return Property("termination", "eventually", judge, "everybody decides", "somebody never decides")
 
@@ -121,11 +123,11 @@ def termination(processes: Sequence[int]) -> Property:
 def split(processes: Sequence[int]) -> Property:
     """Half of the loyal processes among these attack, and half retreat."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         loyal = _loyal_among(model, configuration, processes)
         attack = sum(configuration.decisions[p] == ATTACK for p in loyal)
         retreat = sum(configuration.decisions[p] not in (None, ATTACK) for p in loyal)
-        return Verdict(attack == retreat > 0, f"{attack} attack, {retreat} retreat")
+        return PropertyVerdict(attack == retreat > 0, f"{attack} attack, {retreat} retreat")
 
     kept = "the loyal lieutenants are split half and half"
     return Property("split", "sometimes", judge, kept, "the loyal lieutenants are not split half and half")
@@ -134,11 +136,11 @@ def split(processes: Sequence[int]) -> Property:
 def lone_attacker(processes: Sequence[int]) -> Property:
     """Exactly one loyal process among these attacks, and at least one other does not."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         loyal = _loyal_among(model, configuration, processes)
         attack = [model.name(p) for p in loyal if configuration.decisions[p] == ATTACK]
         alone = len(attack) == 1 and len(loyal) > 1
-        return Verdict(
+        return PropertyVerdict(
             alone, f"{attack[0]} marches alone" if alone else describe_decisions(model, configuration, loyal)
         )
 

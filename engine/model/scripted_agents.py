@@ -77,7 +77,7 @@ class Crashes:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class ScriptStep:
     """One step of the scheduler (ASYNC).
 
     `number` is the serial number of the message to deliver, or the process that crashes, restarts or times out.
@@ -118,7 +118,7 @@ class Script(Agent):
     seat: int | tuple[int, ...] | None = None
     decides: Mapping[int, str] = field(default_factory=dict)
     crash: Mapping[tuple[int, int], tuple[int, ...]] = field(default_factory=dict)
-    steps: tuple[Step, ...] = ()
+    steps: tuple[ScriptStep, ...] = ()
     tells: Mapping[tuple[int, int, int], str] = field(default_factory=dict)
     utters: tuple[Utters, ...] = ()
     fates: Mapping[int, str] = field(default_factory=dict)
@@ -132,7 +132,7 @@ class Script(Agent):
         says: Sequence[Says | Sealed] = (),
         capture: Sequence[int] = (),
         crash: Sequence[Crashes] = (),
-        steps: Sequence[Step] = (),
+        steps: Sequence[ScriptStep] = (),
         tells: Sequence[Tells] = (),
         **rest: Any,
     ) -> Script:
@@ -282,7 +282,7 @@ def _check_sendable(run: Run[Any], line: Sealed) -> None:
             raise ScriptError(why)
 
 
-def _option_for(run: Run[Any], choice: Choice, step: Step) -> int | None:
+def _option_for(run: Run[Any], choice: Choice, step: ScriptStep) -> int | None:
     """The option for a step. Any identical message may be delivered, and a process's oldest timer fires."""
     if step.what == "timeout":
         return next((choice.find(Expiry(p, key)) for p, key in run.now.timers if p == step.number), None)

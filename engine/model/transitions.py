@@ -106,7 +106,7 @@ class MessageGroup:
 
 
 @dataclass(frozen=True, slots=True)
-class Decision:
+class PlayerDecision:
     """A decision that the player makes for a process; `value` is what the protocol would decide."""
 
     process: int
@@ -307,7 +307,7 @@ class Model(Transitions[Configuration]):
         held = self.held.difference(configuration.traitors)
         free = [(process, value) for process, value in decides if process not in held]
         player_decisions = [
-            Decision(process, value)
+            PlayerDecision(process, value)
             for process, value in decides
             if process in held and configuration.decisions[process] is None
         ]
@@ -354,7 +354,7 @@ class Model(Transitions[Configuration]):
         decided: list[tuple[int, Any]] = []
         answers: list[tuple[int, Answer]] = []
         for item, pick in zip(configuration.agenda, configuration.picked, strict=True):
-            if isinstance(item, Decision):
+            if isinstance(item, PlayerDecision):
                 decided.append((item.process, self.machine.verdicts[pick]))
             else:
                 process, ask = item

@@ -12,7 +12,7 @@ PropertyKind = Literal["always", "sometimes", "eventually"]
 
 @fast_init
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class PropertyVerdict:
     """Whether a property holds, and why, in one sentence.
 
     `stated` is False if the property does not apply to this run, such as validity when the commander is a
@@ -36,7 +36,7 @@ class Property:
 
     name: str
     kind: PropertyKind
-    judge: Callable[[Any, Configuration], Verdict]
+    judge: Callable[[Any, Configuration], PropertyVerdict]
     kept: str = ""
     broken: str = ""
     promised: bool = True

@@ -5,8 +5,8 @@ from functools import partial
 from typing import Final
 
 from engine.model.agents import Seeded
-from engine.model.cluster.clock import Clock
-from engine.model.cluster.simulation import Counterexample, Simulation
+from engine.model.cluster.clock import ClusterClock
+from engine.model.cluster.simulation import ClusterSimulation, SimulatedViolation
 from engine.model.configuration import Configuration
 from engine.model.machine import Timing
 from engine.model.properties import find_property
@@ -36,9 +36,9 @@ def after_search(question: Question, gave_up: Answer, limits: SearchLimits) -> A
     """A winning line without a cost, if one is found; else the search's answer, with the number of runs."""
     cast = {owner: agent for owner, agent in question.cast.items() if not question.owns(owner)}
     cast |= dict.fromkeys(question.owners, Seeded(0))
-    clock = Clock(question.model, cast=cast, watched=(find_property(question.model, question.about),))
+    clock = ClusterClock(question.model, cast=cast, watched=(find_property(question.model, question.about),))
     witness = partial(_witness, question, clock)
-    simulation = Simulation(clock, limits, question.start.now, lambda found: witness(found) is not None)
+    simulation = ClusterSimulation(clock, limits, question.start.now, lambda found: witness(found) is not None)
     found = simulation.find()
     states = gave_up.states + simulation.states
     if found:
@@ -48,7 +48,7 @@ def after_search(question: Question, gave_up: Answer, limits: SearchLimits) -> A
     return replace(gave_up, because=replace(gave_up.because, text=text), states=states)
 
 
-def _witness(question: Question, clock: Clock, found: Counterexample) -> Run[Configuration] | None:
+def _witness(question: Question, clock: ClusterClock, found: SimulatedViolation) -> Run[Configuration] | None:
     """The run, finished honestly. None if that repairs the violation, or if the run needs lucky coin tosses."""
     run = question.start.then()
     found.play(replace(clock, on_pick=run.extend), question.start.now)

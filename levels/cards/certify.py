@@ -13,7 +13,7 @@ from engine.language.setup import Handlers
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.cards.edits import Edit, edits
 from levels.cards.explain.diagnosis import diagnose, explain
-from levels.cards.lint import Doubt, dead_parts, unknown_names
+from levels.cards.lint import LintWarning, dead_parts, unknown_names
 from levels.cards.outcome_table import first_draft, outcome_table
 from levels.cards.portraits import portraits, sprites_of
 from levels.cards.puzzle import par_of
@@ -44,7 +44,7 @@ def lint(nights: Sequence[Night]) -> tuple[list[Problem], list[Problem]]:
     first, names = dict[Path, Problem](), list(unknown_names(nights))
     for each in (*names, *dead_parts(nights)):
         first.setdefault(each.path[:2] if each.path[0] == "diagnosis" else each.path, each)
-    sure = [each for each in first.values() if each in names and not isinstance(each, Doubt)]
+    sure = [each for each in first.values() if each in names and not isinstance(each, LintWarning)]
     return sure, [each for each in first.values() if each not in sure]
 
 

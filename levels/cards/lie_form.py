@@ -24,7 +24,7 @@ _COPY: Final = "Copy"
 """The key of the part that chooses a letter which the traitors have seen, or None to write a new one."""
 
 
-class Part(NamedTuple):
+class FormRow(NamedTuple):
     """One row of the form. `texts` has a text for each of the `values`."""
 
     key: str
@@ -111,12 +111,12 @@ class LieForm:
         copy = {_COPY: self._copies.get(lie)} if self._has_copy_row else {}
         return {**copy, _FROM: names[sender], _TO: names[receiver], _LETTER: letter.kind, **dict(fields)}
 
-    def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[Part]]:
+    def fill(self, wanted: Mapping[str, Any]) -> tuple[Trick, list[FormRow]]:
         """Choose the lie that best fits the `wanted` values, and return it with its rows.
 
         A part whose wanted value is impossible gets its first value that makes a new lie.
         """
-        left, parts, at = list(self.lies), list[Part](), 0
+        left, parts, at = list(self.lies), list[FormRow](), 0
         while at < len(keys := list(self.lies[left[0]])):
             key, at = keys[at], at + 1
             values = sorted({self.lies[each][key] for each in left}, key=self._rank)
@@ -132,7 +132,7 @@ class LieForm:
             is_settled = left[0] in self._copies and key not in (_COPY, _FROM, _TO) and len(values) == 1
             if key in self._open and not is_settled:
                 texts = tuple(self._text(key, each) for each in values)
-                parts.append(Part(key, tuple(values), texts, values.index(value)))
+                parts.append(FormRow(key, tuple(values), texts, values.index(value)))
         return left[0], parts
 
     def text(self, lie: Trick) -> str:

@@ -41,7 +41,7 @@ Scope = Mapping[str, Meaning]
 _OF_STEP: Final = {"cards": CARD, "ran": CARD, "event": EVENT, "sent": EVENT, "who": NAME, "sender": NAME}
 
 
-class Doubt(Problem):
+class LintWarning(Problem):
     """A likely mistake that is only a warning, such as a misspelt text that the code could build from parts."""
 
 
@@ -194,13 +194,13 @@ class _Reader:
                 if literals(other) or self.meaning(other, scope) == NAME:
                     yield Problem((), message)
                 elif isinstance(other, ast.Attribute) and isinstance(self.meaning(other.value, scope), Process):
-                    yield Doubt((), message)  # Released levels may do this, so it is only a warning.
+                    yield LintWarning((), message)  # Released levels may do this, so it is only a warning.
             for text in literals(other):
                 if isinstance(meaning, str) and meaning in self.known:
                     yield from (Problem((), each) for each in _unknown(text, self.known[meaning], meaning))
                 elif len(text) > 2 and get_close_matches(text, self._texts, 1):
                     # A short text, or one without a similar text, may be a part of one or be joined from parts.
-                    yield from (Doubt((), each) for each in _unknown(text, self._texts, "value"))
+                    yield from (LintWarning((), each) for each in _unknown(text, self._texts, "value"))
         for child in ast.iter_child_nodes(node):
             yield from self.mistakes(child, scope)
 
@@ -240,7 +240,7 @@ def _missing_tonight(nights: Sequence[Night]) -> Iterator[Problem]:
 # Finds the cards, goals and diagnoses that can never apply. It may miss some, but reports no live one.
 
 
-class Situation(NamedTuple):
+class BlockSituation(NamedTuple):
     """A block that may run against an enemy, with the cards that it may have and the letters that they send."""
 
     setup: Setup
@@ -260,7 +260,7 @@ def _cards_in(night: Night, block: HandlerId) -> set[str]:
     return {line.card for line in (*night.offered(block), *night.solution[block], *night.given.get(block, ()))}
 
 
-def _situations(night: Night) -> Iterator[Situation]:
+def _situations(night: Night) -> Iterator[BlockSituation]:
     """Each block that can run tonight. Events lead to others through the letters and timers of the cards."""
     blocks = {block: _cards_in(night, block) for card in night.cards.values() for block in card.blocks}
     for setup in night.setups:
@@ -279,7 +279,7 @@ def _situations(night: Night) -> Iterator[Situation]:
                 sent = {kind for code in codes for _, kind in code.sends}
                 caused = {*sent, *([TIMER] if any(code.calls("start_timer") for code in codes) else [])}
                 events += sorted(caused.difference(events))
-                yield Situation(setup, block, frozenset(cards), frozenset(sent))
+                yield BlockSituation(setup, block, frozenset(cards), frozenset(sent))
 
 
 def _dead_cards(nights: Sequence[Night]) -> Iterator[Problem]:
@@ -353,7 +353,7 @@ def _conditions(node: ast.AST) -> set[str]:
     return {ast.dump(node)}
 
 
-def _can_hold(node: ast.AST, steps: Mapping[str, Situation], others: Sequence[Situation]) -> bool:
+def _can_hold(node: ast.AST, steps: Mapping[str, BlockSituation], others: Sequence[BlockSituation]) -> bool:
     """Whether a condition may be true. `steps` has the situation of each name that stands for a step."""
     match node:
         case ast.BoolOp(op, parts):
@@ -376,7 +376,7 @@ def _can_hold(node: ast.AST, steps: Mapping[str, Situation], others: Sequence[Si
     return True
 
 
-def _possible(situation: Situation, fact: str) -> set[object] | None:
+def _possible(situation: BlockSituation, fact: str) -> set[object] | None:
     """The true values that an attribute of a step may have or contain; None if that is not known."""
     (setup, block, cards, sent), enemy = situation, situation.setup.faults
     people = {name for name, role in setup.cast.items() if role == block.role}

@@ -117,7 +117,7 @@ def _take_back(trace: Trace, at: int) -> Trick:
 # The table.
 
 
-class Mark(NamedTuple):
+class ListedStep(NamedTuple):
     """A step that a cell lists. `is_lie` marks any letter that a traitor wrote, even a true one."""
 
     text: str
@@ -139,7 +139,7 @@ class Cell(NamedTuple):
     A lie that has been told is among the `marks`, even if it has a box.
     """
 
-    marks: tuple[Mark, ...]
+    marks: tuple[ListedStep, ...]
     says: str
     boxes: tuple[Box, ...]
 
@@ -200,7 +200,7 @@ def _filled(night: Night, trace: Trace, steps: int | None) -> tuple[FilledTable 
 
     def cell(row: OutcomeRow, known: Mapping[str, Any]) -> Cell:
         marks = (
-            Mark(mark(row, scope), trace.moves[step.fields["at"]].kind == "lie", step.fields["at"])
+            ListedStep(mark(row, scope), trace.moves[step.fields["at"]].kind == "lie", step.fields["at"])
             for step in past
             if row.steps and evaluate(row.steps, scope := {**known, "step": step}, meter)
         )

@@ -56,14 +56,14 @@ def _typed_notes(program: Program, role: str, values: Mapping[str, Any]) -> tupl
 
 def _described(portrait: Portrait, figure: Figure, names: Mapping[str, Any], meter: Meter) -> Portrait:
     notes = tuple(fill(text, names, meter) for when, text in figure.notes if evaluate(when, names, meter))
-    notes += tuple(Holding(fill(e, names, meter)) for when, e in figure.holds if evaluate(when, names, meter))
+    notes += tuple(HeldNote(fill(e, names, meter)) for when, e in figure.holds if evaluate(when, names, meter))
     return portrait._replace(happy=bool(figure.happy and evaluate(figure.happy, names, meter)), notes=notes)
 
 
 # Marks the notes of a figure that come from its `holds`.
 
 
-class Holding(str):
+class HeldNote(str):
     """A note that stays under its owner when it changes, instead of moving to Outcome."""
 
 

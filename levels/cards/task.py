@@ -43,7 +43,7 @@ from levels.key_text import KeyText
 from levels.phrases import amount
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import TIERS, Hint, Judgement, KnownResult, PendingJudgement, Task, Tier
+from levels.stage.task import TIERS, Judgement, KnownResult, OracleHint, PendingJudgement, Task, Tier
 from levels.stage.turns import Stopped, Turns
 
 RUN: Final = "run"
@@ -61,16 +61,16 @@ _NO_MOVE: Final = Explanation("no solution", "The board offers no move that lead
 _NO_SOLUTION: Final = Explanation("no solution", "This file has no solution that wins the night.")
 
 
-class Claim(NamedTuple):
+class FutilityClaim(NamedTuple):
     """The claim that no orders can hold tonight, or in a `futile` night, that no attack works."""
 
     label: str = "impossible"
 
 
-CLAIM: Final = Claim()
+CLAIM: Final = FutilityClaim()
 
 Phase = Literal["invited", "attacking", "writing", "won"]
-Action = Edit | Trick | Toggle | Claim | None
+Action = Edit | Trick | Toggle | FutilityClaim | None
 """None is `RUN`."""
 
 
@@ -176,7 +176,7 @@ class StandingOrders(Task[OrdersState]):
             raise IndexError("the night is over")
         if isinstance(action, Edit):
             return replace(now, orders=action.applied_to(now.orders), news="", error=""), ()
-        if isinstance(action, Claim):
+        if isinstance(action, FutilityClaim):
             return OrdersState("won", self.night.opening(self.inherited), now.trace), ()
         try:
             return self._after_trick(now, action) if action else self._after_search(now, known), ()
@@ -446,10 +446,10 @@ class StandingOrders(Task[OrdersState]):
         ]
         return (1, *texts, 3) if texts else TIERS
 
-    def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         now: OrdersState = run.now
         if now.phase == "won":
-            return Hint(tier, "You are done.", free=True)
+            return OracleHint(tier, "You are done.", free=True)
         if now.phase == "invited":
             return _run_hint(
                 tier, f"{{Press}} {{act}} to watch a quiet run. Then play {self.night.words.enemy}."
@@ -459,14 +459,14 @@ class StandingOrders(Task[OrdersState]):
         if self.may_claim(now):
             claim = "no attack can work" if self.night.futile else "no orders can hold"
             text = KeyText(f"If you think that {claim}, say so. {{Press}} {{no-orders}}.")
-            return Hint(tier, text, place=0, label=CLAIM.label, free=True)
+            return OracleHint(tier, text, place=0, label=CLAIM.label, free=True)
         attack = self._verdict(now.orders).attack
         if now.phase == "attacking" and now.trace and attack:
             return self._attack_hint(now.trace, attack, tier)
         if self.night.futile and now.trace:
             if isinstance(trick := self._best(now), Trick):
                 advice = f"In {moment(now.trace, trick.at)}: {trick.text(self.night, now.trace)}."
-                return Hint(tier, advice, place=0, label=trick.label, free=True)
+                return OracleHint(tier, advice, place=0, label=trick.label, free=True)
             return _run_hint(tier, "{Press} {act} to send this attack, and see what happens.")
         is_cause = tier == 1 and attack and not (self.night.impossible or self.shortening)
         if is_cause or not self._knows_a_way(now):  # The cause needs no search for a solution.
@@ -482,9 +482,9 @@ class StandingOrders(Task[OrdersState]):
         if edit is None:
             return _run_hint(tier, advice)
         if tier == 3:
-            return Hint(3, edit.text(self.night), place=0, label=edit.label)
+            return OracleHint(3, edit.text(self.night), place=0, label=edit.label)
         if tier == 2:
-            return Hint(2, f"Change the lines under “{self.night.headings[edit.block]}”.")
+            return OracleHint(2, f"Change the lines under “{self.night.headings[edit.block]}”.")
         return self._hint_from_failure(attack, 1)
 
     def _is_too_long(self, orders: Handlers) -> bool:
@@ -497,38 +497,42 @@ class StandingOrders(Task[OrdersState]):
         aim = replace(now, orders=self._aim(now))
         return self._wins(now.orders) or not (self._verdict(aim.orders).attack and self._is_stuck(aim))
 
-    def _hint_from_failure(self, attack: Trace | None, tier: Tier) -> Hint:
+    def _hint_from_failure(self, attack: Trace | None, tier: Tier) -> OracleHint:
         """A hint that needs no solution. A run shows all of it for free, except the assumption."""
         if attack is None:
-            return Hint(tier, "Look for lines that you do not need.", free=True)
+            return OracleHint(tier, "Look for lines that you do not need.", free=True)
         found = explain(self.night, attack)
         if tier == 1:
-            return Hint(1, found.assumption or found.text, free=found.assumption in found.text)
+            return OracleHint(1, found.assumption or found.text, free=found.assumption in found.text)
         if self.night.impossible:
-            return Hint(
+            return OracleHint(
                 tier, "Write orders that avoid this failure, and see what goes wrong instead.", free=True
             )
         if found.block and found.block in self.night.headings:
-            return Hint(tier, f"The run goes wrong under “{self.night.headings[found.block]}”.", free=True)
-        return Hint(tier, "Step through the run, and find the first step that you did not intend.", free=True)
+            return OracleHint(
+                tier, f"The run goes wrong under “{self.night.headings[found.block]}”.", free=True
+            )
+        return OracleHint(
+            tier, "Step through the run, and find the first step that you did not intend.", free=True
+        )
 
     def _wins(self, orders: Handlers) -> bool:
         return bool(self._verdict(orders).holds)
 
-    def _attack_hint(self, trace: Trace, attack: Trace, tier: Tier) -> Hint:
+    def _attack_hint(self, trace: Trace, attack: Trace, tier: Tier) -> OracleHint:
         found, box = explain(self.night, attack), box_towards(self.night, attack, trace)
         trick = box.switch.trick if box else trick_towards(attack, trace)
         if tier == 1:
-            return Hint(1, found.assumption or f"Aim for this: {found.consequence}")
+            return OracleHint(1, found.assumption or f"Aim for this: {found.consequence}")
         if trick is None:
             return _run_hint(tier, "Give up, and watch how it is done.")
         if tier == 2:
-            return Hint(2, f"Aim for this: {found.consequence} Begin at {moment(trace, trick.at)}.")
+            return OracleHint(2, f"Aim for this: {found.consequence} Begin at {moment(trace, trick.at)}.")
         which = f" ({box.offer})" if box and box.switch.is_on else ""  # A table shows no step numbers.
         text = f"In {moment(trace, trick.at)}: {trick.text(self.night, trace)}.{which}"
         if trick.kind == "delay" and trick.move.kind == "deliver":
             text = f"{order_to_reach(self.night, attack, trace)} {text}".lstrip()
-        return Hint(3, text, place=0, label=trick.label)
+        return OracleHint(3, text, place=0, label=trick.label)
 
     def reference_answers(self, reference: Reference, done: int, run: Run[Any]) -> Mapping[int, str]:
         action = self._best(run.now)
@@ -551,9 +555,9 @@ def _against_par(used: int, par: Par) -> str:
     return works
 
 
-def _run_hint(tier: Tier, text: str) -> Hint:
+def _run_hint(tier: Tier, text: str) -> OracleHint:
     """Running the orders costs nothing, so neither does the advice to do it."""
-    return Hint(tier, KeyText(text), place=0, label=RUN, free=True)
+    return OracleHint(tier, KeyText(text), place=0, label=RUN, free=True)
 
 
 def label_of(action: Action) -> str:

@@ -4,7 +4,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from levels.certification.certificate import Finding
+from levels.certification.certificate import LevelFinding
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.io.problems import Problem
@@ -37,7 +37,7 @@ def with_solutions(level: Level, source: Source) -> Level:
         raise LevelErrors(source.errors([Problem((KEY,), message)])) from None
 
 
-def in_copy(finding: Finding, copy: Level) -> Finding:
+def in_copy(finding: LevelFinding, copy: Level) -> LevelFinding:
     """Move a finding about a borrowed solution to the line that borrows it."""
     match finding.path:
         case ("protocol", int(at), *_):

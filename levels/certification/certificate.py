@@ -50,7 +50,7 @@ _REMEDIES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class LevelFinding:
     """A problem at the key `path` of a level file.
 
     `message` has no full stop. `par` is the correct par or claim number, if only that is wrong. If the
@@ -70,7 +70,7 @@ class Finding:
 class Certificate:
     """The result of checking a level. `verdicts` has one entry per stage; `stars` are the reference's."""
 
-    findings: tuple[Finding, ...]
+    findings: tuple[LevelFinding, ...]
     verdicts: tuple[Solution, ...]
     stars: int
 
@@ -79,8 +79,8 @@ def check_rules(
     level: Level,
     plays: int = PLAYS,
     limits: Limits | None = None,
-    at_start: Callable[[Position], Iterable[Finding]] = lambda position: (),
-    along_reference: Callable[[list[Position]], Iterable[Finding]] = lambda positions: (),
+    at_start: Callable[[Position], Iterable[LevelFinding]] = lambda position: (),
+    along_reference: Callable[[list[Position]], Iterable[LevelFinding]] = lambda positions: (),
     cache: LevelCache | None = None,
 ) -> Certificate:
     """Check a level: `expect` and `par` against the oracle's answers, and the reference by playing it.
@@ -97,13 +97,15 @@ def check_rules(
         return Certificate(wrong, (), 0)
     # The checks of a night or a page already cover what random edits would.
     plays = 0 if level.has_nights or level.is_page else -(-plays // 10) if level.slow else plays
-    findings: list[Finding] = []
+    findings: list[LevelFinding] = []
     verdicts: list[Solution] = []
     earned = 0
     try:
         earned = _play(level, plays, verdicts, findings, limits or Limits(), at_start, along_reference, cache)
     except ScriptError as reason:
-        findings.append(Finding(("cast",), _advise(f"a script cannot be followed: {reason}", _UNUSED_REMEDY)))
+        findings.append(
+            LevelFinding(("cast",), _advise(f"a script cannot be followed: {reason}", _UNUSED_REMEDY))
+        )
     except (AttributeError, KeyError, TypeError) as wrong:
         number = min(len(verdicts), len(level.stages) - 1)
         task = level.stages[number].task
@@ -113,29 +115,33 @@ def check_rules(
         text = f"{str(wrong)[:1].lower()}{str(wrong)[1:]}"
         message = f"the judge of this plan cannot read a value in “enemy”, “price”, “worlds” or a knob: {text}"
         remedy = "Compare them with a built-in level that has the same judge"
-        findings.append(Finding((*_stage_path(level, number), "task"), _advise(message, remedy)))
+        findings.append(LevelFinding((*_stage_path(level, number), "task"), _advise(message, remedy)))
     return Certificate(tuple(findings), tuple(verdicts), earned)
 
 
-def _night_findings(level: Level, limits: Limits) -> Iterator[Finding]:
+def _night_findings(level: Level, limits: Limits) -> Iterator[LevelFinding]:
     from levels.cards.certify import Refutation, lint, problems_of
     from levels.format.orders.stages import NightTask, nights_of
 
     if level.data["format"] > 1:
-        yield from (Finding(each.path, each.message) for each in lint(nights_of(level))[0])
+        yield from (LevelFinding(each.path, each.message) for each in lint(nights_of(level))[0])
     for number, stage in enumerate(level.stages):
         assert isinstance(stage.task, NightTask)
         try:
             with limits.stage(number) as search_limits:
                 problems = list(problems_of(stage.task.night, stage.task.inherited, search_limits))
         except Stopped:
-            yield Finding(("night", number), f"this night was not decided: {limits.sentence} Raise --seconds")
+            yield LevelFinding(
+                ("night", number), f"this night was not decided: {limits.sentence} Raise --seconds"
+            )
         else:
             for each in problems:
-                yield Finding(each.path, each.message, run=each.run if isinstance(each, Refutation) else None)
+                yield LevelFinding(
+                    each.path, each.message, run=each.run if isinstance(each, Refutation) else None
+                )
 
 
-def _page_findings(level: Level, limits: Limits) -> Iterator[Finding]:
+def _page_findings(level: Level, limits: Limits) -> Iterator[LevelFinding]:
     from levels.format.page.page import page_of
     from levels.typed.certify import WinningCheat, problems_of
 
@@ -145,15 +151,15 @@ def _page_findings(level: Level, limits: Limits) -> Iterator[Finding]:
     except Stopped as stopped:
         where = next(iter(stopped.args), Problem(("page",), "not every protocol was decided"))
         remedy = "Raise --seconds, which is the CPU time for all of a page's protocols together"
-        yield Finding(where.path, f"{where.message}: {limits.sentence} {remedy}")
+        yield LevelFinding(where.path, f"{where.message}: {limits.sentence} {remedy}")
     else:
         for each in problems:
-            yield Finding(
+            yield LevelFinding(
                 each.path, each.message, protocol=each.protocol if isinstance(each, WinningCheat) else ""
             )
 
 
-def warnings_of(level: Level) -> list[Finding]:
+def warnings_of(level: Level) -> list[LevelFinding]:
     """An easy attack on a page, or the parts of standing orders that never apply.
 
     In format 1, unknown names are only warnings too.
@@ -162,32 +168,32 @@ def warnings_of(level: Level) -> list[Finding]:
         from levels.format.page.page import page_of
         from levels.typed.attack.random_play import attack_warnings
 
-        return [Finding(each.path, each.message) for each in attack_warnings(page_of(level))]
+        return [LevelFinding(each.path, each.message) for each in attack_warnings(page_of(level))]
     if not level.has_nights:
         return []
     from levels.cards.certify import lint
     from levels.format.orders.stages import nights_of
 
     names, dead = lint(nights_of(level))
-    return [Finding(each.path, each.message) for each in names * (level.data["format"] == 1) + dead]
+    return [LevelFinding(each.path, each.message) for each in names * (level.data["format"] == 1) + dead]
 
 
 def _advise(problem: str, remedy: str) -> str:
     return f"{problem.removesuffix('.')}. {remedy}"
 
 
-def _fixable(path: tuple[str | int, ...], cause: str, par: int | None = None) -> Finding:
-    return Finding(path, _advise(cause, FIX_REMEDY), par, cause.removesuffix("."))
+def _fixable(path: tuple[str | int, ...], cause: str, par: int | None = None) -> LevelFinding:
+    return LevelFinding(path, _advise(cause, FIX_REMEDY), par, cause.removesuffix("."))
 
 
 def _play(
     level: Level,
     plays: int,
     verdicts: list[Solution],
-    findings: list[Finding],
+    findings: list[LevelFinding],
     limits: Limits,
-    at_start: Callable[[Position], Iterable[Finding]],
-    along_reference: Callable[[list[Position]], Iterable[Finding]],
+    at_start: Callable[[Position], Iterable[LevelFinding]],
+    along_reference: Callable[[list[Position]], Iterable[LevelFinding]],
     cache: LevelCache | None,
 ) -> int:
     """Solve each stage, and play its reference and random moves. Returns the stars of the reference."""
@@ -211,7 +217,7 @@ def _play(
         verdicts.append(solution)
         uncounted = measure_problem(session.playing_of(number))
         if uncounted is not None:
-            findings.append(Finding((*_stage_path(level, number), *uncounted.path), uncounted.message))
+            findings.append(LevelFinding((*_stage_path(level, number), *uncounted.path), uncounted.message))
         else:
             findings += _goal_findings(number, stage, solution, (*_stage_path(level, number), "goal"))
         if timed_out:
@@ -239,11 +245,11 @@ def _play(
             findings.append(_fixable((*top, "reference"), f"the reference misses a star: {missing.why}"))
     except Stopped:
         message = f"the reference was not played to its end: {limits.sentence} {_REMEDIES['time']}"
-        findings.append(Finding((*_stage_path(level, session.stage), "reference"), message))
+        findings.append(LevelFinding((*_stage_path(level, session.stage), "reference"), message))
         return 0
     except NoReference as reason:
         path = (*_stage_path(level, session.stage), "reference")
-        findings.append(Finding(path, str(reason), cause=reason.cause))
+        findings.append(LevelFinding(path, str(reason), cause=reason.cause))
     except Refused as reason:
         path = (*_stage_path(level, session.stage), "reference")
         findings.append(_fixable(path, f"the reference cannot be played: {reason}"))
@@ -264,7 +270,7 @@ def _play(
         except Stopped:
             known = f"stage {number + 1} is {verdicts[number].verdict}"
             messages.append(f"{known}, but not all of it was checked: {limits.sentence} {_REMEDIES['time']}")
-        findings += (Finding((*_stage_path(level, number), "goal"), message) for message in messages)
+        findings += (LevelFinding((*_stage_path(level, number), "goal"), message) for message in messages)
     return earned
 
 
@@ -280,7 +286,7 @@ def _solve_in_place(playing: PlayableStage, limits: SearchLimits) -> Solution:
     return oracle.ask(playing.begin(), limits)
 
 
-def _carry(session: LevelSession, limits: Limits) -> Iterator[Finding]:
+def _carry(session: LevelSession, limits: Limits) -> Iterator[LevelFinding]:
     """For each stage with `carry`, report the first winning plan that contradicts the stage's goal."""
     for number in (number for number, stage in enumerate(session.level.stages) if stage.carry):
         try:
@@ -289,7 +295,7 @@ def _carry(session: LevelSession, limits: Limits) -> Iterator[Finding]:
         except Stopped:
             problem = f"not every plan was checked: {limits.sentence} {_REMEDIES['time']}"
         if problem:
-            yield Finding(("stage", number, "carry"), problem)
+            yield LevelFinding(("stage", number, "carry"), problem)
 
 
 def _carry_problems(session: LevelSession, number: int, limits: SearchLimits) -> Iterator[str]:
@@ -314,11 +320,11 @@ def _carry_problems(session: LevelSession, number: int, limits: SearchLimits) ->
                 yield f"{start}, and then par is {found.par}: limit the knobs or the purse"
 
 
-def _hall_findings(playing: PlayableStage, top: tuple[str | int, ...]) -> Iterator[Finding]:
+def _hall_findings(playing: PlayableStage, top: tuple[str | int, ...]) -> Iterator[LevelFinding]:
     """The options for a lecture hall that cannot be played."""
     for number, option in enumerate(playing.stage.hall.options if playing.stage.hall is not None else ()):
         if problem := _unplayable(playing, option.picks):
-            yield Finding((*top, "hall", "options", number, "picks"), problem)
+            yield LevelFinding((*top, "hall", "options", number, "picks"), problem)
 
 
 def _unplayable(playing: PlayableStage, labels: Sequence[str]) -> str:
@@ -335,14 +341,16 @@ def _unplayable(playing: PlayableStage, labels: Sequence[str]) -> str:
     return ""
 
 
-def _unused_findings(playing: PlayableStage, run: Run[Any], top: tuple[str | int, ...]) -> Iterator[Finding]:
+def _unused_findings(
+    playing: PlayableStage, run: Run[Any], top: tuple[str | int, ...]
+) -> Iterator[LevelFinding]:
     """The lines of `[reference]` that were not used, and those of `[cast]` without effect."""
     if isinstance(playing.model, Task) or not run.over:
         return
     reference = playing.stage.reference
     if reference is not None and reference.claim is None:
         for problem in unused_lines(reference, run):
-            yield Finding((*top, "reference", *problem.path), _advise(problem.message, _UNUSED_REMEDY))
+            yield LevelFinding((*top, "reference", *problem.path), _advise(problem.message, _UNUSED_REMEDY))
     scripts = {owner: entry for owner, entry in playing.stage.cast.items() if entry.agent == "script"}
     honest = playing.continue_run(playing.begin()) if scripts else run
     for owner, entry in scripts.items() if honest.over else ():
@@ -350,33 +358,37 @@ def _unused_findings(playing: PlayableStage, run: Run[Any], top: tuple[str | int
         useless = set(unused_lines(entry, honest))
         for problem in unused_lines(entry, run):
             if problem in useless:
-                yield Finding((*top, "cast", owner, *problem.path), _advise(problem.message, _UNUSED_REMEDY))
+                yield LevelFinding(
+                    (*top, "cast", owner, *problem.path), _advise(problem.message, _UNUSED_REMEDY)
+                )
 
 
 def _stage_path(level: Level, stage: int) -> tuple[str | int, ...]:
     return ("stage", stage) if "stage" in level.data else ()
 
 
-def _goal_findings(number: int, stage: Stage, solution: Solution, path: tuple[str | int, ...]) -> list[Finding]:
+def _goal_findings(
+    number: int, stage: Stage, solution: Solution, path: tuple[str | int, ...]
+) -> list[LevelFinding]:
     goal = stage.goal
     if solution.verdict == "vacuous":
         remedy = "Name another property in [goal], or change the scenario"
-        return [Finding(path, _advise(f"this goal makes no sense here: {solution.because.text}", remedy))]
+        return [LevelFinding(path, _advise(f"this goal makes no sense here: {solution.because.text}", remedy))]
     if solution.verdict == "unknown":
         because = solution.because
         remedy = _REMEDIES.get(because.limit or "", DEFAULT_REMEDY)
         if because.rule == "chance":
             remedy = "A level needs a goal that does not depend on chance"
         text = f"stage {number + 1} was not decided: {because.text} {remedy}"
-        return [Finding(path, text)]
+        return [LevelFinding(path, text)]
     if solution.verdict != goal.expect:
         message = f"this goal is {solution.verdict}: {solution.because.text}"
-        return [Finding((*path, "expect"), _advise(message, _expect_remedy(stage)))]
+        return [LevelFinding((*path, "expect"), _advise(message, _expect_remedy(stage)))]
     if solution.par != goal.par:
         said = "“par” is missing" if goal.par is None else f"par is not {goal.par}"
         message = f"{said}: the oracle proves {solution.par}"
         if solution.par is None:
-            return [Finding((*path, "par"), _advise(message, "Remove it"))]
+            return [LevelFinding((*path, "par"), _advise(message, "Remove it"))]
         return [_fixable((*path, "par"), message, solution.par)]
     return []
 
@@ -394,7 +406,7 @@ def _expect_remedy(stage: Stage) -> str:
     return f"Change the scenario or the goal, or {join_words([*steps, 'run `strategikon check --fix`'])}"
 
 
-def _number(level: Level, stage: int, path: tuple[str | int, ...]) -> list[Finding]:
+def _number(level: Level, stage: int, path: tuple[str | int, ...]) -> list[LevelFinding]:
     claim, reference = level.stages[stage].claim, level.stages[stage].reference
     assert claim is not None
     assert reference is not None

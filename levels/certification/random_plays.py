@@ -25,7 +25,7 @@ from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import picks_of
 from levels.stage.solution import Solution, batch_along
-from levels.stage.task import TIERS, Hint, Task
+from levels.stage.task import TIERS, OracleHint, Task
 from levels.stage.turns import Stopped
 
 GIVES_UP: Final = "the oracle gives up"
@@ -189,7 +189,7 @@ class RandomPlayout:
 
     # Hints.
 
-    def _hint_error(self, asked: HintContext, hint: Hint) -> str:
+    def _hint_error(self, asked: HintContext, hint: OracleHint) -> str:
         """Why a hint is wrong, as the end of a sentence; "" if it is right."""
         if isinstance(asked.playing.model, Task):
             return asked.playing.model.hint_error(self.playing, asked.run, hint)
@@ -198,7 +198,7 @@ class RandomPlayout:
         checks = self._wrong_general, self._wrong_round, self._wrong_move
         return checks[hint.tier - 1](asked, hint)
 
-    def _wrong_general(self, asked: HintContext, hint: Hint) -> str:
+    def _wrong_general(self, asked: HintContext, hint: OracleHint) -> str:
         assert asked.now.run is not None
         if hint.process < 0:
             return ""
@@ -212,14 +212,14 @@ class RandomPlayout:
         named.update(asked.now.shows)
         return "" if hint.process in named else "names a general who does not matter"
 
-    def _wrong_round(self, asked: HintContext, hint: Hint) -> str:
+    def _wrong_round(self, asked: HintContext, hint: OracleHint) -> str:
         """Check a hint that names a round: honest play before that round must cost nothing."""
         run = asked.run
         while hint.round > 0 and (batch := self.playing.batch(run)) and batch[0].subject.round < hint.round:
             run = self._dispatch(run, {})
         return self._move_error(asked, run)
 
-    def _wrong_move(self, asked: HintContext, hint: Hint) -> str:
+    def _wrong_move(self, asked: HintContext, hint: OracleHint) -> str:
         """Check a hint that names a move: with the rest of the winning line's batch, it must cost nothing."""
         assert asked.now.run is not None
         labels = dict(enumerate(batch_along(asked.playing, asked.run, asked.now.run)))

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 import tomli
 
 from engine.util.grammar import join_names
-from levels.format.campaign import Card, Pack, shipped
+from levels.format.campaign import LevelCard, LevelCollection, shipped
 from levels.key_text import fill_keys
 
 # The entries and papers of the codex, read from `entries.toml` and `papers.toml` in this package.
@@ -33,7 +33,7 @@ class Paper:
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class CodexEntry:
     """A topic from the lecture.
 
     Attributes:
@@ -71,16 +71,16 @@ def papers() -> dict[str, Paper]:
 
 
 @cache
-def entries() -> tuple[Entry, ...]:
+def entries() -> tuple[CodexEntry, ...]:
     tables = tomli.loads((FOLDER / "entries.toml").read_text(encoding="utf-8"))
     return tuple(_entries(tables))
 
 
-def _entries(tables: dict[str, Any]) -> Iterator[Entry]:
+def _entries(tables: dict[str, Any]) -> Iterator[CodexEntry]:
     known = papers()
     for part in tables["part"]:
         for table in part["entry"]:
-            yield Entry(
+            yield CodexEntry(
                 table["id"],
                 table["title"],
                 part["title"],
@@ -109,7 +109,7 @@ def _levels_of(entry: str) -> tuple[str, ...]:
     return tuple(sorted(levels, key=lambda id: (id in pack.chapter_of(id).curious, named[id][0] != entry)))
 
 
-def entry_about(level: str = "", protocol: str = "", panel: str = "") -> Entry | None:
+def entry_about(level: str = "", protocol: str = "", panel: str = "") -> CodexEntry | None:
     """The first entry of this panel, else of this level, else of this protocol; None if they have none.
 
     A retired level has the entry of its successor.
@@ -121,14 +121,14 @@ def entry_about(level: str = "", protocol: str = "", panel: str = "") -> Entry |
     return next(by_panel, None) or next(by_level, None) or next(by_protocol, None)
 
 
-def search(words: str, titles: dict[str, str]) -> tuple[Entry, ...]:
+def search(words: str, titles: dict[str, str]) -> tuple[CodexEntry, ...]:
     """The entries that contain all these words or word prefixes, with title matches first.
 
     Text that unlocks after a win is not searched. `titles` maps level IDs to titles.
     """
     wanted = _plain(words).split()
 
-    def has(entry: Entry, *texts: str) -> bool:
+    def has(entry: CodexEntry, *texts: str) -> bool:
         text = _plain(" ".join((entry.id, entry.title, *texts)))
         return all(f" {word}" in text for word in wanted)
 
@@ -187,7 +187,7 @@ class ShownEntry:
         papers: further reading. A paper is left out while its title would give a level away.
     """
 
-    entry: Entry
+    entry: CodexEntry
     theorem: str
     real: str
     missing: tuple[str, ...]
@@ -195,7 +195,7 @@ class ShownEntry:
     papers: tuple[Paper, ...]
 
 
-def page(entry: Entry, pack: Pack, won: Callable[[str], bool]) -> ShownEntry:
+def page(entry: CodexEntry, pack: LevelCollection, won: Callable[[str], bool]) -> ShownEntry:
     """The page of an entry, with links to the levels in `pack`. `won` takes the ID of a level."""
 
     def won_any_version(id: str) -> bool:
@@ -220,16 +220,16 @@ def page(entry: Entry, pack: Pack, won: Callable[[str], bool]) -> ShownEntry:
     )
 
 
-def _idea(pack: Pack, id: str, won: Callable[[str], bool]) -> str:
+def _idea(pack: LevelCollection, id: str, won: Callable[[str], bool]) -> str:
     """The idea of the newest version of a level that the player has won."""
     return next((card.idea for card in _cards(pack, pack.versions(id)) if won(card.id)), "")
 
 
-def level_titles(pack: Pack) -> dict[str, str]:
+def level_titles(pack: LevelCollection) -> dict[str, str]:
     return {card.id: card.title for chapter in pack.chapters for card in chapter.cards}
 
 
-def _cards(pack: Pack, ids: tuple[str, ...]) -> Iterator[Card]:
+def _cards(pack: LevelCollection, ids: tuple[str, ...]) -> Iterator[LevelCard]:
     """The cards of these levels, skipping any that the pack lacks."""
     for id in ids:
         if pack.has(id) and (card := pack.chapter_of(id).card(id)):
@@ -272,7 +272,7 @@ class Slide(NamedTuple):
     stands_alone: bool = False
 
 
-def slides_of(entry: Entry) -> list[Slide]:
+def slides_of(entry: CodexEntry) -> list[Slide]:
     """The entry's slides in `talks.toml`, or else its own text."""
     talks = tomli.loads((FOLDER / "talks.toml").read_text(encoding="utf-8"))
     if entry.id in talks:

@@ -59,7 +59,7 @@ _EMAIL: Final = re.compile(r"[^@\s,;|]+@[^@\s,;|]+\Z")
 
 
 @dataclass(frozen=True, slots=True)
-class Table:
+class ColumnTable:
     """A sheet with its columns identified.
 
     Attributes:
@@ -84,17 +84,17 @@ class Table:
         return "canvas" if cells & {"sis login id", "sis user id", "points possible"} else "id"
 
 
-def table_of(sheet: Sheet) -> Table:
+def table_of(sheet: Sheet) -> ColumnTable:
     """Interpret a sheet, taking the row that names the most columns as its header."""
-    best = Table(Row(0, ()), sheet.rows, {}, "table", sheet.note)
+    best = ColumnTable(Row(0, ()), sheet.rows, {}, "table", sheet.note)
     for at, header in enumerate(sheet.rows[:_HEADER_ROWS]):
         rows = sheet.rows[at + 1 :]
         kind, columns = _interpret(header, rows)
         if len(columns) > len(best.columns) and columns.keys() - {"group", "groups"}:
-            best = Table(header, rows, columns, kind, sheet.note)
+            best = ColumnTable(header, rows, columns, kind, sheet.note)
     if not best.columns and all(sum(map(bool, row.cells)) == 1 for row in sheet.rows):
         # A list with one ID per line needs no header.
-        return Table(best.header, sheet.rows, {"id": 0}, "table", sheet.note)
+        return ColumnTable(best.header, sheet.rows, {"id": 0}, "table", sheet.note)
     return best
 
 

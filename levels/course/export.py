@@ -69,12 +69,12 @@ class ExportResult:
     file: Path
     results: tuple[str, ...]
     told: str
-    attempts: Mapping[str, Attempt | None]
+    attempts: Mapping[str, RankedGame | None]
     total: str = ""
 
 
 @dataclass(frozen=True, slots=True)
-class Attempt:
+class RankedGame:
     """One of the student's own saved games, replayed to rank it for export.
 
     Attributes:
@@ -181,7 +181,7 @@ def write_submission(
     return ExportResult(file, (*results, *kept), message, counted, total)
 
 
-def _within_size_limit(attempts: Sequence[Attempt], counted: Sequence[Attempt]) -> list[Attempt]:
+def _within_size_limit(attempts: Sequence[RankedGame], counted: Sequence[RankedGame]) -> list[RankedGame]:
     """Leave out the longest attempts that earn nothing, until `grade` can read the file."""
     kept = list(attempts)
     spare = sorted((each for each in kept if each not in counted), key=lambda each: each.transcript.length)
@@ -192,7 +192,7 @@ def _within_size_limit(attempts: Sequence[Attempt], counted: Sequence[Attempt]) 
     return kept
 
 
-def _mark(pack: Pack, every: Sequence[Attempt]) -> tuple[LevelMark, Sequence[Attempt]]:
+def _mark(pack: Pack, every: Sequence[RankedGame]) -> tuple[LevelMark, Sequence[RankedGame]]:
     """The mark that `grade` gives for the attempts at one level, and the attempts that it comes from."""
     level, results = pack.level(every[0].transcript.header.level), []
     if (level.exam or not PackFormat(pack.format).is_separate) and (best := _best(level, every)):
@@ -206,11 +206,11 @@ def _mark(pack: Pack, every: Sequence[Attempt]) -> tuple[LevelMark, Sequence[Att
     return mark, [every[at] for at in mark.sources]
 
 
-def _counted(mark: LevelMark, sources: Sequence[Attempt]) -> Attempt:
+def _counted(mark: LevelMark, sources: Sequence[RankedGame]) -> RankedGame:
     return replace(sources[0], won=mark.attempt.solved, stars=mark.attempt.stars)
 
 
-def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
+def _told(pack: Pack, mark: LevelMark, sources: Sequence[RankedGame]) -> str:
     """A level's result in words, with its points from format 2 on."""
     attempt, told, parts = mark.attempt, _counted(mark, sources).told, ""
     if not PackFormat(pack.format).gives_shares:
@@ -225,13 +225,13 @@ def _told(pack: Pack, mark: LevelMark, sources: Sequence[Attempt]) -> str:
     return f"{told}, {out_of(mark.points, pack.max_points_of(attempt.level))} points{parts}"
 
 
-def _unconfirmed(level: Level, every: Sequence[Attempt]) -> list[Attempt]:
+def _unconfirmed(level: Level, every: Sequence[RankedGame]) -> list[RankedGame]:
     """The attempt at a blank page that recorded the most stars, if no replay gives as many."""
     best = max(every, key=lambda each: each.recorded_stars, default=None) if level.is_page else None
     return [best] if best and all(best.recorded_stars > each.stars for each in every) else []
 
 
-def _unconfirmed_note(level: Level, every: Sequence[Attempt]) -> str:
+def _unconfirmed_note(level: Level, every: Sequence[RankedGame]) -> str:
     if level.is_page and page_of(level).win_earns_all and any(each.won for each in every):
         return ""
     return "".join(
@@ -241,7 +241,7 @@ def _unconfirmed_note(level: Level, every: Sequence[Attempt]) -> str:
     )
 
 
-def _to_export(pack: Pack, every: Sequence[Attempt], sources: Sequence[Attempt]) -> Sequence[Attempt]:
+def _to_export(pack: Pack, every: Sequence[RankedGame], sources: Sequence[RankedGame]) -> Sequence[RankedGame]:
     level = pack.level(every[0].transcript.header.level)
     if level.exam or not PackFormat(pack.format).is_separate:
         return [*sources, *(each for each in _unconfirmed(level, every) if each not in sources)]
@@ -249,7 +249,9 @@ def _to_export(pack: Pack, every: Sequence[Attempt], sources: Sequence[Attempt])
     return [each for at, each in enumerate(every) if each in needed or at >= len(every) - MAX_ATTEMPTS]
 
 
-def _outdated(level: Level, plays: Mapping[Path, GameSummary], current: Attempt | None) -> Iterator[Attempt]:
+def _outdated(
+    level: Level, plays: Mapping[Path, GameSummary], current: RankedGame | None
+) -> Iterator[RankedGame]:
     """The best and the latest games at other versions of a level, unless the `current` one is as good.
 
     Only `grade --earlier` can replay them, so they hold up the mark until the lecturer uses it.
@@ -266,7 +268,7 @@ def _outdated(level: Level, plays: Mapping[Path, GameSummary], current: Attempt 
     for file in files:
         if file == best or file in files[-MAX_ATTEMPTS:]:
             with suppress(TranscriptError):
-                yield Attempt(read_transcript(file), won=False, stars=0, reached=(0, 0), ended=False)
+                yield RankedGame(read_transcript(file), won=False, stars=0, reached=(0, 0), ended=False)
 
 
 def _is_earlier_export(file: Path, pack: Pack, student: str) -> bool:
@@ -280,7 +282,9 @@ def _is_earlier_export(file: Path, pack: Pack, student: str) -> bool:
     )
 
 
-def best_attempt(level: Level, plays: Mapping[Path, GameSummary], home: Home | None = None) -> Attempt | None:
+def best_attempt(
+    level: Level, plays: Mapping[Path, GameSummary], home: Home | None = None
+) -> RankedGame | None:
     """The best of these games when replayed, preferring the latest on a tie; None if there are none.
 
     For an exam, the first completed attempt counts, because it reveals the answers. `home` caches the verdicts.
@@ -290,7 +294,7 @@ def best_attempt(level: Level, plays: Mapping[Path, GameSummary], home: Home | N
 
 def _attempts(
     level: Level, plays: Mapping[Path, GameSummary], home: Home | None, limits: SearchLimits
-) -> list[Attempt]:
+) -> list[RankedGame]:
     return [attempt for file in _files(level, plays) if (attempt := _attempt(file, level, home, limits))]
 
 
@@ -298,12 +302,12 @@ def _files(level: Level, plays: Mapping[Path, GameSummary]) -> list[Path]:
     return [file for file, play in plays.items() if play.header.level == level.id and play.moves]
 
 
-def _best(level: Level, attempts: Sequence[Attempt]) -> Attempt | None:
+def _best(level: Level, attempts: Sequence[RankedGame]) -> RankedGame | None:
     first = next((each for each in attempts if level.exam and each.won), None)
     return first or max(reversed(attempts), key=_rank, default=None)
 
 
-def _attempt(file: Path, level: Level, home: Home | None, limits: SearchLimits) -> Attempt | None:
+def _attempt(file: Path, level: Level, home: Home | None, limits: SearchLimits) -> RankedGame | None:
     """Replay a game; None if it is unreadable or belongs to another version of the level."""
     try:
         transcript = read_transcript(file)
@@ -316,7 +320,7 @@ def _attempt(file: Path, level: Level, home: Home | None, limits: SearchLimits) 
     reached = (getattr(replayed.session, "stage", 0), len(transcript.moves))
     ended = bool(transcript.moves) and transcript.moves[-1]["move"] == "end"
     skipped = level.first_stage
-    return Attempt(
+    return RankedGame(
         transcript,
         result.solved,
         result.stars,
@@ -330,13 +334,13 @@ def _attempt(file: Path, level: Level, home: Home | None, limits: SearchLimits) 
     )
 
 
-def _rank(attempt: Attempt) -> tuple[bool, int, int, tuple[int, int]]:
+def _rank(attempt: RankedGame) -> tuple[bool, int, int, tuple[int, int]]:
     return attempt.won, attempt.stars, len(attempt.stage_stars), (0, 0) if attempt.won else attempt.reached
 
 
 # The marks that a student's saved games would get from `grade`, for the screens.
 
-_REPLAYS: Final = WeakKeyDictionary[Pack, dict[Path, tuple[object, Attempt | None]]]()
+_REPLAYS: Final = WeakKeyDictionary[Pack, dict[Path, tuple[object, RankedGame | None]]]()
 """Each saved game's result, with the stamp that its file had."""
 
 

@@ -36,7 +36,7 @@ Identity = tuple[Identifier, ...]
 """Everything one source says about one person."""
 
 
-class Match(NamedTuple):
+class BestFit(NamedTuple):
     """The keys of the people who fit best, and the rank of the comparison that found them (0 is exact)."""
 
     keys: tuple[str, ...] = ()
@@ -105,12 +105,12 @@ class Directory:
             for group in filter(spell, self._groups):
                 self._group_index.setdefault(spell, {}).setdefault(spell(group), []).append(group)
 
-    def match(self, identity: Identity) -> Match:
+    def match(self, identity: Identity) -> BestFit:
         """Everyone who fits an identity best. Identifiers that point to different people return them all."""
         for rank, keys in enumerate(self._candidates(identity)):
             if keys:
-                return Match(tuple(sorted(keys)), rank)
-        return Match()
+                return BestFit(tuple(sorted(keys)), rank)
+        return BestFit()
 
     def namesakes(self, name: str) -> set[str]:
         """Everyone with this name, in any spelling."""
@@ -145,7 +145,7 @@ class Directory:
         }
 
 
-def link(ours: Directory, theirs: Directory) -> dict[str, Match]:
+def link(ours: Directory, theirs: Directory) -> dict[str, BestFit]:
     """Find each of our people in another list, leaving out anyone there who fits someone else better."""
     id_type = _infer_id_type(ours, theirs)
     matches = {

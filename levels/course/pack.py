@@ -190,7 +190,7 @@ class Assignment(Table):
 _NOT_LEVELS: Final = (PACK_FILE, ASSIGNMENT_FILE, campaign.CHAPTER_FILE)
 
 
-class Pack(campaign.Pack):
+class Pack(campaign.LevelCollection):
     """Levels that are set as homework together. All of them are checked.
 
     Attributes:

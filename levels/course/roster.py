@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Final
 
-from levels.course.columns import NUMBERED, Kind, Table, table_of
+from levels.course.columns import NUMBERED, ColumnTable, Kind, table_of
 from levels.course.identity import (
     Directory,
     Identifier,
@@ -187,7 +187,7 @@ def _untyped_identity(student: Student) -> Identity:
     return (*ids, Identifier("email", student.email), Identifier("name", student.name))
 
 
-def _is_student(table: Table, row: Row) -> bool:
+def _is_student(table: ColumnTable, row: Row) -> bool:
     """Whether a row is a student, rather than a total or a remark."""
     known = [row[column] for column in table.columns.values() if row[column]]
     if not plain_words(" ".join(known)):
@@ -198,7 +198,7 @@ def _is_student(table: Table, row: Row) -> bool:
     return len(table.columns) == 1 or sum(map(bool, row.cells)) > 1 or not _REMARK.search(known[0])
 
 
-def _header_doubt(table: Table) -> str:
+def _header_doubt(table: ColumnTable) -> str:
     """A warning if a list of one column may have lost a student to its header, or gained its header as one."""
     header, (first, *others) = table.header, table.rows
     if any(sum(map(bool, row.cells)) > 1 for row in (header, *table.rows)):
@@ -224,7 +224,7 @@ def _shape(text: str) -> str:
     return re.sub(r"\d+", "0", re.sub(r"[^\W\d]+", "a", text))
 
 
-def _roster(file: str, sheet: Sheet, table: Table) -> Roster:
+def _roster(file: str, sheet: Sheet, table: ColumnTable) -> Roster:
     notes = [each for each in (table.note, _header_doubt(table)) if each]
     above: list[Row] = []
     rows: list[Row] = []
@@ -267,7 +267,7 @@ def _roster(file: str, sheet: Sheet, table: Table) -> Roster:
     return Roster(file, table.kind, found, table.header, tuple(above), tuple(notes), id_column=id_column)
 
 
-def _run_on_cells(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
+def _run_on_cells(table: ColumnTable, rows: Sequence[Row]) -> Iterator[tuple[int, str]]:
     """Two stray quotation marks make one valid cell of all the students between them."""
     for row in rows:
         cells = (cell for column, cell in enumerate(row.raw) if column in table.columns.values())
@@ -275,7 +275,7 @@ def _run_on_cells(table: Table, rows: Sequence[Row]) -> Iterator[tuple[int, str]
             yield row.line, BAD_QUOTES
 
 
-def _id_column(table: Table, rows: Sequence[Row]) -> str:
+def _id_column(table: ColumnTable, rows: Sequence[Row]) -> str:
     """The column of the main IDs: a table's own “id”, or else the first that covers the most students."""
     filled = {
         meaning: [row[table.columns[meaning]] for row in rows if row[table.columns[meaning]]]
@@ -290,14 +290,14 @@ def _id_column(table: Table, rows: Sequence[Row]) -> str:
     return "id" if filled.get("id") else max(filled, key=lambda meaning: len(filled[meaning]))
 
 
-def _cells(table: Table, row: Row) -> dict[str, str]:
+def _cells(table: ColumnTable, row: Row) -> dict[str, str]:
     """A row's non-empty cells by meaning, without the “#” that Brightspace puts before IDs."""
     cells = {meaning: row[column] for meaning, column in table.columns.items()}
     cells |= {meaning: cells[meaning].removeprefix("#") for meaning in ("login", "sid") if meaning in cells}
     return {meaning: cell for meaning, cell in cells.items() if cell}
 
 
-def _student(table: Table, row: Row, id_column: str) -> Student:
+def _student(table: ColumnTable, row: Row, id_column: str) -> Student:
     cells = _cells(table, row)
     name = _name(cells)
     id = without_joiners(name if id_column in ("name", "first", "last") else cells.get(id_column, ""))
@@ -315,7 +315,7 @@ def _student(table: Table, row: Row, id_column: str) -> Student:
     return Student(id, name, email if "@" in email else "", ids, row, identifiers, late)
 
 
-def _identifiers(table: Table, cells: Mapping[str, str]) -> Iterator[Identifier]:
+def _identifiers(table: ColumnTable, cells: Mapping[str, str]) -> Iterator[Identifier]:
     for meaning, id_type in {**_TYPES, "id": table.id_type}.items():
         value = cells.get(meaning, "")
         if not _SCIENTIFIC.match(value):

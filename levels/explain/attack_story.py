@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from typing import Final
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.world.acts import move_for
 from engine.checker.world.state import Move, Reaction, State
 from engine.checker.world.trace import Ending, Trace
@@ -22,7 +22,7 @@ class AttackStory(Story):
     It has every step in the order in which it was played, so a step keeps its number from move to move.
     """
 
-    def __init__(self, program: Program, now: Position) -> None:
+    def __init__(self, program: Program, now: AttackPosition) -> None:
         self._now = now
         super().__init__(program, _trace_so_far(now))
 
@@ -47,7 +47,7 @@ class AttackStory(Story):
 class _AttackSceneBuilder(SceneBuilder):
     """Builds the scenes of an attack by hand, whose position knows which messages are still in flight."""
 
-    def __init__(self, trace: Trace, is_violation: bool, now: Position) -> None:
+    def __init__(self, trace: Trace, is_violation: bool, now: AttackPosition) -> None:
         super().__init__(trace, is_violation)
         self._now = now
 
@@ -70,11 +70,11 @@ class _AttackSceneBuilder(SceneBuilder):
         self._mail.mark_losses_except((*self._now.in_flight, *self._now.state.later))
 
 
-def _trace_so_far(now: Position) -> Trace:
+def _trace_so_far(now: AttackPosition) -> Trace:
     """Build a trace from the recorded steps of an attack.
 
-    Unlike `Position.trace`, this replays nothing. In each state, the network has only the message that arrives
-    next.
+    Unlike `AttackPosition.trace`, this replays nothing. In each state, the network has only the message
+    that arrives next.
     """
     states, moves = list[State](), list[Move]()
     for act, state, _ in now.steps:

@@ -5,11 +5,11 @@ from collections.abc import Iterator, Sequence
 from functools import reduce
 from typing import Any, Final, NamedTuple
 
-from engine.checker.world.history import Entry, History
+from engine.checker.world.history import History, HistoryEvent
 from engine.checker.world.linearizability import Operation
 from engine.language.parse.syntax import CodeError
 from engine.language.readable import readable, shortened_together
-from engine.language.setup import CLIENT_EVENTS, REPLY, REQUEST, Model, Payload
+from engine.language.setup import CLIENT_EVENTS, REPLY, REQUEST, Payload, ServiceModel
 from engine.language.values import brief, unboxed
 from levels.explain.scenes import StoryStep
 from levels.explain.story import Story
@@ -21,7 +21,7 @@ _MAX_CONFLICTING: Final = 3
 _BATCH: Final = 20
 
 
-class Reply(NamedTuple):
+class ServerReply(NamedTuple):
     step: int
     server: str
     value: str
@@ -37,7 +37,7 @@ class Client(NamedTuple):
     ticket: Any
     request: str
     asked: list[tuple[int, str]]
-    replies: list[Reply]
+    replies: list[ServerReply]
 
 
 class ClientView:
@@ -84,7 +84,7 @@ class ClientView:
                 kept = fewer
         return [at for at in outputs if at in kept]
 
-    def _broken_for(self, goal: str, entries: list[Entry]) -> str | None:
+    def _broken_for(self, goal: str, entries: list[HistoryEvent]) -> str | None:
         """The item for which these entries break a goal, as text; None if they do not."""
         trace = self._story.trace
         state = trace.states[-1]._replace(history=reduce(History.longer, entries, History(trace.world.setup)))
@@ -98,7 +98,7 @@ class ClientView:
         names, ticket = self._story.names, request.values[0]
         asked = [(each.number, names[each.process]) for each in self._story.steps if each.call == request]
         replies = [
-            Reply(self.steps[at].number, names[process], _value(letter.values[1:]), at in self.conflict)
+            ServerReply(self.steps[at].number, names[process], _value(letter.values[1:]), at in self.conflict)
             for at, (process, letter) in enumerate(self.history.entries)
             if letter.kind == REPLY and letter.values[0] == ticket
         ]
@@ -135,7 +135,7 @@ class ClientView:
         elif self._service.model and is_twice:
             yield "On one machine, a ticket takes effect once, and so has one reply."
 
-    def _on_one_machine(self, model: Model) -> str:
+    def _on_one_machine(self, model: ServiceModel) -> str:
         count, last = len(self.operations), max(self.operations, key=lambda each: each.answered or 0)
         what = {1: "that reply", 2: "both replies"}.get(count, f"all {count} replies")
         start = f"One machine cannot give {what}"
@@ -155,7 +155,9 @@ def _value(reply: tuple[Any, ...]) -> str:
     return ", ".join(map(readable, unboxed(reply))) or "a reply"
 
 
-def _possible_replies(operations: Sequence[Operation], last: Operation, model: Model) -> tuple[list[Any], bool]:
+def _possible_replies(
+    operations: Sequence[Operation], last: Operation, model: ServiceModel
+) -> tuple[list[Any], bool]:
     """The replies that `last` could get from a linearizable service, and whether that list is complete.
 
     They agree with the replies given before its own. Short orders of requests are tried first.

@@ -26,7 +26,7 @@ _TRIGGERS: Final = {START: "begins", RESTART: "restarts", DAWN: "finishes the la
 _PAST: Final = {"send": "sent", "call": "called", "start": "started", "cancel": "cancelled", "raise": "raised"}
 
 
-class Edit(NamedTuple):
+class LastEdit(NamedTuple):
     """The player's last edit, and its effect on the attack that broke the version before."""
 
     lines: frozenset[int]
@@ -36,7 +36,7 @@ class Edit(NamedTuple):
     """How that attack ended, if the new version wins. A step that merely differs may be beside the point."""
 
 
-class Difference(NamedTuple):
+class VersionDifference(NamedTuple):
     """A description of where two versions of a protocol diverge.
 
     `at` is the index of that cue, or None. `line` is that of the condition that makes the difference, or 0.
@@ -60,7 +60,7 @@ def _diff(old: str, new: str) -> SequenceMatcher[str]:
     return SequenceMatcher(None, old.split("\n"), new.split("\n"), autojunk=False)
 
 
-def difference(both: SideBySide, unit: str = "step", attack: str = "the previous attack") -> Difference:
+def difference(both: SideBySide, unit: str = "step", attack: str = "the previous attack") -> VersionDifference:
     """Describe the first step in which the versions act differently, or else the first where a value differs.
 
     `unit` is the word for what the cues' numbers count.
@@ -71,18 +71,18 @@ def difference(both: SideBySide, unit: str = "step", attack: str = "the previous
 
     if both.is_impossible:
         lie = opening(both.unchanged, both.old, both.cues[both.unchanged])
-        return Difference(f"{lie} With your edit, the traitor cannot send that letter.", both.unchanged)
+        return VersionDifference(f"{lie} With your edit, the traitor cannot send that letter.", both.unchanged)
     first = next((each for each in both.pairs if each.changed_messages or each.changed_variables), None)
     pair = both.pairs[-1] if both.pairs and both.pairs[-1].acts_differently else first
     if pair is None:
-        return Difference(f"In {attack}, your edit adds or removes no message, output or timer.")
+        return VersionDifference(f"In {attack}, your edit adds or removes no message, output or timer.")
     line, condition = _condition(pair)
     change = _other_actions(pair) if pair.acts_differently else f"Now {pair.new.name} {_other_value(pair)}"
     text = f"{opening(pair.at, both.new, pair.new.cue)} {change}.{condition}"
     if first and first is not pair and line not in edited_lines(both.old.program.text, both.new.program.text):
         when = _when(both.cues, first.at, unit).lower()
         text += f" Values first differ {when}, where {first.new.name} now {_other_value(first)}."
-    return Difference(text, pair.at, line)
+    return VersionDifference(text, pair.at, line)
 
 
 def _when(cues: Sequence[Cue], at: int, unit: str) -> str:

@@ -38,7 +38,7 @@ CHAPTER_FILE: Final = "chapter.toml"
 
 
 @dataclass(frozen=True, slots=True)
-class Card:
+class LevelCard:
     """A level's details for the campaign screen. The file is not checked, but all texts are sanitized.
 
     Attributes:
@@ -114,7 +114,7 @@ class Chapter:
     codex: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
     @cached_property
-    def cards(self) -> tuple[Card, ...]:
+    def cards(self) -> tuple[LevelCard, ...]:
         return tuple(_card(source) for source in self.sources)
 
     @cached_property
@@ -140,14 +140,14 @@ class Chapter:
         archived = (source for source, _ in (*self.unlisted, *self.retired))
         return {_id(source): source for source in (*self.sources, *archived)}
 
-    def card(self, id: str) -> Card | None:
+    def card(self, id: str) -> LevelCard | None:
         """The card of a level of this chapter, even an archived one."""
         if id in self.names:
             return self.cards[self.names.index(id)]
         return _card(self.files[id]) if id in self.files else None
 
 
-class Pack:
+class LevelCollection:
     """Chapters of levels. A level file is only read when it is needed.
 
     Attributes:
@@ -233,7 +233,7 @@ class Pack:
         raise KeyError(id)
 
 
-class Campaign(Pack):
+class Campaign(LevelCollection):
     """The shipped levels, plus generated ones such as `exam-17` and `today-2026-12-22`."""
 
     exams = True
@@ -352,7 +352,7 @@ def read_tables(file: "Traversable") -> dict[str, Any]:
     return tomli.loads(file.read_text(encoding="utf-8"))
 
 
-def _card(file: "Traversable") -> Card:
+def _card(file: "Traversable") -> LevelCard:
     written = read_tables(file)
     tables = labelled_data(written)
     first = tables["stage"][0] if "stage" in tables else tables
@@ -366,7 +366,7 @@ def _card(file: "Traversable") -> Card:
     is_puzzle |= attack.get("fix") is False
     records = {"decisions": attack["par"]} if attack else tables.get("records", {}).get("best", {})
     names_of_wins = [name["title"] for name in tables.get("name", ())]
-    return Card(
+    return LevelCard(
         id,
         title,
         source,

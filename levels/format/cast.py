@@ -16,7 +16,7 @@ from levels.format.io.problems import (
     report,
 )
 from levels.format.scenario import Scenario
-from levels.format.script_lines import Crash, Late, Replay, Rewrite, Says, Serial, Step, Utter
+from levels.format.script_lines import Crash, Late, Replay, Rewrite, Says, ScriptedStep, Serial, Utter
 from levels.format.stage_tables import PropertyName
 
 AgentName = Literal["loyal", "silent", "flip", "split", "script", "seeded", "oracle"]
@@ -68,7 +68,7 @@ class CastEntry(Table):
     replay: tuple[Replay, ...] = Field(
         (), max_length=256, description="Messages from earlier days that are replayed."
     )
-    steps: tuple[Step, ...] = Field((), max_length=256, description="The scheduler's steps, in order.")
+    steps: tuple[ScriptedStep, ...] = Field((), max_length=256, description="The scheduler's steps, in order.")
     crash: tuple[Crash, ...] = Field((), max_length=30, description="Which generals crash, and when.")
     draws: tuple[Label, ...] = Field((), max_length=256, description="The results of coin flips, in order.")
     about: PropertyName | None = Field(

@@ -5,7 +5,7 @@ from dataclasses import asdict
 from typing import Any, Final, get_args
 
 from engine.model.machine import Timing
-from engine.model.network_faults import Cut, NetworkFaults, Overflow, Paid
+from engine.model.network_faults import LinkCut, NetworkFaults, Overflow, Paid
 from engine.model.protocol_spec import MAX_GENERALS, Parameter
 from levels.format.io.problems import Problem, process_list_problems
 from levels.format.parameter_values import (
@@ -87,7 +87,7 @@ def parse_network(value: Any) -> NetworkFaults:
         return value
     given = {key: engine_value(_BY_NAME[key], item) for key, item in value.items()}
     if "cuts" in given:
-        given["cuts"] = tuple(Cut(*row) for row in given["cuts"])
+        given["cuts"] = tuple(LinkCut(*row) for row in given["cuts"])
     return NetworkFaults(**given)
 
 

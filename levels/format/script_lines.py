@@ -58,7 +58,7 @@ class Utter(Table):
     step: int = Field(0, ge=0, le=10_000, description="How many scheduler steps come first.")
 
 
-class Step(Table):
+class ScriptedStep(Table):
     """One step of the scheduler; in a `day` task, one fault."""
 
     deliver: Serial | None = Field(None, description="Deliver the message with this serial number.")
@@ -79,7 +79,7 @@ class Step(Table):
         return not {"delay", "capture", "before", "deed"}.isdisjoint(self.model_fields_set)
 
     @model_validator(mode="after")
-    def _check_action(self) -> Step:
+    def _check_action(self) -> ScriptedStep:
         when = self.model_fields_set & {"before", "deed"}
         if len(self.model_fields_set - when) != 1 or len(when) > 1 or (when and self.crash is None):
             report([Problem((), "a step needs exactly one of “deliver”, “crash”, “timeout” and “restart”")])

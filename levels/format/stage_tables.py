@@ -7,7 +7,7 @@ from pydantic_core import CoreSchema
 
 from levels.format.field_types import Label, Order, Path, Process, Prose, Sentence, Table
 from levels.format.io.problems import Problem, report
-from levels.format.script_lines import Crash, Says, Serial, Step
+from levels.format.script_lines import Crash, Says, ScriptedStep, Serial
 from levels.format.task_tables import task_forms
 
 RUN_ROLES: Final = ("traitor", "city", "scheduler", "general")
@@ -188,7 +188,7 @@ class Reference(Table):
     seat: Seats | None = Field(None, description="The seat that the player takes, or a list of seats.")
     says: tuple[Says, ...] = Field((), max_length=256, description="What the player's generals say.")
     capture: tuple[Serial, ...] = Field((), max_length=256, description="The messages that the city captures.")
-    steps: tuple[Step, ...] = Field((), max_length=256, description="The scheduler's steps, in order.")
+    steps: tuple[ScriptedStep, ...] = Field((), max_length=256, description="The scheduler's steps, in order.")
     crash: tuple[Crash, ...] = Field((), max_length=30, description="Which generals crash, and when.")
     picks: tuple[Label, ...] = Field(
         (), max_length=256, description="The labels of any other choices, in order."

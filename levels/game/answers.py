@@ -38,7 +38,7 @@ class Key(NamedTuple):
     number: int
 
 
-class Answer(NamedTuple):
+class ChoiceAnswer(NamedTuple):
     """A choice with its present label. `depth` counts the choices before it, and `place` is in the batch."""
 
     choice: Choice
@@ -59,7 +59,7 @@ class Answers(NamedTuple):
     """
 
     run: Run[Any]
-    open: Mapping[Key, Answer]
+    open: Mapping[Key, ChoiceAnswer]
     is_whole: bool
 
 
@@ -72,10 +72,12 @@ def _keys(choices: Iterable[Choice]) -> list[Key]:
     return keys
 
 
-def _made(position: Position, run: Run[Any]) -> dict[Key, Answer]:
+def _made(position: Position, run: Run[Any]) -> dict[Key, ChoiceAnswer]:
     made = enumerate(zip(run.choices, run.picks, strict=True))
     own = [
-        Answer(choice, choice.labels[pick], at) for at, (choice, pick) in made if position.turns.mine(choice)
+        ChoiceAnswer(choice, choice.labels[pick], at)
+        for at, (choice, pick) in made
+        if position.turns.mine(choice)
     ]
     return dict(zip(_keys(each.choice for each in own), own, strict=True))
 
@@ -114,7 +116,7 @@ def _answers_of(position: Position) -> Answers:
     run, batch, end = position.run, position.batch, _foreseen(position)
     past = [each for each in run.choices if position.turns.mine(each)]
     now = {
-        key: Answer(choice, choice.option(position.drafts.get(place)).label, len(run.picks), place)
+        key: ChoiceAnswer(choice, choice.option(position.drafts.get(place)).label, len(run.picks), place)
         for place, (key, choice) in enumerate(zip(_keys((*past, *batch))[len(past) :], batch, strict=True))
     }
     if end is None:

@@ -8,7 +8,7 @@ from levels.game.move_rules import Refused
 from levels.game.moves import Write
 from levels.game.position import Position, Step
 from levels.store.transcript import Move, move_error
-from levels.typed.attack.progress import Progress, attack_text
+from levels.typed.attack.progress import AttackProgress, attack_text
 
 
 def attack_step(position: Position, run: Run[Any]) -> Step:
@@ -22,7 +22,7 @@ def attack_step(position: Position, run: Run[Any]) -> Step:
     return Step(after.updated(feedback=""), record)
 
 
-def _title(before: Progress, after: Progress) -> str:
+def _title(before: AttackProgress, after: AttackProgress) -> str:
     if after.decisions == before.decisions:
         return "takes help"
     if after.decisions == before.decisions[: len(after.decisions)]:

@@ -7,7 +7,7 @@ the whole level, which begins with the moves that won those nights.
 from contextlib import suppress
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from levels.format.campaign import Pack
+from levels.format.campaign import LevelCollection
 from levels.format.level import Level
 from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
@@ -15,7 +15,7 @@ from levels.store.home import Home
 from levels.store.transcript import TranscriptError, read_transcript
 
 
-def before_encore(pack: Pack, level: Level) -> Level:
+def before_encore(pack: LevelCollection, level: Level) -> Level:
     """The part of a pack's own level that wins it. Any other level is returned whole."""
     nights = pack.nights_to_win(level.id)
     if not nights or level is not pack.level(level.id):
@@ -25,14 +25,14 @@ def before_encore(pack: Pack, level: Level) -> Level:
     return with_nights(level, 1, nights)
 
 
-def encore_nights(pack: Pack, played: Level) -> int:
+def encore_nights(pack: LevelCollection, played: Level) -> int:
     """The number of nights that are left after the part of a level that was played."""
     is_first_part = played.set_nights == (1, pack.nights_to_win(played.id))
     return len(pack.level(played.id).stages) - len(played.stages) if is_first_part else 0
 
 
 def skip_to_encore(
-    session: LevelSession, pack: Pack, home: Home, limits: SearchLimits = DEFAULT_LIMITS
+    session: LevelSession, pack: LevelCollection, home: Home, limits: SearchLimits = DEFAULT_LIMITS
 ) -> None:
     """In a new game of a whole level, repeat the moves that won it, if the player has a win of this version."""
     level = session.level

@@ -35,7 +35,7 @@ from levels.stage.playable import PlayableStage
 from levels.stage.preview import cached_preview
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.solution import Solution
-from levels.stage.task import Hint, Judgement, Task
+from levels.stage.task import Judgement, OracleHint, Task
 
 MAX_ARGUED = 1_000_000
 """The largest number that the player can give as an answer to a claim's question."""
@@ -321,8 +321,8 @@ class LevelGame(Game):
 
     # Queries.
 
-    def _hints(self, position: Position, limits: SearchLimits) -> tuple[Hint, ...]:
-        taken, withheld = self.oracle.hints_taken(position, limits), Hint(3, NO_MOVE_HINT, free=True)
+    def _hints(self, position: Position, limits: SearchLimits) -> tuple[OracleHint, ...]:
+        taken, withheld = self.oracle.hints_taken(position, limits), OracleHint(3, NO_MOVE_HINT, free=True)
         return tuple(hint if self.level.move_hints or not gives_move(hint) else withheld for hint in taken)
 
     def ask_verdict(self, position: Position, limits: SearchLimits) -> Position:

@@ -16,8 +16,8 @@ from levels.stage.advice.solver_cache import last_winnable
 from levels.stage.amounts import amount
 from levels.stage.preview import is_answered
 from levels.stage.solution import Solution
-from levels.stage.task import TIERS, Hint, Task, Tier
-from levels.stage.tree import Entry
+from levels.stage.task import TIERS, OracleHint, Task, Tier
+from levels.stage.tree import TreeNode
 from levels.stage.turns import Stopped
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ class LevelOracle:
             position = position.game.start(limits=limits, stage=stage)
         return self.solve(stage, position.beginning, limits)
 
-    def last_chance(self, position: Position, limits: SearchLimits) -> Entry | None:
+    def last_chance(self, position: Position, limits: SearchLimits) -> TreeNode | None:
         """See `solver_cache.last_winnable`."""
         solve = partial(self.solve, position.stage, limits=limits)
         return last_winnable(position.tree, partial(is_answered, position.turns), solve)
@@ -57,7 +57,7 @@ class LevelOracle:
         taken = position.oracle_hints
         return position.updated(oracle_hints={**taken, position.key: taken.get(position.key, 0) + 1})
 
-    def hints_taken(self, position: Position, limits: SearchLimits) -> tuple[Hint, ...]:
+    def hints_taken(self, position: Position, limits: SearchLimits) -> tuple[OracleHint, ...]:
         """The hints taken at a position, in order."""
         ladder, known = position.hint_ladder, self._known_texts(position)
         found = self._from_ladder(ladder, position, limits) if ladder else self._author_first(position, limits)
@@ -65,20 +65,24 @@ class LevelOracle:
 
     def _from_ladder(
         self, ladder: Sequence[Tier | str], position: Position, limits: SearchLimits
-    ) -> list[Hint]:
+    ) -> list[OracleHint]:
         if not (taken := ladder[: position.oracle_hints.get(position.key, 0)]):
             return []
         facts = self.hint_facts(position, limits)
         first = hints.hint(facts, 1)
         # If even the first hint names the move, nothing is left for the author to advise on.
         return [
-            hints.hint(facts, each) if not isinstance(each, str) else first if first.label else Hint(1, each)
+            hints.hint(facts, each)
+            if not isinstance(each, str)
+            else first
+            if first.label
+            else OracleHint(1, each)
             for each in taken
         ]
 
-    def _author_first(self, position: Position, limits: SearchLimits) -> list[Hint]:
+    def _author_first(self, position: Position, limits: SearchLimits) -> list[OracleHint]:
         authored = self._level.hints_for(position.stage)
-        found = [Hint(1, hint.text) for hint in authored[: position.author_hints]]
+        found = [OracleHint(1, hint.text) for hint in authored[: position.author_hints]]
         if tiers := position.oracle_hints.get(position.key):
             facts = self.hint_facts(position, limits)
             # The author's hints replace the oracle's first ones. The last hint, a move, is always the oracle's.
@@ -140,7 +144,7 @@ class LevelOracle:
         return found
 
 
-def _repeats(hint: Hint, known: tuple[str, ...]) -> bool:
+def _repeats(hint: OracleHint, known: tuple[str, ...]) -> bool:
     """Whether a hint only quotes one of these texts. Picking a move from those that they list is news."""
     return hint.tier < 3 and any(hint.text.rstrip(".") in text for text in known)
 

@@ -5,7 +5,7 @@ from typing import Final, Literal
 from levels.format.level import Stage
 from levels.key_text import KeyText
 from levels.stage.snapshot import MoveKind
-from levels.stage.tree import Entry
+from levels.stage.tree import TreeNode
 
 Status = Literal["betting", "playing", "arguing", "between", "won", "lost", "over"]
 
@@ -70,7 +70,7 @@ def by_stage(move: MoveKind, status: Status, tables: Stage) -> str | None:
             return None
 
 
-def history_refusal(move: MoveKind, node: Entry, can_redo: bool, sealing: bool = True) -> str | None:
+def history_refusal(move: MoveKind, node: TreeNode, can_redo: bool, sealing: bool = True) -> str | None:
     if move == "undo" and node.parent is None:
         return NOTHING_TO_UNDO
     if move == "undo" and sealing and node.sealed:

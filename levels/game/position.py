@@ -25,7 +25,7 @@ from levels.stage.playable import PlayableStage, repaired_run
 from levels.stage.preview import hidden_answers, picks_of
 from levels.stage.snapshot import MoveKind, Part, Snapshot
 from levels.stage.task import Answered, Repaired, Task, Tier
-from levels.stage.tree import Entry, TimelineStep, Tree
+from levels.stage.tree import TimelineStep, Tree, TreeNode
 from levels.stage.turns import Turns
 
 REQUIRED: Final[Mapping[str, str]] = {
@@ -90,7 +90,7 @@ class Position:
     changed: bool = False
     tried: bool = False
     predicted: Mapping[int, str] = field(default_factory=dict)
-    tried_out: Entry | None = None
+    tried_out: TreeNode | None = None
     claimant: Position | None = None
     stage_predictions: tuple[int, ...] = ()
     free_hints: int = 0
@@ -147,7 +147,7 @@ class Position:
         return self.game.part(self)
 
     @property
-    def node(self) -> Entry:
+    def node(self) -> TreeNode:
         return self.tree.now
 
     @property

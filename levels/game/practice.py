@@ -6,14 +6,14 @@ from typing import Final
 from levels.game.move_rules import Refused
 from levels.game.position import Position
 from levels.stage.task import Task
-from levels.stage.tree import Entry
+from levels.stage.tree import TreeNode
 
 FULL_SERIES: Final = "Homework needs the whole series of cases."
 NO_SERIES: Final = "There is no series of cases to move on from."
 NOT_PASSED: Final = "Get one case right at the first try, and you may move on."
 
 
-def _last_passed(position: Position, task: Task[object]) -> Entry | None:
+def _last_passed(position: Position, task: Task[object]) -> TreeNode | None:
     return next((entry for entry in position.node.back() if task.passed(entry.run.now)), None)
 
 

@@ -18,7 +18,7 @@ from levels.stage import preview
 from levels.stage.preview import is_armed
 from levels.stage.snapshot import NOTES, SUSPICIONS, MoveKind
 from levels.stage.task import KnownResult, Task
-from levels.stage.tree import Entry, Tree
+from levels.stage.tree import Tree, TreeNode
 
 
 def require_move(position: Position, kind: MoveKind) -> None:
@@ -202,11 +202,11 @@ def restart(position: Position) -> Position:
     return visit(position, root)
 
 
-def entry(position: Position, number: int) -> Entry:
+def entry(position: Position, number: int) -> TreeNode:
     if not 0 <= number <= position.tree.newest.number:
         raise Refused("There is no such step.")
     return position.tree.entry(number)
 
 
-def visit(position: Position, target: Entry) -> Position:
+def visit(position: Position, target: TreeNode) -> Position:
     return position.updated(tree=position.tree.visit(target), feedback="")

@@ -31,7 +31,7 @@ _MAX_UTC_OFFSET: Final = timedelta(hours=14)
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class DayResult:
     """The player's result for one day.
 
     Attributes:
@@ -51,7 +51,7 @@ class Result:
         return f"Strategikon, {day_in_words(self.day)}: [{marks}]{row}"
 
 
-def result_of(level: Level, home: Home, session: Session | None = None) -> Result | None:
+def result_of(level: Level, home: Home, session: Session | None = None) -> DayResult | None:
     """The result of the first finished attempt at a daily level, or None.
 
     `session` is a game that has just ended, in case it could not be saved.
@@ -68,7 +68,7 @@ def result_of(level: Level, home: Home, session: Session | None = None) -> Resul
             break
     if not isinstance(session, LevelSession) or session.status != "won":
         return None
-    return Result(day, _marks(session), days_in_a_row(home, day))
+    return DayResult(day, _marks(session), days_in_a_row(home, day))
 
 
 def _marks(session: LevelSession) -> tuple[bool, ...]:

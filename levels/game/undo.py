@@ -12,7 +12,7 @@ from levels.game import moves, run_moves
 from levels.game.move_rules import NOTHING_TO_UNDO, UNSEEN, Refused
 from levels.game.position import Position
 from levels.stage.task import Task
-from levels.stage.tree import Entry
+from levels.stage.tree import TreeNode
 
 
 def undo_move(position: Position) -> moves.Move:
@@ -54,14 +54,14 @@ def can_undo(position: Position) -> bool:
     return entry.parent is not None and not (position.level and entry.sealed)
 
 
-def _previous(position: Position) -> Entry | None:
+def _previous(position: Position) -> TreeNode | None:
     if not can_undo(position):
         return None
     stops = _stops(position, position.node.back())
     return next((each for each in stops if not _look_alike(position, each, position.node)), None)
 
 
-def _stops(position: Position, path: Iterator[Entry]) -> Iterator[Entry]:
+def _stops(position: Position, path: Iterator[TreeNode]) -> Iterator[TreeNode]:
     """The entries of a path, newest first, except those in the middle of one action."""
     yield (newest := next(path))
     for after, entry in pairwise(chain([newest], path)):
@@ -71,7 +71,7 @@ def _stops(position: Position, path: Iterator[Entry]) -> Iterator[Entry]:
             yield entry
 
 
-def _is_midway(position: Position, after: Entry, sent: bool) -> bool:
+def _is_midway(position: Position, after: TreeNode, sent: bool) -> bool:
     """Whether the draft that led to a position is part of the same action as the next step.
 
     `sent` says whether the batch was dispatched later on this path.
@@ -88,7 +88,7 @@ def _is_midway(position: Position, after: Entry, sent: bool) -> bool:
     return any(isinstance(m, moves.Draft) and after.drafts == {**drafts, m.place: m.label} for m in displaced)
 
 
-def _look_alike(position: Position, one: Entry, other: Entry) -> bool:
+def _look_alike(position: Position, one: TreeNode, other: TreeNode) -> bool:
     """Whether no board tells two entries apart, as after a choice is set to its default."""
     model = position.turns.model
     if one.run is not other.run:

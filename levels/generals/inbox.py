@@ -31,7 +31,7 @@ from levels.format.task_tables import TaskTables
 from levels.phrases import shown
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
-from levels.stage.task import Answered, Hint, Judgement, Task, Tier
+from levels.stage.task import Answered, Judgement, OracleHint, Task, Tier
 from levels.stage.turns import Turns
 
 NOBODY = "nobody can tell"
@@ -224,8 +224,8 @@ class Inbox(Task[InboxState]):
         )
         return Solution("winnable", "none", None, because, len(self._worlds), start.finish_honestly())
 
-    def hint(self, run: Run[InboxState], drafts: Mapping[int, str], tier: Tier) -> Hint:
-        return Hint(tier, self.refuses["hint"])
+    def hint(self, run: Run[InboxState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
+        return OracleHint(tier, self.refuses["hint"])
 
     def reference_answers(self, reference: Reference, done: int, run: Run[InboxState]) -> Mapping[int, str]:
         """The answers that the letters prove. This task needs no reference solution."""

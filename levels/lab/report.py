@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from textwrap import fill
 
-from engine.challenge.catalog import Challenge, IllegalAnswerError, Question
+from engine.challenge.catalog import CallArguments, Challenge, IllegalAnswerError
 from engine.challenge.search import ChallengeVerdict
 from levels.format.io.sanitize import clean
 
@@ -17,13 +17,13 @@ _CHAIN_LEGEND = (
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class ChallengeResult:
     """A verdict, and the source line of each answer where it is known. `files` names imported files."""
 
     challenge: Challenge
     verdict: ChallengeVerdict
-    lines: Mapping[Question, int]
-    files: Mapping[Question, str] = field(default_factory=dict)
+    lines: Mapping[CallArguments, int]
+    files: Mapping[CallArguments, str] = field(default_factory=dict)
 
     @property
     def headline(self) -> str:
@@ -71,7 +71,7 @@ class Result:
             if general in self.challenge.deciders:
                 state = run.now.states[general]
                 assert isinstance(state, tuple)
-                question = Question(general, None, *state)
+                question = CallArguments(general, None, *state)
                 file = f"{self.files[question]}, " if self.files.get(question) else ""
                 line = f" ({file}line {self.lines[question]})" if self.lines.get(question) else ""
                 yield f"G{general} decides {self.verdict.answers[question]}{line}: {call_text(question)}"
@@ -83,7 +83,7 @@ def literal(value: object) -> str:
     return repr(json.loads(json.dumps(value)))
 
 
-def call_text(question: Question) -> str:
+def call_text(question: CallArguments) -> str:
     """A question as a call that the user can paste into Python."""
     me, to, order, heard = question
     head = f"decide({me}" if to is None else f"say({me}, {to}"
@@ -124,7 +124,7 @@ def answer_hint(error: IllegalAnswerError) -> str:
     return "" if isinstance(answer, str) else "answer with one string"
 
 
-def _chain_hint(question: Question, answer: object) -> str:
+def _chain_hint(question: CallArguments, answer: object) -> str:
     me, _, _, heard = question
     if not isinstance(answer, list) or not all(isinstance(chain, list) and chain for chain in answer):
         return 'a message is a list of chains, such as [["attack", 0]]'

@@ -10,13 +10,13 @@ from contextlib import closing, suppress
 from itertools import groupby
 from pathlib import Path
 
-from engine.challenge.catalog import Challenge, IllegalAnswerError, Payload, Question, validate_answer
+from engine.challenge.catalog import CallArguments, Challenge, IllegalAnswerError, Payload, validate_answer
 from engine.challenge.search import CancelledError, search
 from levels.format.io.errors import LevelError, LevelErrors, file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
 from levels.format.io.sanitize import clean
 from levels.lab.child import MAX_LINE, Child
-from levels.lab.report import Result, call_text, illegal_text, line_hint, literal
+from levels.lab.report import ChallengeResult, call_text, illegal_text, line_hint, literal
 from levels.lab.startup import error_line, error_place, exit_text, short_path, why_no_answer, why_not_started
 
 ANSWER_SECONDS = 5.0
@@ -34,7 +34,7 @@ def check(
     progress: Callable[[int], None] = lambda runs: None,
     stop: Callable[[], bool] = lambda: False,
     printed: Callable[[str], None] = lambda line: None,
-) -> Result:
+) -> ChallengeResult:
     """Check `command`, which is one Python file or a program with its arguments.
 
     `progress` gets the number of runs so far. At the end, `printed` gets a heading and the debugging output
@@ -72,14 +72,16 @@ def check(
             if output := first.outputs[question]:
                 lines += [f"In {call_text(question)}:", *(f"  {line}" for line in output)]
         show("Your program's output in the failing run:", lines)
-    return Result(challenge, verdict, first.lines, first.files)
+    return ChallengeResult(challenge, verdict, first.lines, first.files)
 
 
-def _require_same_answers(start: Callable[[str], closing[_Program]], answers: dict[Question, Payload]) -> None:
+def _require_same_answers(
+    start: Callable[[str], closing[_Program]], answers: dict[CallArguments, Payload]
+) -> None:
     """Ask a new process in reverse order, which exposes most randomness and state."""
 
-    def repeat(seed: str, pipelined: bool = False) -> tuple[_Program, dict[Question, object]]:
-        again: dict[Question, object] = {}
+    def repeat(seed: str, pipelined: bool = False) -> tuple[_Program, dict[CallArguments, object]]:
+        again: dict[CallArguments, object] = {}
         with start(seed) as program, suppress(_BrokenError):
             for question in reversed(answers) if pipelined else ():
                 program.send(question)
@@ -129,9 +131,9 @@ class _Program:
     ) -> None:
         self.challenge, self.command, self.stop, name = challenge, command, stop, command[0]
         self.file = name if name.lower().endswith(".py") else ""
-        self.lines: dict[Question, int] = {}
-        self.files: dict[Question, str] = {}
-        self.outputs: dict[Question, list[str]] = {}
+        self.lines: dict[CallArguments, int] = {}
+        self.files: dict[CallArguments, str] = {}
+        self.outputs: dict[CallArguments, list[str]] = {}
         self.log: deque[bytes] = deque(maxlen=LOG_LINES)
         self.problem = ""
         try:
@@ -151,16 +153,16 @@ class _Program:
     def close(self) -> None:
         self.child.close()
 
-    def ask(self, question: Question) -> object:
+    def ask(self, question: CallArguments) -> object:
         self.send(question)
         return self.receive(question)
 
-    def send(self, question: Question) -> None:
+    def send(self, question: CallArguments) -> None:
         me, to, order, heard = question
         head = {"ask": "decide", "me": me} if to is None else {"ask": "say", "me": me, "to": to}
         self.child.send(json.dumps({**head, "order": order, "heard": heard}))
 
-    def receive(self, question: Question) -> object:
+    def receive(self, question: CallArguments) -> object:
         # The Python host gets extra time, because its own timeout can report the line.
         line = self.child.receive(ANSWER_SECONDS + (5 if self.file else 0), self._raise_if_stopped)
         code = self.child.exit_code() if line == b"" else None
@@ -173,7 +175,7 @@ class _Program:
             raise self.mistake(question, f"the answer is longer than {MAX_LINE:,} bytes")
         return self._answer(question, line)
 
-    def reject_extra_answers(self, question: Question) -> None:
+    def reject_extra_answers(self, question: CallArguments) -> None:
         """A program that answers twice is out of step, so its answers belong to other questions."""
         if self.file:
             return
@@ -182,13 +184,13 @@ class _Program:
             problem = "the program printed more answers than it was asked for; print one line per question"
             raise self.mistake(question, problem, loading=True)
 
-    def mistake(self, question: Question, problem: str, loading: bool = False) -> _BrokenError:
+    def mistake(self, question: CallArguments, problem: str, loading: bool = False) -> _BrokenError:
         self.problem, line = problem, self.lines.get(question, 0)
         message = problem if loading else f"G{question.me} in {call_text(question)}: {problem}"
         error = LevelError(clean(self.files.get(question) or self.file), line, 1 if line else 0, clean(message))
         return _BrokenError(error, self.outputs[question])
 
-    def _answer(self, question: Question, line: bytes) -> object:
+    def _answer(self, question: CallArguments, line: bytes) -> object:
         try:
             reply = json.loads(line)
             if type(reply.get("line")) is int:
@@ -220,7 +222,7 @@ class _Program:
             return "end each answer with a newline and a flush"
         return "it is slow, or answered only when its input ended; read line by line, and flush each answer"
 
-    def _why_exited(self, question: Question, code: int | None) -> str:
+    def _why_exited(self, question: CallArguments, code: int | None) -> str:
         output = self.outputs[question]
         if code and (place := error_place(output)):
             self.files[question], self.lines[question] = place

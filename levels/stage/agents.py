@@ -9,12 +9,12 @@ from engine.model.configuration import Choice, Owner
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script, Sealed, Tells, Utters
 from engine.model.scripted_agents import Says as Line
-from engine.model.scripted_agents import Step as Pick
+from engine.model.scripted_agents import ScriptStep as Pick
 from engine.oracle.agent import Oracle
 from engine.oracle.question import SearchLimits
 from levels.format.cast import Cast, CastEntry
 from levels.format.io.problems import Problem, join_words
-from levels.format.script_lines import Crash, Says, Step
+from levels.format.script_lines import Crash, Says, ScriptedStep
 from levels.format.stage_tables import Reference
 from levels.phrases import count
 
@@ -51,7 +51,7 @@ def crashes(rows: tuple[Crash, ...]) -> tuple[Crashes, ...]:
     return tuple(Crashes(row.general, row.round, row.reaches) for row in rows)
 
 
-def steps(rows: tuple[Step, ...]) -> tuple[Pick, ...]:
+def steps(rows: tuple[ScriptedStep, ...]) -> tuple[Pick, ...]:
     kinds: Final = ("deliver", "crash", "timeout", "restart")
     return tuple(Pick(kind, n) for row in rows for kind in kinds if (n := getattr(row, kind)) is not None)
 

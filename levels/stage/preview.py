@@ -9,7 +9,7 @@ from engine.model.configuration import Choice, Configuration, Slot
 from engine.model.machine import Machine
 from engine.model.run import Run
 from engine.model.transitions import Model, Transitions, changes_nothing
-from levels.stage.tree import Entry
+from levels.stage.tree import TreeNode
 from levels.stage.turns import Turns
 
 
@@ -57,7 +57,7 @@ def picks_of(batch: Sequence[Choice], drafts: Mapping[int, str]) -> tuple[int, .
     return tuple(picks)
 
 
-def is_armed(walking: Turns, node: Entry) -> bool:
+def is_armed(walking: Turns, node: TreeNode) -> bool:
     """Whether a position only adds the draft for a single letter, which is not dispatched yet."""
     pending = node.run.pending
     return (
@@ -68,7 +68,7 @@ def is_armed(walking: Turns, node: Entry) -> bool:
     )
 
 
-def is_answered(walking: Turns, node: Entry) -> bool:
+def is_answered(walking: Turns, node: TreeNode) -> bool:
     """Whether a position only adds undispatched drafts for the fate of pending letters."""
     pending = node.run.pending
     return is_armed(walking, node) or (

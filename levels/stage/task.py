@@ -98,7 +98,7 @@ class AudienceResult:
 
 
 @dataclass(frozen=True, slots=True)
-class Hint:
+class OracleHint:
     """A hint from the oracle.
 
     Attributes:
@@ -359,7 +359,7 @@ class Task[C](Transitions[C]):
         raise ValueError(f"this task does not support claims about “{asks}”")
 
     @abstractmethod
-    def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         """A hint for a position. `drafts` are the choices that are set there: index in the batch -> label."""
 
     def hint_ladder(self, now: C, authored: Sequence[AuthoredHint]) -> tuple[Tier | str, ...] | None:
@@ -369,7 +369,7 @@ class Task[C](Transitions[C]):
         """
         return None
 
-    def hint_error(self, turns: Turns, run: Run[Any], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[Any], hint: OracleHint) -> str:
         """Why a hint is wrong, as the end of a sentence ("names a wrong cell"); "" if it is right.
 
         `strategikon check` calls this for many positions.
@@ -429,9 +429,9 @@ class Change(NamedTuple):
     text: str
 
 
-def move_hint(changes: Sequence[Change], done: str) -> Hint:
+def move_hint(changes: Sequence[Change], done: str) -> OracleHint:
     """Name the first change, and warn if it is not enough. `done` is the hint if nothing needs to change."""
     if not changes:
-        return Hint(3, done)
+        return OracleHint(3, done)
     place, label, text = changes[0]
-    return Hint(3, f"{text} {ASK_AGAIN}" if changes[1:] else text, place=place, label=label)
+    return OracleHint(3, f"{text} {ASK_AGAIN}" if changes[1:] else text, place=place, label=label)

@@ -24,11 +24,11 @@ class TimelineStep:
 
 
 def diverging(
-    one: Entry, other: Entry, previous: Callable[[Entry], Entry | None] = attrgetter("parent")
-) -> tuple[list[Entry], list[Entry]]:
+    one: TreeNode, other: TreeNode, previous: Callable[[TreeNode], TreeNode | None] = attrgetter("parent")
+) -> tuple[list[TreeNode], list[TreeNode]]:
     """The paths from two entries back to where they meet, without that entry."""
-    ends: list[Entry | None] = [one, other]
-    paths: tuple[list[Entry], list[Entry]] = [], []
+    ends: list[TreeNode | None] = [one, other]
+    paths: tuple[list[TreeNode], list[TreeNode]] = [], []
     while ends[0] is not ends[1]:
         first, second = ends
         side = int(first is None or (second is not None and second.number > first.number))
@@ -43,10 +43,10 @@ class StepCache:
     """Shared by all versions of a tree. A move usually changes only the last few steps."""
 
     def __init__(self) -> None:
-        self._last: tuple[Entry, Entry, int, tuple[TimelineStep, ...]] | None = None
+        self._last: tuple[TreeNode, TreeNode, int, tuple[TimelineStep, ...]] | None = None
         """Replaced as a whole, since several threads ask for steps."""
 
-    def steps(self, newest: Entry, tip: Entry, here: Entry) -> tuple[TimelineStep, ...]:
+    def steps(self, newest: TreeNode, tip: TreeNode, here: TreeNode) -> tuple[TimelineStep, ...]:
         """The steps up to `newest`. Branch 0 ends at `tip`, and `here` is the current step."""
         first, steps = 0, []
         if last := self._last:
@@ -69,7 +69,7 @@ def _mark(steps: list[TimelineStep], at: int, current: bool) -> None:
     steps[at] = TimelineStep(step.node, step.title, current, step.branch)
 
 
-def _extend(steps: list[TimelineStep], first: int, newest: Entry, tip: Entry) -> None:
+def _extend(steps: list[TimelineStep], first: int, newest: TreeNode, tip: TreeNode) -> None:
     """Add the steps from entry number `first` on. Branches are numbered in the order of their first steps."""
     mine, branches = set(_since(first, tip, attrgetter("parent"))), None
     for entry in reversed(_since(first, newest, attrgetter("older"))):
@@ -81,7 +81,9 @@ def _extend(steps: list[TimelineStep], first: int, newest: Entry, tip: Entry) ->
         steps.append(TimelineStep(entry.number, entry.title, False, branch))
 
 
-def _since(first: int, entry: Entry | None, previous: Callable[[Entry], Entry | None]) -> list[Entry]:
+def _since(
+    first: int, entry: TreeNode | None, previous: Callable[[TreeNode], TreeNode | None]
+) -> list[TreeNode]:
     """The dispatched entries on the way back from `entry`, down to number `first`."""
     found = []
     while entry is not None and entry.number >= first:
@@ -95,7 +97,7 @@ def _since(first: int, entry: Entry | None, previous: Callable[[Entry], Entry | 
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Entry:
+class TreeNode:
     """A run and the player's drafts.
 
     Attributes:
@@ -109,14 +111,14 @@ class Entry:
     """
 
     number: int
-    parent: Entry | None = field(repr=False)
+    parent: TreeNode | None = field(repr=False)
     run: Run[Any]
     drafts: Mapping[int, str]
     title: str
     dispatched: bool = False
     sealed: bool = False
-    older: Entry | None = field(default=None, repr=False)
-    _drafted_at: Entry | None = field(init=False, repr=False)
+    older: TreeNode | None = field(default=None, repr=False)
+    _drafted_at: TreeNode | None = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
         object.__setattr__(
@@ -124,17 +126,17 @@ class Entry:
         )
 
     @property
-    def step(self) -> Entry:
+    def step(self) -> TreeNode:
         """The last entry at which the run advanced: this one, or the one before its drafts."""
         return self._drafted_at or self
 
-    def ancestors(self) -> list[Entry]:
+    def ancestors(self) -> list[TreeNode]:
         """The path from this entry back to the root."""
         return list(self.back())
 
-    def back(self) -> Iterator[Entry]:
+    def back(self) -> Iterator[TreeNode]:
         """`ancestors`, for a caller that may stop early."""
-        entry: Entry | None = self
+        entry: TreeNode | None = self
         while entry is not None:
             yield entry
             entry = entry.parent
@@ -150,58 +152,58 @@ class Tree:
     `redo` maps entry numbers to the child visited last. It is stale for ancestors of `now`; see `links`.
     """
 
-    root: Entry
-    now: Entry
-    newest: Entry
-    redo: Mapping[int, Entry]
-    _tip: Entry | None = field(default=None, init=False, repr=False)
+    root: TreeNode
+    now: TreeNode
+    newest: TreeNode
+    redo: Mapping[int, TreeNode]
+    _tip: TreeNode | None = field(default=None, init=False, repr=False)
     """Where redo ends, if that is known."""
     _steps: StepCache = field(default_factory=StepCache, init=False, repr=False)
 
     @classmethod
     def start(cls, run: Run[Any], drafts: Mapping[int, str]) -> Tree:
-        root = Entry(0, None, run, dict(drafts), "the beginning", dispatched=True)
+        root = TreeNode(0, None, run, dict(drafts), "the beginning", dispatched=True)
         return cls(root, root, root, {})
 
     def grow(
         self, run: Run[Any], drafts: Mapping[int, str], title: str, dispatched: bool, sealed: bool = False
     ) -> Tree:
         """The tree with a new current entry after `now`."""
-        entry = Entry(
+        entry = TreeNode(
             self.newest.number + 1, self.now, run, dict(drafts), title, dispatched, sealed, self.newest
         )
         return self._moved(entry, entry, self.redo, entry)
 
-    def visit(self, target: Entry) -> Tree:
+    def visit(self, target: TreeNode) -> Tree:
         up, down = diverging(self.now, target)
         redo = {**self.redo, **{each.parent.number: each for each in up if each.parent}} if up else self.redo
         same_branch = all(each.parent and redo.get(each.parent.number) is each for each in down)
         tip = self._tip if same_branch else None
         return self._moved(target, self.newest, redo, tip or _end(redo, target))
 
-    def _moved(self, now: Entry, newest: Entry, redo: Mapping[int, Entry], tip: Entry) -> Tree:
+    def _moved(self, now: TreeNode, newest: TreeNode, redo: Mapping[int, TreeNode], tip: TreeNode) -> Tree:
         tree = Tree(self.root, now, newest, redo)
         object.__setattr__(tree, "_tip", tip)
         object.__setattr__(tree, "_steps", self._steps)
         return tree
 
-    def links(self) -> dict[int, Entry]:
+    def links(self) -> dict[int, TreeNode]:
         """Entry number -> the child that redo would go to."""
         return {**self.redo, **{each.parent.number: each for each in self.now.ancestors() if each.parent}}
 
     @property
-    def next(self) -> Entry | None:
+    def next(self) -> TreeNode | None:
         """The entry that redo goes to."""
         return self.redo.get(self.now.number)
 
-    def entries(self) -> list[Entry]:
+    def entries(self) -> list[TreeNode]:
         """All entries, indexed by number."""
         found = [self.newest]
         while (older := found[-1].older) is not None:
             found.append(older)
         return found[::-1]
 
-    def entry(self, number: int) -> Entry:
+    def entry(self, number: int) -> TreeNode:
         """The entry with this number, which must exist."""
         found = self.now
         while found.number > number and found.parent:
@@ -214,7 +216,7 @@ class Tree:
             found = found.older
         return found
 
-    def dispatch_after(self, entry: Entry) -> Entry | None:
+    def dispatch_after(self, entry: TreeNode) -> TreeNode | None:
         """The first dispatch that redo would reach from an entry."""
         links = self.links()
         after = links.get(entry.number)
@@ -222,7 +224,7 @@ class Tree:
             after = links.get(after.number)
         return after
 
-    def can_reach(self, target: Entry) -> bool:
+    def can_reach(self, target: TreeNode) -> bool:
         """Whether an entry can be reached without undoing a sealed step."""
         return not any(each.sealed for each in diverging(self.now, target)[0])
 
@@ -231,7 +233,7 @@ class Tree:
         return self._steps.steps(self.newest, self._tip or _end(self.redo, self.now), self.now.step)
 
 
-def _end(redo: Mapping[int, Entry], entry: Entry) -> Entry:
+def _end(redo: Mapping[int, TreeNode], entry: TreeNode) -> TreeNode:
     while entry.number in redo:
         entry = redo[entry.number]
     return entry

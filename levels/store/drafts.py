@@ -72,7 +72,7 @@ class _ReplacedFile:
         weakref.finalize(self, os.close, self.descriptor)
 
 
-class Draft:
+class DraftFile:
     """A save keeps the file's encoding and line endings. What it would destroy is first saved as a copy.
 
     Problems go to `warn`. A file that cannot be read is never overwritten.

@@ -17,7 +17,7 @@ from typing import Final
 
 from levels.format.io.files import reason, try_lock
 from levels.format.io.sanitize import clean
-from levels.store.drafts import DRAFTS, Draft, move_draft
+from levels.store.drafts import DRAFTS, DraftFile, move_draft
 from levels.store.owners import draft_stem, personal_key
 from levels.store.progress import ATTACKS, GameSummary, Progress, attack_stars, best_attacks, progress_of
 from levels.store.recorder import Recorder
@@ -67,7 +67,7 @@ class Home:
         self._recorders: weakref.WeakSet[Recorder] = weakref.WeakSet()
         self._unsaved: set[Recorder] = set()
         """The games that could not be saved. They stay in memory after they are left."""
-        self._drafts: dict[Path, Draft] = {}
+        self._drafts: dict[Path, DraftFile] = {}
         self._lock = Lock()
         """Protects `_recorders`: games are opened in another thread while the screen reads `warning`."""
         self._records = Records(self.path, self._warn, self._report_damage)
@@ -336,12 +336,12 @@ class Home:
         finally:
             os.close(descriptor)
 
-    def draft(self, level: str) -> Draft:
+    def draft(self, level: str) -> DraftFile:
         """The text on a blank page. Each student and pack has its own."""
         path = self.draft_file(level)
         if earlier := self._drafts.get(path):
             earlier.save_again()
-        self._drafts[path] = Draft(path, self._report_damage)
+        self._drafts[path] = DraftFile(path, self._report_damage)
         return self._drafts[path]
 
     def draft_file(self, level: str) -> Path:

@@ -10,7 +10,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.program import Program
 from engine.language.setup import RESTART, START
 from engine.util.grammar import upper
-from levels.explain.edits import Edit, difference, edited_lines
+from levels.explain.edits import LastEdit, difference, edited_lines
 from levels.explain.narrator import Narrator
 from levels.explain.scenes import CALM, HEAL, PARTITION, ROUND, Sent, StoryStep
 from levels.explain.story import Story
@@ -24,7 +24,7 @@ def compared(story: Story, edited: Program, crashes: Sequence[int] = ()) -> Side
     return SideBySide(Version(story.program, setup), Version(edited, setup), cues_of(story), crashes)
 
 
-def last_edit(before: Ruling | None, now: Ruling) -> Edit | None:
+def last_edit(before: Ruling | None, now: Ruling) -> LastEdit | None:
     """The edit between two tries, if there is one. It has a text only if an attack broke the earlier one.
 
     On a page that opens with an attack, the first try is an edit of the starter.
@@ -37,10 +37,10 @@ def last_edit(before: Ruling | None, now: Ruling) -> Edit | None:
     if before and before.verdict.attack:
         story = Story(old, before.verdict.attack)
         if now.verdict.holds:
-            return Edit(lines, "", upper(Narrator(now.page, story).consequence))
+            return LastEdit(lines, "", upper(Narrator(now.page, story).consequence))
         with suppress(CodeError):  # The new code may not even start with that attack's inputs.
             text = difference(compared(story, now.program)).text
-    return Edit(lines, text)
+    return LastEdit(lines, text)
 
 
 def cues_of(story: Story) -> list[Cue]:

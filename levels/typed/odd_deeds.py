@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from random import Random
 from typing import Any, Final, NamedTuple
 
-from engine.checker.world.history import Entry
+from engine.checker.world.history import HistoryEvent
 from engine.checker.world.state import Failure, State
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
@@ -172,13 +172,13 @@ class _Walk:
         history, requests = world.history(state), world.requests(state)
         if requests and len(actors) > 1 and (not history.requests or rng.random() < 0.3):
             _, server, request = world.envelope(rng.choice(requests))
-            return state._replace(history=history.after(Entry(server, request)))
+            return state._replace(history=history.after(HistoryEvent(server, request)))
         values = tuple(self._any_value() for _ in world.service.reply)
         servers = [each for each in world.servers if each in actors] or world.servers
         process, kind, values = rng.choice([*calls, _Call(rng.choice(servers), REPLY, values)])
         if kind == REPLY and history.requests:
             values = (rng.choice(list(history.requests)), *values[1:])
-        return state._replace(history=history.after(Entry(process, Payload(kind, values))))
+        return state._replace(history=history.after(HistoryEvent(process, Payload(kind, values))))
 
     def _candidates(self) -> list[_Call]:
         """The outputs to choose from: the usual ones, one with a changed argument, or wholly random ones."""

@@ -24,16 +24,16 @@ from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import (
     AttackStanding,
-    Hint,
     Judgement,
     KnownResult,
+    OracleHint,
     PendingJudgement,
     Standing,
     Task,
     Tier,
 )
 from levels.stage.turns import Turns
-from levels.typed.attack.progress import AttackReplay, Progress, attack_text, is_attack
+from levels.typed.attack.progress import AttackProgress, AttackReplay, attack_text, is_attack
 from levels.typed.attack.rematch import with_own_attack
 from levels.typed.briefing import bounds
 from levels.typed.certify import summary
@@ -61,7 +61,7 @@ class PageState:
     last: Ruling | None = None
     passed: int = 0
     winners: tuple[Ruling, ...] = ()
-    attack: Progress = field(default_factory=Progress)
+    attack: AttackProgress = field(default_factory=AttackProgress)
     known: Ruling | None = None
 
     @property
@@ -182,8 +182,8 @@ class BlankPage(Task[PageState]):
             known = f"{attack}, and {known}" if target.table.fix else attack
         return Solution("winnable", "none", None, Explanation("a known solution", f"The level has {known}."), 0)
 
-    def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> Hint:
-        return Hint(
+    def hint(self, run: Run[Any], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
+        return OracleHint(
             tier, "Step through the failing run, and find the first step that you did not intend.", free=True
         )
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from engine.model.cluster.simulation import Simulation
+from engine.model.cluster.simulation import ClusterSimulation
 from engine.model.transitions import Model
 from engine.oracle.question import SearchLimits
 from levels.format.clock_table import poke_text
@@ -44,7 +44,7 @@ _SMALL: Final[dict[str, tuple[str, dict[str, Any]]]] = {
 """The cluster to try if the player's own shows nothing."""
 
 
-class Finding(NamedTuple):
+class BugFinding(NamedTuple):
     """The setting that plays a violation, if one was found, and what to tell the player first, if anything."""
 
     setting: Setting | None
@@ -75,7 +75,7 @@ def bug_as_cause(model: Model) -> str:
     return sentence[:1].lower() + sentence[1:]
 
 
-def find_bug(setting: Setting, mutant: str, limits: SearchLimits) -> Finding:
+def find_bug(setting: Setting, mutant: str, limits: SearchLimits) -> BugFinding:
     """Search the player's cluster. If a mutant survives half of the states there, try a small cluster."""
     protocol = setting.scenario["protocol"]
     own = {key: value for key, value in setting.scenario.items() if key not in ("mutant", "mutants")}
@@ -88,7 +88,7 @@ def find_bug(setting: Setting, mutant: str, limits: SearchLimits) -> Finding:
     first = _search(setting, ours, half)
     if first.setting or not (found := _search(setting, theirs, half).setting):
         return first
-    return Finding(found, f"Nothing was found in your cluster, but the bug shows with {size}.")
+    return BugFinding(found, f"Nothing was found in your cluster, but the bug shows with {size}.")
 
 
 def _shape(scenario: dict[str, Any]) -> object:
@@ -96,7 +96,7 @@ def _shape(scenario: dict[str, Any]) -> object:
     return checked.machine.names, checked.traitors, checked.inputs
 
 
-def _search(base: Setting, scenario: dict[str, Any], limits: SearchLimits) -> Finding:
+def _search(base: Setting, scenario: dict[str, Any], limits: SearchLimits) -> BugFinding:
     """The traitors act at random, and the player only watches."""
     traitors = Setting(scenario).checked.scenario.traitors
     clock = {key: value for key, value in (base.clock or {}).items() if key not in ("script", "latency")}
@@ -104,10 +104,10 @@ def _search(base: Setting, scenario: dict[str, Any], limits: SearchLimits) -> Fi
     setting = Setting(scenario, {f"traitor:{p}": "seeded" for p in traitors}, title=title, clock=clock)
     game = ClusterGame(setting)
     if not game.clock.safety:
-        return Finding(None, "This protocol has no safety property that could be broken.")
-    simulation = Simulation(game.clock, limits)
+        return BugFinding(None, "This protocol has no safety property that could be broken.")
+    simulation = ClusterSimulation(game.clock, limits)
     if (found := simulation.find()) is None:
-        return Finding(None, simulation.nothing_found)
+        return BugFinding(None, simulation.nothing_found)
     script = [{"at": time, "do": poke_text(poke, game.model.machine.names)} for time, poke in found.script]
     clock = clock | {"latency": list(found.latency), "script": script}
-    return Finding(replace(setting, scenario=scenario | {"seed": found.seed}, clock=clock))
+    return BugFinding(replace(setting, scenario=scenario | {"seed": found.seed}, clock=clock))

@@ -103,13 +103,13 @@ def save_streak(home: Home, streak: int) -> None:
         home.save_settings({**home.settings, home.personal(_BEST): str(streak)})
 
 
-class Army(NamedTuple):
+class ChallengeArmy(NamedTuple):
     dials: Dials
     order: str
     constraint: Constraint | None = None
 
 
-def armies(streak: int) -> list[Army]:
+def armies(streak: int) -> list[ChallengeArmy]:
     """Those that can be dealt. They grow with the streak, as long as all their letters fit on the board.
 
     Several traitors always face at least two loyal lieutenants.
@@ -117,7 +117,7 @@ def armies(streak: int) -> list[Army]:
     sizes = range(3 if streak < 2 else 4, min(_MOST_GENERALS, 5 + streak // 2) + 1)
     found = (Dials(*each) for each in product((LIEUTENANTS, CAESAR), sizes, (1, 2, 3), (2, 3), ("no", "yes")))
     return [
-        Army(each, order)
+        ChallengeArmy(each, order)
         for each, order in product(found, ORDERS)
         if max(each.traitors, each.rounds - 1) <= each.generals - 2
         and (each.traitors == 1 or each.generals - each.traitors > 1 + (each.role == LIEUTENANTS))
@@ -125,7 +125,7 @@ def armies(streak: int) -> list[Army]:
     ]
 
 
-def puzzles() -> list[Army]:
+def puzzles() -> list[ChallengeArmy]:
     """The armies with a constraint. They are small enough to try every run."""
     small = [
         each
@@ -143,7 +143,9 @@ class Challenge(WarRoomGame):
     story = "You have ONE run to split the loyal, or make one disobey a loyal Caesar. Or call it impossible."
     _has_nicknames = True
 
-    def __init__(self, army: Army, streak: int, best: int, limits: SearchLimits = DEFAULT_LIMITS) -> None:
+    def __init__(
+        self, army: ChallengeArmy, streak: int, best: int, limits: SearchLimits = DEFAULT_LIMITS
+    ) -> None:
         setting = army.dials.setting(Random(0))
         title = f"streak {streak}"
         super().__init__(replace(setting, scenario={**setting.scenario, "order": army.order}, title=title))
@@ -228,7 +230,7 @@ class Challenge(WarRoomGame):
         return replace(debrief, headline=headline, text=f"{headline} {text}", source="", promises=(), counts=())
 
 
-def deal(rng: Random, streak: int, best: int, last: Army | None, limits: SearchLimits) -> Challenge:
+def deal(rng: Random, streak: int, best: int, last: ChallengeArmy | None, limits: SearchLimits) -> Challenge:
     """A third of the challenges are unbreakable, whatever share of the armies is.
 
     After the first of a streak, two in three are puzzles.

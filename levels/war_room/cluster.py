@@ -5,7 +5,7 @@ from dataclasses import replace
 from operator import attrgetter
 from typing import Any, Final, NamedTuple
 
-from engine.model.cluster.clock import Clock, poke, run_script, without_limits
+from engine.model.cluster.clock import ClusterClock, poke, run_script, without_limits
 from engine.model.cluster.moment import HOLD, ImpossiblePoke, Moment, Poke, TimedPoke
 from engine.model.configuration import Configuration, Owner
 from engine.model.run import Run
@@ -18,7 +18,7 @@ from levels.game.run_moves import advance, visit
 from levels.key_text import KeyText
 from levels.phrases import format_sentence
 from levels.stage.snapshot import MoveKind, Part, Snapshot
-from levels.stage.tree import Entry, Tree, diverging
+from levels.stage.tree import Tree, TreeNode, diverging
 from levels.stage.turns import Turns
 from levels.war_room.game import WarRoomGame, property_statuses
 from levels.war_room.setting import Setting, part_name
@@ -36,7 +36,7 @@ class _TimedRun(Run[Configuration]):
     """
 
     moment: Moment
-    last_poke: Entry | None = None
+    last_poke: TreeNode | None = None
 
 
 def moment_of(position: Position) -> Moment:
@@ -44,12 +44,12 @@ def moment_of(position: Position) -> Moment:
     return position.run.moment
 
 
-def moment_in(entry: Entry) -> Moment:
+def moment_in(entry: TreeNode) -> Moment:
     assert isinstance(entry.run, _TimedRun)
     return entry.run.moment
 
 
-def last_poke(entry: Entry) -> Entry | None:
+def last_poke(entry: TreeNode) -> TreeNode | None:
     """The player's last poke or message on the way to an entry, which may be that entry itself."""
     assert isinstance(entry.run, _TimedRun)
     return entry.run.last_poke
@@ -63,7 +63,7 @@ def _poked(position: Position) -> Position:
 
 
 class _TimedTurns(Turns):
-    def __init__(self, clock: Clock) -> None:
+    def __init__(self, clock: ClusterClock) -> None:
         super().__init__(clock.model, clock.player, clock.cast)
         self.clock = clock
 
@@ -92,7 +92,7 @@ class Prepared(NamedTuple):
         own_poke: for the text of a poke that only this cluster has, the next moment and its title.
     """
 
-    clock: Clock
+    clock: ClusterClock
     protocol: str
     title: str
     part: str
@@ -113,14 +113,14 @@ class ClusterGame(WarRoomGame):
             assert table is not None
             player = tuple(owner for owner in setting.mine if owner.role not in ("scheduler", "network"))
             model, script = without_limits(self.model), table.pokes(scenario)
-            clock = Clock(model, scenario.seed, table.latency, player=player, cast=self._turns.cast)
+            clock = ClusterClock(model, scenario.seed, table.latency, player=player, cast=self._turns.cast)
             part = "; ".join(part_name(scenario, each) for each in player)
             setting = Prepared(clock, scenario.protocol, self.title, part)
         self._prepared, self.title = setting, setting.title
         self.model, self.clock, self.script = setting.clock.model, setting.clock, script
         self._turns = self._timed = _TimedTurns(self.clock)
         self._last_span: tuple[Moment, Moment] | None = None
-        self._last_leaves: tuple[Entry, dict[Entry, Entry | None]] | None = None
+        self._last_leaves: tuple[TreeNode, dict[TreeNode, TreeNode | None]] | None = None
 
     def never(self) -> frozenset[MoveKind]:
         return super().never().union(super().kinds).difference(self.kinds)
@@ -202,7 +202,7 @@ class ClusterGame(WarRoomGame):
             raise Refused("You are already honest.")
         return _poked(advance(position, self._timed.at(self.clock.be_honest(moment_of(position))), "honest"))
 
-    def leaves(self, tree: Tree) -> Mapping[Entry, Entry | None]:
+    def leaves(self, tree: Tree) -> Mapping[TreeNode, TreeNode | None]:
         """Each entry without children, oldest first -> its last poke. Only the new entries are visited."""
         known, leaves = self._last_leaves or (tree.newest, {})
         added, gone = diverging(tree.newest, known, attrgetter("older"))
@@ -234,7 +234,7 @@ def setting_of(position: Position) -> Setting:
     return _game_of(position).setting
 
 
-def branches(position: Position) -> dict[Entry | None, Entry]:
+def branches(position: Position) -> dict[TreeNode | None, TreeNode]:
     """The last poke of each branch -> its last entry. Branches that differ only in pauses count as one."""
     leaves = _game_of(position).leaves(position.tree)
     return dict(zip(leaves.values(), leaves, strict=True))

@@ -272,7 +272,7 @@ _SUGGESTED_STATES: Final = 4_000
 """The state limit for `Protocol.suggested`, so that it does not delay the other answers for long."""
 
 
-class Finding(NamedTuple):
+class OracleFinding(NamedTuple):
     """What the oracle says `about` a property, if any. If it `is_decided`, the words go on from a subject."""
 
     about: str
@@ -291,7 +291,7 @@ class Advice:
 
     lines: tuple[str, ...]
     valences: Valences | None
-    findings: tuple[Finding, ...] = field(default=(), compare=False, repr=False)
+    findings: tuple[OracleFinding, ...] = field(default=(), compare=False, repr=False)
 
 
 def advise(walking: Turns, run: Run[Any], limits: SearchLimits) -> Advice:
@@ -310,14 +310,16 @@ def advise(walking: Turns, run: Run[Any], limits: SearchLimits) -> Advice:
     return Advice(tuple(f"{e.about}: {e.words}" if e.about else e.words for e in found), reachable, found)
 
 
-def _findings(turns: Turns, run: Run[Any], limits: SearchLimits) -> tuple[Finding, ...]:
+def _findings(turns: Turns, run: Run[Any], limits: SearchLimits) -> tuple[OracleFinding, ...]:
     model = turns.protocol
     enemies = _enemies(turns, model)
     if hidden_answers(turns, run):
         bound = secret_bound(Question(run, "agreement", False, enemies, turns.cast))
-        return (Finding("unknown" if bound is None else "agreement", _clause((bound or SECRET_CHOICE).text)),)
+        return (
+            OracleFinding("unknown" if bound is None else "agreement", _clause((bound or SECRET_CHOICE).text)),
+        )
     if not enemies:
-        return (Finding("", "Nobody here can cause faults."),)
+        return (OracleFinding("", "Nobody here can cause faults."),)
     lines, protocol = [], PROTOCOLS.get(model.machine.id)
     for promise in model.machine.properties():
         question = Question(run, promise.name, False, enemies, turns.cast)
@@ -326,16 +328,16 @@ def _findings(turns: Turns, run: Run[Any], limits: SearchLimits) -> tuple[Findin
             lines.append(_finding(replace(question, measure=measure), limits))
         elif protocol is not None and promise.name == protocol.suggested:
             lines.append(_finding(question, replace(limits, states=min(_SUGGESTED_STATES, limits.states))))
-    return tuple(lines) or (Finding("", "This protocol has no safety property that could be broken."),)
+    return tuple(lines) or (OracleFinding("", "This protocol has no safety property that could be broken."),)
 
 
-def _finding(question: Question, limits: SearchLimits) -> Finding:
+def _finding(question: Question, limits: SearchLimits) -> OracleFinding:
     answer = ask(question, limits)
     if answer.verdict == "unknown" and question.measure is not None and has_known_attack(question):
         why = f" (out of {answer.because.limit})" if answer.because.limit else ""
-        return Finding(question.about, f"can be broken, lowest cost unknown{why}", True)
+        return OracleFinding(question.about, f"can be broken, lowest cost unknown{why}", True)
     answer = with_probability(question, answer, limits)
-    return Finding(
+    return OracleFinding(
         question.about, _words(answer, question.measure), answer.verdict in ("winnable", "impossible")
     )
 

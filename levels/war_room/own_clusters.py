@@ -11,7 +11,7 @@ from engine.checker.world.goals import JAM
 from engine.checker.world.trace import Trace
 from engine.language.setup import Handlers
 from engine.model.actions import Expiry
-from engine.model.cluster.clock import Clock, without_limits
+from engine.model.cluster.clock import ClusterClock, without_limits
 from engine.model.cluster.moment import Moment, TimedPoke
 from engine.model.configuration import Owner
 from levels.cards.explain.diagnosis import explain
@@ -51,7 +51,7 @@ def open_cluster(night: Night, orders: Handlers, attack: Trace | None = None) ->
     night = replace(night, consequences={goal: tuple(says) for goal, says in night.consequences.items()})
     broken = explain(night, attack).consequence if attack else ""
     model = without_limits(LiveCards(setup, orders, night.consequences, broken).model())
-    clock = Clock(model, player=[Owner.of("traitor", each) for each in model.faults.traitors])
+    clock = ClusterClock(model, player=[Owner.of("traitor", each) for each in model.faults.traitors])
     title, part = f"Your orders for night {night.number}", ", ".join(setup.faults.traitors)
     return Session(position=ClusterGame(Prepared(clock, LiveCards.id, title, part, (JAM,))).start(TITLE))
 

@@ -17,7 +17,7 @@ from typing import Annotated, Any, ClassVar, Final, Literal, Self
 
 from pydantic import Field
 
-from engine.model.cluster.clock import Clock, poke, without_limits
+from engine.model.cluster.clock import ClusterClock, poke, without_limits
 from engine.model.cluster.moment import ImpossiblePoke, Moment, Poke
 from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
@@ -34,8 +34,8 @@ from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.key_text import KeyText
 from levels.phrases import format_sentence
-from levels.stage.task import Hint, Judgement, Repaired, Task, Tier
-from levels.war_room.task_goals import RESULTS, Progress, Standing, verdict
+from levels.stage.task import Judgement, OracleHint, Repaired, Task, Tier
+from levels.war_room.task_goals import RESULTS, ClusterProgress, Standing, verdict
 
 PLAYER: Final = Owner("scheduler")
 LATENCY, HEARTBEAT = 20, 100
@@ -89,7 +89,7 @@ class State:
     """The position after some moves. Two are equal if they have the same future, so a search merges them."""
 
     picks: Picks = field(compare=False)
-    progress: Progress = field(compare=False)
+    progress: ClusterProgress = field(compare=False)
     key: Hashable
 
 
@@ -119,7 +119,7 @@ class Cluster(Task[State]):
         self.stage, self.terms = stage, terms
         # Counting steps would select version 3 of the rules, in which heartbeats do not restart timers.
         self.model = without_limits(build(scenario.with_rules_at_most(4)))
-        self.clock = Clock(self.model, scenario.seed, (LATENCY, LATENCY), self._duration)
+        self.clock = ClusterClock(self.model, scenario.seed, (LATENCY, LATENCY), self._duration)
         self._most_crashed = scenario.value("crashes") or scenario.processes
         self._steps = {
             t: _parse(t, scenario.machine.names) for t in (*terms.start, *terms.moves, *terms.ending)
@@ -201,7 +201,7 @@ class Cluster(Task[State]):
         return (picks[-1], *waits, *(self.terms.ending if len(picks) == self.terms.turns else ()))
 
     def _at(self, picks: Picks) -> State:
-        progress = self.at(picks[:-1]).progress if picks else Progress(self.clock.start())
+        progress = self.at(picks[:-1]).progress if picks else ClusterProgress(self.clock.start())
         for text in self.script(picks):
             *_, last = self.moments(progress.moment, text)
             progress = progress.then(last, self._steps.get(text))
@@ -276,15 +276,17 @@ class Cluster(Task[State]):
         before, after = (task.judge(task.at(now.picks), over=True).why for task in (self, better))
         return Repaired(repair.says, before, after)
 
-    def hint(self, run: Run[State], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[State], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier == 1:
-            return Hint(1, "A leader needs a majority of all servers, both to be elected and to commit.")
+            return OracleHint(1, "A leader needs a majority of all servers, both to be elected and to commit.")
         line = explore(run, lambda end: bool(self.judge(end, over=True).reached)).witness
         if line is None and run.picks:
-            return Hint(tier, KeyText("You can no longer win from here. {Press} {undo} to take back a move."))
+            return OracleHint(
+                tier, KeyText("You can no longer win from here. {Press} {undo} to take back a move.")
+            )
         if line is None or run.over:
-            return Hint(tier, "You are done." if line else "Nobody can reach this goal.")
+            return OracleHint(tier, "You are done." if line else "Nobody can reach this goal.")
         moves = line.now.picks[len(run.picks) :]
         if tier == 2:
-            return Hint(2, format_sentence(f"One solution ends with “{moves[-1]}”"))
-        return Hint(3, f"Play “{moves[0]}”.", place=0, label=moves[0])
+            return OracleHint(2, format_sentence(f"One solution ends with “{moves[-1]}”"))
+        return OracleHint(3, f"Play “{moves[0]}”.", place=0, label=moves[0])

@@ -24,7 +24,7 @@ Standing = Literal["written", "majority", "committed"]
 
 
 @dataclass(frozen=True)
-class Progress:
+class ClusterProgress:
     """A moment, and what the goals need to know of its past.
 
     Attributes:
@@ -38,7 +38,7 @@ class Progress:
     erased: frozenset[tuple[LogEntry, LogEntry]] = frozenset()
     writes: frozenset[tuple[int, LogEntry]] = frozenset()
 
-    def then(self, moment: Moment, step: Poke | int | None) -> Progress:
+    def then(self, moment: Moment, step: Poke | int | None) -> ClusterProgress:
         """The progress after a poke or a wait."""
         standings, erased, writes = set(self.standings), set(self.erased), set(self.writes)
         pairs: list[tuple[Any, Any]] = list(zip(self.moment.now.states, moment.now.states, strict=True))
@@ -52,14 +52,16 @@ class Progress:
                     standings.add((index, entry, "majority"))
                 if index < after.commit_index:
                     standings.add((index, entry, "committed"))
-        return Progress(moment, frozenset(standings), frozenset(erased), frozenset(writes))
+        return ClusterProgress(moment, frozenset(standings), frozenset(erased), frozenset(writes))
 
     def entries(self, standing: Standing) -> dict[LogEntry, int]:
         """Entry -> index, oldest first."""
         return dict(sorted((entry, index) for index, entry, had in self.standings if had == standing))
 
 
-def verdict(model: Model, end: Progress, goal: Goal, standing: Standing, clients: Sequence[int]) -> Judgement:
+def verdict(
+    model: Model, end: ClusterProgress, goal: Goal, standing: Standing, clients: Sequence[int]
+) -> Judgement:
     """Judge a finished run. `clients` are the servers that the player can write to."""
     if goal.name in ("overwrite", "survival"):
         lost, why = _overwritten(model, end, standing)
@@ -73,7 +75,7 @@ def verdict(model: Model, end: Progress, goal: Goal, standing: Standing, clients
     return Judgement(found.holds is not (goal.verb == "break"), found.why)
 
 
-def _overwritten(model: Model, end: Progress, standing: Standing) -> tuple[bool, str]:
+def _overwritten(model: Model, end: ClusterProgress, standing: Standing) -> tuple[bool, str]:
     watched, committed = end.entries(standing), end.entries("committed")
     for old, new in sorted(end.erased):
         if old in watched:
@@ -104,7 +106,7 @@ def _overwritten(model: Model, end: Progress, standing: Standing) -> tuple[bool,
     return False, f"{model.name(holder)} has {rival} in place of {name}, but {why}"
 
 
-def _served(model: Model, end: Progress, clients: Sequence[int]) -> Judgement:
+def _served(model: Model, end: ClusterProgress, clients: Sequence[int]) -> Judgement:
     committed, done = end.entries("committed"), []
     for client in clients:
         entry, name = dict(end.writes).get(client), "the leader" if client == LEADER else model.name(client)

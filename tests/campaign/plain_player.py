@@ -14,7 +14,7 @@ from levels.game.session import LevelSession
 from tests.levels.stages import at_stage
 from tests.levels.typed.ids import ON_A_BOARD
 from tui.plain import Ended, PlainGame
-from tui.plain.options import Menu, Option
+from tui.plain.options import MenuOption, NumberedMenu
 from tui.view.cards.task import block_letter
 from tui.view.game_board import board_of
 
@@ -62,14 +62,14 @@ class PlainPlayer:
     def won(self) -> bool:
         return len(self.session.spent_by_stage) > self._stage
 
-    def menu(self) -> dict[str, Option]:
+    def menu(self) -> dict[str, MenuOption]:
         """The lines that pick an option, with that option."""
         found = {}
-        for number, options in Menu(board_of(self.session)).numbered.items():
+        for number, options in NumberedMenu(board_of(self.session)).numbered.items():
             for option in options:
                 line = f"{number} {option.action}" if options[1:] else str(number)
                 if option.among:
-                    found |= {f"{line} {n}": Option("", option.place, n, False) for n in option.among}
+                    found |= {f"{line} {n}": MenuOption("", option.place, n, False) for n in option.among}
                 else:
                     found[line] = option
         return found

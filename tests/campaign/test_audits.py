@@ -7,7 +7,7 @@ import pytest
 from engine.checker.version import CHECKER_VERSION
 from levels.cards.winners.audit import is_built
 from levels.certification.audits.plan import audits_of
-from levels.certification.audits.record import Record
+from levels.certification.audits.record import AuditRecord
 from levels.certification.audits.settings import read_settings
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
@@ -27,7 +27,7 @@ def due():
     return [
         (id, audit.name, audit.digest, str(CHECKER_VERSION))
         for id in shipped().ids
-        for audit in Record(FOLDER, id, audits_of(shipped().level(id), SETTINGS)).due
+        for audit in AuditRecord(FOLDER, id, audits_of(shipped().level(id), SETTINGS)).due
     ]
 
 

@@ -6,7 +6,7 @@ import json
 import pytest
 
 from engine.protocols import PROTOCOLS
-from levels.codex import Entry, entries, entry_about, level_titles, lines, page, papers, search, wrapped
+from levels.codex import CodexEntry, entries, entry_about, level_titles, lines, page, papers, search, wrapped
 from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from tui.capture.screenshots import MemoryHome
@@ -35,7 +35,7 @@ def test_every_level_and_protocol_has_an_entry() -> None:
 
 
 @pytest.mark.parametrize("entry", entries(), ids=lambda entry: entry.id)
-def test_entries_are_short_and_their_references_exist(entry: Entry) -> None:
+def test_entries_are_short_and_their_references_exist(entry: CodexEntry) -> None:
     assert len(f"{entry.text} {entry.theorem} {entry.real}".split()) <= 100
     assert set(entry.protocols) <= set(PROTOCOLS)
     assert set(entry.levels) <= LEVELS

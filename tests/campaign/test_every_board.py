@@ -22,7 +22,7 @@ from tui.view.board.scene import Scene
 from tui.view.cards.scene import CardsScene
 from tui.view.draw.body import Prose, Row
 from tui.view.draw.glyphs import ASCII
-from tui.view.draw.grid import Cell, Grid
+from tui.view.draw.grid import Grid, GridCell
 from tui.view.draw.rows import Rows
 from tui.view.game_board import board_of
 from tui.view.generals.arguments import CaseView
@@ -72,7 +72,7 @@ def played_anyhow(id: str, seed: int) -> None:
             continue
 
 
-def items(board: Board) -> Iterator[Row | Cell]:
+def items(board: Board) -> Iterator[Row | GridCell]:
     for panel in board.panels:
         if isinstance(panel.body, Rows):
             yield from panel.body.rows

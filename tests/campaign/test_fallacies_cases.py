@@ -11,7 +11,7 @@ from engine.oracle.plans.plan import Plan
 from levels.format.campaign import shipped
 from levels.generals.arguments import argument_class
 from levels.generals.arguments.idempotency import CUMULATIVE
-from levels.generals.arguments.mixtures import TIES, Army, splits
+from levels.generals.arguments.mixtures import TIES, MixedArmy, splits
 from levels.generals.tasks.cases import Cases
 from levels.stage.playable import PlayableStage
 from tests.soak import soak
@@ -85,7 +85,7 @@ def test_one_plan_leaves_every_army_with_one_version_or_an_odd_vote() -> None:
 
 @pytest.mark.parametrize("camps", ["old old old old", "old new new new", "old new new old new"])
 def test_no_traitor_does_better_than_the_commander_who_halves_the_vote(camps: str) -> None:
-    army = Army("North", tuple(camps.split()), ())
+    army = MixedArmy("North", tuple(camps.split()), ())
     rules = tuple(TIES[version] for version in ("old", *army.own))
     found = assess(Plan.of("oral-messages", generals=len(rules), depth=1, default=rules), Adversary(traitors=1))
     assert (found.verdict == "broken") == splits(army.attacked()[1])

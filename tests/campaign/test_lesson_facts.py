@@ -24,7 +24,7 @@ from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.upgrade.archived_levels import released_versions
 from levels.generals.tasks.law import VIEWS, WORLDS, LawState, LawWorld, cell, surviving_laws
-from levels.generals.tasks.table import Table, TableState
+from levels.generals.tasks.table import TableState, VoteTableTask
 from levels.stage.playable import PlayableStage
 
 
@@ -36,9 +36,9 @@ def playing(id: str, number: int = 0) -> PlayableStage:
     return PlayableStage(level(id).stages[number])
 
 
-def table(id: str, number: int) -> Table:
+def table(id: str, number: int) -> VoteTableTask:
     model = playing(id, number).model
-    assert isinstance(model, Table)
+    assert isinstance(model, VoteTableTask)
     return model
 
 

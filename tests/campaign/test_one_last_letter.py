@@ -4,7 +4,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.generals.arguments import argument_class
-from levels.generals.exam_paper.questions.the_letter import Plan
+from levels.generals.exam_paper.questions.the_letter import LetterPlan
 from levels.stage.playable import PlayableStage
 from tests.levels.stages import at_stage
 from tests.tui.app.screens.player import player
@@ -14,7 +14,7 @@ ID = "one-last-letter"
 
 
 def chain(length, needs):
-    return Plan(tuple((at % 2, at) for at in range(length)), needs)
+    return LetterPlan(tuple((at % 2, at) for at in range(length)), needs)
 
 
 def test_one_letter_wins_each_chain_and_the_fourth_is_a_decoy():

@@ -9,7 +9,7 @@ from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.soak import seeds_for, soak_except
-from tui.plain.options import Menu
+from tui.plain.options import NumberedMenu
 from tui.view.board.as_text import panel_lines
 from tui.view.game_board import board_of
 
@@ -28,7 +28,7 @@ def seen(session: LevelSession) -> list[object]:
     """The board, without what it remembers of undone moves: the timeline, and what was tried."""
     board = board_of(session.step.position.updated(endings=(), tricks=frozenset(), tried_out=None))
     panels = [panel_lines(panel) for panel in board.panels if panel.id != "timeline"]
-    return [panels, list(Menu(board).lines()), board.header]
+    return [panels, list(NumberedMenu(board).lines()), board.header]
 
 
 def test_the_board_tells_two_moments_of_a_crash_apart():

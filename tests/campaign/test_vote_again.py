@@ -8,7 +8,7 @@ import pytest
 
 from engine.checker.search.verdicts import verdict
 from levels.cards.winners.audit import random_walk
-from levels.cards.winners.judge import Budget, Judge
+from levels.cards.winners.judge import Budget, WinnerJudge
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.store.progress import Progress
@@ -77,7 +77,7 @@ def test_whatever_the_delays_one_of_two_tosses_unites_the_senate(votes):
 @pytest.mark.slow
 def test_no_seeded_design_beats_the_theorem():
     night, random = NIGHTS[3], Random(0)
-    judge = Judge(night.open, night.setups, Budget(10**7), 100_000)
+    judge = WinnerJudge(night.open, night.setups, Budget(10**7), 100_000)
     assert {judge.holds(random_walk(night, (), random)) for _ in range(scaled(1500))} == {False}
 
 

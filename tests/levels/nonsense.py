@@ -12,7 +12,7 @@ from typing import Any
 from engine.model.configuration import Option, Owner, Subject
 from engine.model.day import TimeoutAction
 from engine.model.machine import Machine
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.oracle.question import Explanation
 from levels import option_text, phrases
 from levels.certification.reference_play import follow
@@ -29,7 +29,7 @@ NONSENSE = "blorp"
 FIELDS = {
     Subject: "text brief",
     TimeoutAction: "text",
-    Verdict: "why premise",
+    PropertyVerdict: "why premise",
     Explanation: "text",
     Property: "kept broken",
 }

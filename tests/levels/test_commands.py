@@ -56,7 +56,7 @@ def played(id: str, home: Home) -> Path:
 @pytest.mark.usefixtures("shared_answers")
 def test_selftest_wins_levels_with_three_stars(monkeypatch: pytest.MonkeyPatch) -> None:
     # What it does for every shipped level, tests/campaign does for each.
-    pack = campaign.Pack(campaign.shipped().chapters[:1])
+    pack = campaign.LevelCollection(campaign.shipped().chapters[:1])
     monkeypatch.setattr(campaign, "shipped", lambda: pack)
     code, out, _ = said(selftest)
     assert code == 0

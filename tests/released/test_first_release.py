@@ -18,7 +18,7 @@ import pytest
 from levels.certification.reference_play import follow
 from levels.course.export import best_attempt
 from levels.format import campaign
-from levels.format.campaign import Chapter, Pack
+from levels.format.campaign import Chapter, LevelCollection
 from levels.format.io.files import TextFile
 from levels.format.load import load, loads
 from levels.format.upgrade import archived_levels
@@ -109,10 +109,10 @@ def rewritten(text: str) -> str:
     return bet.sub(lambda line: re.sub(r'"([^"]+)"', r'"Perhaps \1"', line[0]), text)
 
 
-def changed_campaign(change: Callable[[str], str], *ids: str) -> Pack:
+def changed_campaign(change: Callable[[str], str], *ids: str) -> LevelCollection:
     """The levels that these games were played on, each with a change."""
     files = (TextFile(f"{id}.toml", change(played_on(id).read_text(encoding="utf-8"))) for id in ids)
-    return Pack((Chapter(1, "Changed", "", "", tuple(files)),))
+    return LevelCollection((Chapter(1, "Changed", "", "", tuple(files)),))
 
 
 def played_on(id: str) -> Path:
@@ -157,7 +157,7 @@ def two_nights(text: str) -> str:
 
 
 @pytest.fixture
-def fewer_nights(home: Home, monkeypatch: pytest.MonkeyPatch) -> Pack:
+def fewer_nights(home: Home, monkeypatch: pytest.MonkeyPatch) -> LevelCollection:
     """A campaign in which three-tents has other moves.
 
     Of the home only the plays of this level are left.
@@ -170,7 +170,7 @@ def fewer_nights(home: Home, monkeypatch: pytest.MonkeyPatch) -> Pack:
     return pack
 
 
-def test_games_on_an_old_version_replay_on_that_version(home: Home, fewer_nights: Pack) -> None:
+def test_games_on_an_old_version_replay_on_that_version(home: Home, fewer_nights: LevelCollection) -> None:
     level = fewer_nights.level("three-tents")
     assert replayed_stars(home, "three-tents") == 3
     lost = replay(read_transcript(home.transcripts / "three-tents-0002.jsonl"), level)
@@ -179,7 +179,9 @@ def test_games_on_an_old_version_replay_on_that_version(home: Home, fewer_nights
     assert export_levels(["three-tents"], str(home.path / "mine"), out=io.StringIO(), err=io.StringIO()) == 0
 
 
-def test_an_unfinished_game_resumes_on_its_old_version_with_a_notice(home: Home, fewer_nights: Pack) -> None:
+def test_an_unfinished_game_resumes_on_its_old_version_with_a_notice(
+    home: Home, fewer_nights: LevelCollection
+) -> None:
     level, path = fewer_nights.level("three-tents"), home.transcripts / "three-tents-0003.jsonl"
     session = resume(path, level, home)
     assert session.feedback == EARLIER
@@ -192,7 +194,7 @@ def test_an_unfinished_game_resumes_on_its_old_version_with_a_notice(home: Home,
 
 
 def test_a_game_without_its_old_version_is_refused_but_keeps_its_stars(
-    home: Home, fewer_nights: Pack, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+    home: Home, fewer_nights: LevelCollection, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setattr(archived_levels, "FOLDER", tmp_path / "nowhere")
     path = home.transcripts / "three-tents-0003.jsonl"

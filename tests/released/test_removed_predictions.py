@@ -18,7 +18,7 @@ from levels.course.grading.replaying.grader import Grader
 from levels.course.pack import digest_of, open_pack
 from levels.course.variants import variants
 from levels.format import campaign
-from levels.format.campaign import Chapter, Pack, shipped
+from levels.format.campaign import Chapter, LevelCollection, shipped
 from levels.format.io.files import TextFile
 from levels.format.io.toml_text import toml_text
 from levels.format.upgrade.archived_levels import FOLDER, played_version, released_versions
@@ -59,7 +59,7 @@ def reword(monkeypatch, ids):
         data = {key: value for key, value in level.data.items() if key != "predict"}
         data["text"] = {**data["text"], "before": "Look at the first tent."}
         files.append(TextFile(f"{level.id}.toml", toml_text(data)))
-    updated = Pack((Chapter(1, "Updated", "", "", tuple(files)),))
+    updated = LevelCollection((Chapter(1, "Updated", "", "", tuple(files)),))
     assert all(len(variants(level)) == 1 for level in updated.levels)
     monkeypatch.setattr(campaign, "shipped", lambda: updated)
 

@@ -1,6 +1,6 @@
 """Three real levels for tests of the screens: a gate, three notes of which one lie wins, and a decision."""
 
-from levels.format.campaign import Chapter, Pack, shipped
+from levels.format.campaign import Chapter, LevelCollection, shipped
 from levels.format.io.files import TextFile
 from levels.game.opening import open_session
 from levels.store.home import Home
@@ -23,7 +23,7 @@ bet = { question = "How many lies will it take?", options = ["one", "two", "thre
 cast."traitor:0".says = [{ general = 0, heard = [], to = 4, order = "retreat" }]
 """
 
-PACK = Pack(
+PACK = LevelCollection(
     (
         Chapter(1, "Two Armies", "", "", (shipped().source("last-word"),)),
         Chapter(2, "Three Tents", "", "", (TextFile("lies.toml", LIES), shipped().source("the-order"))),

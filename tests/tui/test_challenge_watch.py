@@ -12,7 +12,7 @@ from engine.challenge.catalog import CHALLENGES
 from engine.challenge.search import search
 from levels.format.campaign import shipped
 from levels.lab.child import Child
-from levels.lab.report import Result, starter
+from levels.lab.report import ChallengeResult, starter
 from levels.lab.runner import check
 from levels.store.home import Home
 from tests.tui.pseudo_terminal import PseudoTerminal
@@ -42,7 +42,7 @@ def slides_for(name, source):
     def ask(q):
         return general["decide"](q.me, q.order, q.heard) if q.to is None else general["say"](*q)
 
-    return result_slides(Result(CHALLENGES[name], search(CHALLENGES[name], ask), {}), [])
+    return result_slides(ChallengeResult(CHALLENGES[name], search(CHALLENGES[name], ask), {}), [])
 
 
 def text_of(slide):

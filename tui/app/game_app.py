@@ -14,7 +14,7 @@ from tui.app.notices import Notices
 from tui.view.draw.glyphs import Glyphs
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.format.level import Level
     from levels.game.session import Session
     from levels.store.home import Home
@@ -38,7 +38,7 @@ class GameApp(App[None]):
     """The interface of `StrategikonApp`, which imports the screens and explains these members."""
 
     home: "Home"
-    pack: "Pack"
+    pack: "LevelCollection"
     lesson: tuple[str, ...]
     student: str
     seed: int

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from textual.driver import Driver
 
     from engine.oracle.question import SearchLimits
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.format.level import Level
     from levels.game.session import LevelSession, Session
     from levels.store.home import Home
@@ -85,7 +85,7 @@ class StrategikonApp(Preferences, OrderedInput, GameApp):
         self,
         *,
         home: "Home",
-        pack: "Pack",
+        pack: "LevelCollection",
         matches: "Matches | None" = None,
         start: str | None = None,
         level: "Level | None" = None,

@@ -26,7 +26,7 @@ from levels.game.encore import before_encore
 from levels.game.moves import SkipPrediction
 from levels.game.session import LevelSession, Session
 from levels.stage.task import Task
-from levels.store.drafts import Draft
+from levels.store.drafts import DraftFile
 from levels.store.home import Home
 from levels.store.outputs import Outputs
 from levels.store.progress import Progress
@@ -84,7 +84,7 @@ class _NothingSent(SentLetters):
         pass
 
 
-class _NoDraft(Draft):
+class _NoDraft(DraftFile):
     def changed(self) -> None:
         return None
 
@@ -117,7 +117,7 @@ class MemoryHome(Home):
     def begin(self, header: Header) -> Recorder:
         return Recorder(header, None)
 
-    def draft(self, level: str) -> Draft:
+    def draft(self, level: str) -> DraftFile:
         return _NoDraft(Path(os.devnull), lambda _: None)
 
     def progress(self) -> Progress:

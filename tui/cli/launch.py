@@ -24,7 +24,7 @@ from tui.cli.progress import status
 
 if TYPE_CHECKING:
     from levels.course.pack import Pack as Homework
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.format.level import Level
     from levels.store.home import Home
     from levels.war_room import Setting
@@ -66,7 +66,7 @@ def open_game(
     from levels.format import campaign as packs
 
     home = open_home(student)
-    pack: Pack = packs.shipped()
+    pack: LevelCollection = packs.shipped()
     sent = None if name is None or watch or pack.has(name) else open_friend_code(name, home)
     if isinstance(sent, tuple):
         from tui.plain.console import Console
@@ -195,7 +195,7 @@ def _show_of_report(file: str) -> "Presentation":
     return MistakeShow(read_mistakes(file))
 
 
-def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
+def _show_of_level(name: str, home: "Home", pack: "LevelCollection") -> "Presentation":
     from levels.codex import entries
     from tui.view.hall.show import NothingToVoteOn, show_for
     from tui.view.hall.talk import Talk
@@ -223,7 +223,7 @@ def _show_of_level(name: str, home: "Home", pack: "Pack") -> "Presentation":
         raise CommandError(str(why)) from None
 
 
-def _present_cluster(name: str, home: "Home", pack: "Pack", plain: bool) -> int:
+def _present_cluster(name: str, home: "Home", pack: "LevelCollection", plain: bool) -> int:
     setting = load_setting(name) if is_path(name, pack) else _situation(name, pack)
     if setting.clock is None:
         raise CommandError(f"{name} does not run by the clock, so it cannot be presented; use play instead")
@@ -251,7 +251,7 @@ def play_today(*, plain: bool = False, student: str = "") -> int:
     return 0
 
 
-def _watch(file: str | None, home: "Home", pack: "Pack", plain: bool) -> int:
+def _watch(file: str | None, home: "Home", pack: "LevelCollection", plain: bool) -> int:
     """Play a file, reloading it whenever it is saved."""
     if file is None or (pack.has(file) and not os.path.isfile(file)):
         raise CommandError("--watch needs a level or scenario file, for example: play my-level.toml --watch")
@@ -306,7 +306,7 @@ def replay_on_screen(files: Sequence[str], levels: Sequence[str]) -> int:
     return run_app(ReplayApp(plays, home=open_home(), pack=packs.shipped(), ascii=ascii))
 
 
-def is_path(name: str | None, pack: "Pack") -> bool:
+def is_path(name: str | None, pack: "LevelCollection") -> bool:
     """Whether a name refers to a file or folder, rather than a level ID."""
     if name is None or pack.has(name) or name == "lesson":
         return False
@@ -339,7 +339,7 @@ def _homework(file: str, student: str) -> "Homework":
     return homework
 
 
-def _level(id: str, pack: "Pack") -> "Level":
+def _level(id: str, pack: "LevelCollection") -> "Level":
     """Load a built-in level for a new game, unless it is a future day's question."""
     from levels.format.exam_file import day_in_words, today_day
 
@@ -354,7 +354,7 @@ def _level(id: str, pack: "Pack") -> "Level":
     return pack.level(current_id(id))
 
 
-def _situation(id: str, pack: "Pack") -> "Setting":
+def _situation(id: str, pack: "LevelCollection") -> "Setting":
     """The war room's situation with this id, which is not the id of a level."""
     from levels.war_room import ready_made
 
@@ -373,7 +373,12 @@ def load_setting(file: str) -> "Setting":
 
 
 def _play_plain(
-    name: str | None, level: "Level | None", home: "Home", pack: "Pack", student: str, setting: "Setting | None"
+    name: str | None,
+    level: "Level | None",
+    home: "Home",
+    pack: "LevelCollection",
+    student: str,
+    setting: "Setting | None",
 ) -> int:
     from levels.format import campaign as packs
     from levels.game import opening

@@ -7,7 +7,7 @@ from typing import Final
 
 from engine.checker.by_hand.decisions import USAGE, Decision, DecisionError, parse_decision
 from engine.checker.by_hand.naming import message_text
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import HarmlessCalmError, verbs
 from engine.language.parse.syntax import CodeError
 from engine.simulator.host import SimulatorUnavailableError
@@ -115,7 +115,7 @@ class PlainAttack:
         after = advanced(self._target, self._now, decision)
         self._go(after, words.news(after))
 
-    def _go(self, position: Position, news: Sequence[str] = ()) -> None:
+    def _go(self, position: AttackPosition, news: Sequence[str] = ()) -> None:
         self._play(moves.Write(attack_text(position.decisions)))
         self._now, self._why = position, None
         self._console.say(" ".join(news))
@@ -204,16 +204,16 @@ class WatchfulPrompt:
 
     def __init__(self, console: Console, target: Target) -> None:
         self._console, self._full, self._quick = console, Lookout(target), Lookout(target, simulates=False)
-        self._warned_at: Position | None = None
+        self._warned_at: AttackPosition | None = None
 
-    def ask(self, now: Position, known: Sequence[Attack]) -> str:
+    def ask(self, now: AttackPosition, known: Sequence[Attack]) -> str:
         """Like `Console.ask`."""
         if not self._full.needs_search(now, known):
             self._warned_at = None
             return self._console.ask()
         return self._ask_script(now, known) if self._console.scripted else self._ask_player(now, known)
 
-    def _ask_script(self, now: Position, known: Sequence[Attack]) -> str:
+    def _ask_script(self, now: AttackPosition, known: Sequence[Attack]) -> str:
         self._warn(self._quick, now, known, self._console.say)
         try:
             typed = self._console.ask()
@@ -223,7 +223,7 @@ class WatchfulPrompt:
             self._warn(self._full, now, known, self._console.say)
         return typed
 
-    def _ask_player(self, now: Position, known: Sequence[Attack]) -> str:
+    def _ask_player(self, now: AttackPosition, known: Sequence[Attack]) -> str:
         answered = Event()
         Thread(target=self._warn, args=(self._full, now, known, self._interject, answered.is_set)).start()
         try:
@@ -234,7 +234,7 @@ class WatchfulPrompt:
     def _warn(
         self,
         lookout: Lookout,
-        now: Position,
+        now: AttackPosition,
         known: Sequence[Attack],
         say: Callable[[str], None],
         is_cancelled: Callable[[], bool] = bool,

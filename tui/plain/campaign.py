@@ -9,7 +9,7 @@ from engine.oracle.question import DEFAULT_LIMITS
 from engine.util.grammar import quantity
 from levels.course.numbers import out_of
 from levels.format import campaign as packs
-from levels.format.campaign import Card, Pack
+from levels.format.campaign import LevelCard, LevelCollection
 from levels.format.exam_file import EXAM, exam_seed, today_id
 from levels.format.friend_code import KINDS, FriendCodeError
 from levels.format.level import Level
@@ -60,7 +60,9 @@ if TYPE_CHECKING:
 _PAGE_LISTS = {"bugs": Track.REAL_BUGS, "protocols": Track.WRITE_PROTOCOLS, "pages": None}
 
 
-def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
+def play_level(
+    game: PlainGame, matches: Matches, home: Home, pack: LevelCollection, student: str, level: Level
+) -> str:
     """Play a level, offering to resume an unfinished game. Returns "won" or "lost", or raises `Ended`."""
     if notice := archive_notice(pack, level):
         game.say(notice)
@@ -76,7 +78,9 @@ def play_level(game: PlainGame, matches: Matches, home: Home, pack: Pack, studen
     return _play_new(game, matches, home, pack, student, level)
 
 
-def _play_new(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, level: Level) -> str:
+def _play_new(
+    game: PlainGame, matches: Matches, home: Home, pack: LevelCollection, student: str, level: Level
+) -> str:
     """Play a level from its start."""
     open_session = partial(
         matches.open_session, student=student, home=home, chapter=chapter_name(pack, level.id)
@@ -87,7 +91,7 @@ def _play_new(game: PlainGame, matches: Matches, home: Home, pack: Pack, student
 
 
 def _play(
-    game: PlainGame, matches: Matches, home: Home, pack: Pack, session: Session, begun: bool = False
+    game: PlainGame, matches: Matches, home: Home, pack: LevelCollection, session: Session, begun: bool = False
 ) -> str:
     """Play a game, and offer its encore."""
     is_attack_enough = not game.scripted and is_path_attack(pack, home, session)
@@ -109,7 +113,7 @@ def _play(
 
 
 def _resumed(
-    game: PlainGame, matches: Matches, home: Home, pack: Pack, level: Level, left: Unfinished
+    game: PlainGame, matches: Matches, home: Home, pack: LevelCollection, level: Level, left: Unfinished
 ) -> Session | None:
     try:
         limits = DEFAULT_LIMITS if game.scripted else game.progress_limits("Loading the game …")
@@ -120,7 +124,12 @@ def _resumed(
 
 
 def campaign(
-    game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, lesson: list[str] | None = None
+    game: PlainGame,
+    matches: Matches,
+    home: Home,
+    pack: LevelCollection,
+    student: str,
+    lesson: list[str] | None = None,
 ) -> None:
     """Run the campaign menu, or play the levels of `lesson` in order. Raises `Ended` if the player leaves."""
     if lesson is not None:
@@ -221,7 +230,9 @@ def _marked_progress(game: PlainGame, home: Home) -> Progress:
     return marked_progress(home, DEFAULT_LIMITS if game.scripted else game.progress_limits(MARKING))
 
 
-def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: str, answer: str) -> bool:
+def _browse(
+    game: PlainGame, matches: Matches, home: Home, pack: LevelCollection, student: str, answer: str
+) -> bool:
     """Play from the track or the search that an answer asks for. False if it asks for neither."""
 
     def play(id: str) -> str:
@@ -251,7 +262,7 @@ def _browse(game: PlainGame, matches: Matches, home: Home, pack: Pack, student: 
 
 
 def _play_pages(
-    game: PlainGame, home: Home, pack: Pack, track: Track | None, play: Callable[[str], str]
+    game: PlainGame, home: Home, pack: LevelCollection, track: Track | None, play: Callable[[str], str]
 ) -> None:
     """Play the pages of a track, or of both, until the player goes back."""
     id = ""
@@ -264,7 +275,12 @@ def _play_pages(
 
 
 def _handle_code(
-    game: PlainGame, home: Home, pack: Pack, levels: list[Level], browse: Callable[[str], bool], answer: str
+    game: PlainGame,
+    home: Home,
+    pack: LevelCollection,
+    levels: list[Level],
+    browse: Callable[[str], bool],
+    answer: str,
 ) -> bool:
     """Handle any answer but a number, adding a level that it opens to `levels`. False if it is unknown."""
     if pack.exams and not game.scripted and browse(answer):
@@ -314,7 +330,7 @@ def _submit(game: PlainGame, homework: "Homework", home: Home) -> None:
         game.item("", line)
 
 
-def _print_summaries(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
+def _print_summaries(game: PlainGame, home: Home, pack: LevelCollection, won: str) -> None:
     """Print the summaries of the chapter, the lesson and the main path, if this win makes them due."""
     _print_chapter_end(game, home, pack, won)
     if not pack.title and is_summary_due(packs.FIRST_LESSON, home, won):
@@ -327,7 +343,7 @@ def _print_summaries(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
         game.say(f"{next_level(pack, following)}.")
 
 
-def _print_path_end(game: PlainGame, home: Home, pack: Pack) -> None:
+def _print_path_end(game: PlainGame, home: Home, pack: LevelCollection) -> None:
     summaries.mark_ending_shown(pack, home)
     progress = home.progress()
     game.line()
@@ -338,7 +354,7 @@ def _print_path_end(game: PlainGame, home: Home, pack: Pack) -> None:
     game.say((summaries.still_to_play if game.scripted else summaries.what_next)(pack, progress))
 
 
-def _print_chapter_end(game: PlainGame, home: Home, pack: Pack, won: str) -> None:
+def _print_chapter_end(game: PlainGame, home: Home, pack: LevelCollection, won: str) -> None:
     """Print the chapter summary, if this win completes the chapter."""
     chapter = chapter_won(pack, home, won)
     if chapter is None:
@@ -355,7 +371,7 @@ def _print_chapter_end(game: PlainGame, home: Home, pack: Pack, won: str) -> Non
         game.line("  ".join(row.cells) + ("" if row.won else f"  not won yet: {title_of(pack, row.level)}"))
 
 
-def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str, ...]) -> None:
+def _print_lesson_end(game: PlainGame, home: Home, pack: LevelCollection, lesson: tuple[str, ...]) -> None:
     mark_shown(home)
     game.line()
     game.line(LESSON_TITLE)
@@ -367,7 +383,9 @@ def _print_lesson_end(game: PlainGame, home: Home, pack: Pack, lesson: tuple[str
         game.say(f"Next: {title_of(pack, following)}.")
 
 
-def _menu_line(pack: Pack, level: Card, progress: Progress, main: Collection[str], scripted: bool) -> str:
+def _menu_line(
+    pack: LevelCollection, level: LevelCard, progress: Progress, main: Collection[str], scripted: bool
+) -> str:
     """An unlisted level has a line only to show the stars that it has earned."""
     if level.id in pack.unlisted and not progress.won(level.id):
         return ""

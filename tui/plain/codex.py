@@ -1,7 +1,7 @@
 """The codex, in plain mode."""
 
 from levels.codex import ShownEntry, entries, page
-from levels.format.campaign import Pack, shipped
+from levels.format.campaign import LevelCollection, shipped
 from levels.game.session import Session
 from levels.store.home import Home
 from levels.store.progress import on_path
@@ -21,7 +21,7 @@ def print_entry(voice: Console, session: Session, home: Home | None) -> None:
     )
 
 
-def read_codex(voice: Console, home: Home, pack: Pack) -> str:
+def read_codex(voice: Console, home: Home, pack: LevelCollection) -> str:
     """Browse the codex. Returns the id of the level chosen to play, or "". May raise `Ended`."""
     known, won = entries(), on_path(home.progress()).won
     while True:

@@ -20,7 +20,7 @@ from levels.stage.snapshot import MoveKind
 from levels.store.home import Home
 from tui.plain.console import Ended, Rank, parse_number, without_pointing
 from tui.plain.narrator import Narrator
-from tui.plain.options import Menu, Option, actions
+from tui.plain.options import MenuOption, NumberedMenu, actions
 from tui.view.board.key_action import KeyAction
 from tui.view.board.letter_keys import letter_for
 from tui.view.board.model import Board, Panel
@@ -276,7 +276,7 @@ class PlainGame(Narrator):
         return ", ".join([*words, "describe", "help", "quit"])
 
     def _move(self, session: Session) -> None:
-        menu = Menu(board_of(session), self.scripted)
+        menu = NumberedMenu(board_of(session), self.scripted)
         lines = menu.short_lines() if self._is_paged and not self.scripted else menu.lines()
         self.print_prompt(session, list(lines), self._commands(session))
         answer = self.ask()
@@ -367,7 +367,7 @@ class PlainGame(Narrator):
 
     def _pick(self, session: Session, number: int, wanted: str) -> None:
         """Pick the choice with this number. `wanted` is the value in a range, or what to do with a letter."""
-        menu = Menu(board_of(session), self.scripted)
+        menu = NumberedMenu(board_of(session), self.scripted)
         if number not in menu.numbered:
             raise self._refused(menu.invalid)
         found = menu.numbered[number]
@@ -380,7 +380,7 @@ class PlainGame(Narrator):
                 return
         self._set(session, option.place, label, option.immediate)
 
-    def _action(self, session: Session, found: list[Option], wanted: str) -> Option:
+    def _action(self, session: Session, found: list[MenuOption], wanted: str) -> MenuOption:
         """One of the options for a letter, by its first words or its key."""
         wanted = wanted or self.ask(f"Letter {found[0].letter}: {actions(found)}? > ").lower()
         keys = {letter.label: letter.key for letter in board_of(session).letters if letter.label}

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 
 from engine.oracle.question import SearchLimits
-from levels.format.campaign import Card, Pack
+from levels.format.campaign import LevelCard, LevelCollection
 from levels.format.exam_file import EXAM
 from levels.format.tracks import Track
 from levels.game.best_scores import best_scores
@@ -18,13 +18,13 @@ from tui.view.campaign.search import find_levels
 from tui.view.campaign.tracks import SCORES_LEGEND, level_order, pages_of, score_cells
 
 
-def choose_from_lecture(game: PlainGame, pack: Pack, progress: Progress) -> str:
+def choose_from_lecture(game: PlainGame, pack: LevelCollection, progress: Progress) -> str:
     """Offer the main path, the extras and the exam. Returns an id, or "" to go back."""
     absent = absent_from_lecture(pack, progress)
     return _choose(game, pack, progress, [*(id for id in level_order(pack) if id not in absent), EXAM])
 
 
-def choose_from_second_path(game: PlainGame, pack: Pack, progress: Progress) -> str:
+def choose_from_second_path(game: PlainGame, pack: LevelCollection, progress: Progress) -> str:
     track = Track.REAL_SYSTEMS
     game.say(f"{track.value}. {INTRODUCTIONS[track]}")
     return _choose(game, pack, progress, track_ids(pack, track))
@@ -36,7 +36,7 @@ def query_in(answer: str) -> str | None:
     return found[1] if found else None
 
 
-def choose_by_search(game: PlainGame, pack: Pack, progress: Progress, query: str) -> str:
+def choose_by_search(game: PlainGame, pack: LevelCollection, progress: Progress, query: str) -> str:
     """Offer the levels that match a query. Returns an id, or "" to go back."""
     ids = [card.id for card in find_levels(pack, query)]
     if EXAM in query.split():
@@ -48,7 +48,7 @@ def choose_by_search(game: PlainGame, pack: Pack, progress: Progress, query: str
 
 
 def choose_level(
-    game: PlainGame, pack: Pack, progress: Progress, question: str, texts: Mapping[str, str]
+    game: PlainGame, pack: LevelCollection, progress: Progress, question: str, texts: Mapping[str, str]
 ) -> str:
     """Offer a text for each id. Returns the id that the player picks or searches for, or "" to go back."""
     query: str | None = None
@@ -66,12 +66,12 @@ def choose_level(
     return list(texts)[picked]
 
 
-def _choose(game: PlainGame, pack: Pack, progress: Progress, ids: Sequence[str]) -> str:
+def _choose(game: PlainGame, pack: LevelCollection, progress: Progress, ids: Sequence[str]) -> str:
     texts = {id: _line(pack, progress, id) for id in ids}
     return choose_level(game, pack, progress, "Which level? Or type back.", texts)
 
 
-def _line(pack: Pack, progress: Progress, id: str) -> str:
+def _line(pack: LevelCollection, progress: Progress, id: str) -> str:
     if id == EXAM:
         return "The exam: ten questions, different each time"
     chapter = f"Chapter {chapter_name(pack, id)}{'' if id in main_path(pack) else ' (optional)'}"
@@ -86,7 +86,9 @@ def _line(pack: Pack, progress: Progress, id: str) -> str:
 # The lists of blank pages, in plain mode.
 
 
-def choose_page(game: PlainGame, home: Home, pack: Pack, following: str, _track: Track | None = None) -> str:
+def choose_page(
+    game: PlainGame, home: Home, pack: LevelCollection, following: str, _track: Track | None = None
+) -> str:
     """The id of the page that the player picks, or "" to go back. The page `following` is marked as next.
 
     Without a track, all pages are listed, with the numbers that they have always had.
@@ -108,7 +110,7 @@ def choose_page(game: PlainGame, home: Home, pack: Pack, following: str, _track:
     return choose_level(game, pack, progress, f"Which page? {SCORES_LEGEND} Or type back.", texts)
 
 
-def _scores(card: Card, home: Home, pack: Pack, limits: SearchLimits) -> str:
+def _scores(card: LevelCard, home: Home, pack: LevelCollection, limits: SearchLimits) -> str:
     best = best_scores(pack.level(card.id), home.plays(), home.verdicts, limits)
     if best is None:
         return ""

@@ -15,7 +15,7 @@ MAX_LISTED_NUMBERS = 5
 
 
 @dataclass(frozen=True, slots=True)
-class Option:
+class MenuOption:
     """One menu line: the place and label that it sets, and whether it is dispatched immediately.
 
     For a range of numbers, `among` holds the labels, and the player types one of them. If it is about a letter
@@ -36,13 +36,13 @@ def numbers_letters(body: Body) -> bool:
     return isinstance(body, Rows) and body.columns[:1] == ("no",)
 
 
-def options(board: Board) -> list[Option]:
+def options(board: Board) -> list[MenuOption]:
     """All of a board's choices, in panel order. Their numbers stay the same when one is picked."""
     if "set" not in board.moves:
         return []
     letters = {letter.label: letter for letter in board.letters if letter.label}
     by_row = {letter.key: letter.words for letter in board.letters if letter.by_row}
-    found: list[Option] = []
+    found: list[MenuOption] = []
     seen: set[tuple[int, str]] = set()
 
     def add(name: str, place: int, label: str, current: bool, done: bool = False, title: str = "") -> None:
@@ -56,7 +56,7 @@ def options(board: Board) -> list[Option]:
         at_once = done or bool(letter and letter.immediate)
         text = f"{text} (current)" if current and not at_once else text
         action = (title.rpartition(": ")[2] or words).removesuffix(f" {number}")
-        found.append(Option(text, place, label, at_once, letter=number, action=action))
+        found.append(MenuOption(text, place, label, at_once, letter=number, action=action))
 
     for panel in board.panels:
         for row in panel.body.choices().values():
@@ -78,7 +78,7 @@ def options(board: Board) -> list[Option]:
                     add(name, row.place, label, False, True, f"{name}: {by_row.get(key, label)}")
             if len(row.options) > MAX_LISTED_NUMBERS and all(label.isdecimal() for label in row.options):
                 text = f"{name}: {row.options[0]} to {row.options[-1]} (now {row.value})"
-                found.append(Option(text, row.place, "", False, row.options))
+                found.append(MenuOption(text, row.place, "", False, row.options))
                 continue
             for label in row.options:
                 add(name, row.place, label, label == row.value)
@@ -88,7 +88,7 @@ def options(board: Board) -> list[Option]:
 # Numbers a board's choices. Where the board numbers its letters, the menu uses the same numbers.
 
 
-class Menu:
+class NumberedMenu:
     """The options by the number that picks them. The options for one letter share its number.
 
     In a `scripted` menu, every option has its own number, counting from 1.
@@ -98,7 +98,7 @@ class Menu:
         listed = [replace(option, letter=0) for option in options(board)] if scripted else options(board)
         # Every row of the table keeps its number, even if nothing can be done with it.
         free = count(1 if scripted else max(_letter_numbers(board, listed), default=0) + 1)
-        self.numbered: dict[int, list[Option]] = {}
+        self.numbered: dict[int, list[MenuOption]] = {}
         for option in listed:
             self.numbered.setdefault(option.letter or next(free), []).append(option)
 
@@ -133,11 +133,11 @@ class Menu:
         return f"That is not one of the choices: {numbers}." if numbers else "There is nothing to choose."
 
 
-def actions(found: Sequence[Option]) -> str:
+def actions(found: Sequence[MenuOption]) -> str:
     return join_words([option.action for option in found], "or")
 
 
-def _letter_numbers(board: Board, listed: Sequence[Option]) -> Iterator[int]:
+def _letter_numbers(board: Board, listed: Sequence[MenuOption]) -> Iterator[int]:
     yield from (option.letter for option in listed)
     for panel in board.panels:
         if isinstance(panel.body, Rows) and numbers_letters(panel.body):

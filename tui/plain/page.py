@@ -41,7 +41,7 @@ from tui.plain.console import Console, Ended, Rank
 from tui.view.typed.marks import FIX_ALONE, attack_mark
 from tui.view.typed.notes import failure_note, overturned_note, proof_note
 from tui.view.typed.report import report, steps
-from tui.view.typed.results import Progress, following, narrator_of, saved_texts
+from tui.view.typed.results import AttackFindings, following, narrator_of, saved_texts
 
 _TABLE_WIDTH: Final = 79
 _SECTIONS: Final = {"task": slice(0, 3), "language": slice(3, 4), "records": slice(4, 5), "rules": slice(5, 6)}
@@ -173,7 +173,7 @@ class PlainPage:
     def _run(self, file: str) -> None:
         source, said = self._text(file), {""}
 
-        def say_score(progress: Progress) -> None:
+        def say_score(progress: AttackFindings) -> None:
             if self._console.terminal and progress.score not in said:
                 said.add(progress.score)
                 self._console.notify(progress.score)

@@ -7,12 +7,12 @@ from tui.plain.console import Console, Ended, Rank, parse_number
 from tui.plain.menu_numbers import numbered_cards
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from tui.view.hall.pages import HallSlide
     from tui.view.hall.presentation import Presentation
 
 
-def pick_and_present(voice: Console, home: Home, pack: "Pack") -> None:
+def pick_and_present(voice: Console, home: Home, pack: "LevelCollection") -> None:
     """Ask for a level and present it. Raises `Ended` if the lecturer leaves."""
     from tui.view.hall.show import NothingToVoteOn, show_for
 

@@ -141,7 +141,7 @@ def case_view(argument: str) -> "type[CaseView[Any]]":
         case "quorums":
             from tui.view.generals.arguments.quorums import QuorumView as found
         case "rounds":
-            from tui.view.generals.arguments.rounds import AttackView as found
+            from tui.view.generals.arguments.rounds import RoundsView as found
         case "seals":
             from tui.view.generals.arguments.seals import LastLetterView as found
         case "sharding":

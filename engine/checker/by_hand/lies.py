@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Final
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import readers
 from engine.checker.world.acts import BELL
 from engine.checker.world.state import Envelope
@@ -23,7 +23,7 @@ _SMALL: Final = 10
 """Numbers below this are taken for counters, whose next value is worth offering."""
 
 
-def sent_so_far(now: Position) -> Iterator[tuple[int, Envelope]]:
+def sent_so_far(now: AttackPosition) -> Iterator[tuple[int, Envelope]]:
     """Each message of a loyal process, with the round in which it arrives. That is 0 without rounds."""
     for (process, event, _), before, _ in now.steps:
         if event != BELL:
@@ -35,7 +35,7 @@ def sent_so_far(now: Position) -> Iterator[tuple[int, Envelope]]:
             yield from ((arrival, Envelope(process, each.receiver, each.payload)) for each in sends)
 
 
-def inbox(now: Position) -> list[Envelope]:
+def inbox(now: AttackPosition) -> list[Envelope]:
     """The messages that have reached a traitor."""
     sent = sent_so_far(now) if now.world.traitors else ()
     return [
@@ -47,7 +47,7 @@ def inbox(now: Position) -> list[Envelope]:
 class Forge:
     """Drafts and edits the lies of one traitor in a position. `inputs` has all the level's input values."""
 
-    now: Position
+    now: AttackPosition
     traitor: int
     inputs: tuple[Any, ...] = ()
 

@@ -8,9 +8,9 @@ from typing import Final
 
 from engine.checker.by_hand import naming
 from engine.checker.by_hand.decisions import Decision
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import attempt, crash_points, follow, verbs
-from engine.checker.liveness.recovery import Recovery
+from engine.checker.liveness.recovery import RecoveryCheck
 from engine.checker.replay.counterexample import translated
 from engine.checker.replay.run import AbandonedRunError, FailingRunError
 from engine.checker.search.fault_models import is_timely
@@ -34,7 +34,7 @@ _MAX_LEFT_OUT: Final = 2
 """The most processes that a "talk" shortcut leaves out, unless it is between just two."""
 
 
-def win_like(start: Position, trace: Trace) -> Position | None:
+def win_like(start: AttackPosition, trace: Trace) -> AttackPosition | None:
     """A short win that follows a failing run, but only until the protocol would fail without more faults."""
     steps = zip(trace.states, trace.moves[:MAX_MOVES], strict=False)
     acts = [
@@ -52,7 +52,7 @@ def win_like(start: Position, trace: Trace) -> Position | None:
     return shortest_win(start, line)
 
 
-def shortest_win(start: Position, line: Line) -> Position | None:
+def shortest_win(start: AttackPosition, line: Line) -> AttackPosition | None:
     """The winning position that a line leads to, in as few decisions as are easily found; or None."""
     return _Search().shortest(start, line)
 
@@ -70,7 +70,7 @@ class _Search:
     def is_spent(self) -> bool:
         return self._work > _MAX_WORK
 
-    def shortest(self, start: Position, line: Line) -> Position | None:
+    def shortest(self, start: AttackPosition, line: Line) -> AttackPosition | None:
         made = len(start.decisions)
         if not self.played(start, line).is_broken:
             line = [*line, *([Decision("round")] * start.setup.rounds or [_CALM])]
@@ -81,7 +81,7 @@ class _Search:
         confirmed = (follow(start, each.decisions[made:]) for each in reversed(wins))
         return next((each for each in confirmed if each.is_broken), None)
 
-    def _shorter_wins(self, now: Position, line: Line) -> Iterator[Position]:
+    def _shorter_wins(self, now: AttackPosition, line: Line) -> Iterator[AttackPosition]:
         """The end of a winning line, and then each improvement in one pass over it."""
         if not (best := self.played(now, line)).is_broken:
             return
@@ -96,7 +96,7 @@ class _Search:
             else:
                 yield best
 
-    def played(self, now: Position, line: Line) -> Position:
+    def played(self, now: AttackPosition, line: Line) -> AttackPosition:
         steps = len(now.steps)
         for each in line:
             if now.is_over:
@@ -108,10 +108,10 @@ class _Search:
         self._work += len(now.steps) - steps
         return now
 
-    def _fails_without_faults(self, now: Position) -> bool:
+    def _fails_without_faults(self, now: AttackPosition) -> bool:
         key = now.state, now.setup.faults.asynchronous or now.in_flight
         if key not in self._fails:
-            recovery = Recovery()
+            recovery = RecoveryCheck()
             try:
                 self._fails[key] = bool(recovery.outcome(now.run.fork(), factor=1))
             except (FailingRunError, AbandonedRunError) as error:
@@ -120,7 +120,7 @@ class _Search:
         return self._fails[key]
 
 
-def _shortcuts(now: Position, line: Line, after: Position) -> Iterator[Line]:
+def _shortcuts(now: AttackPosition, line: Line, after: AttackPosition) -> Iterator[Line]:
     """Yield shorter variants of a line: without its first item, or with one decision in place of several.
 
     `after` is the position after that first item.
@@ -142,7 +142,7 @@ def _shortcuts(now: Position, line: Line, after: Position) -> Iterator[Line]:
                 yield from ([talk, *line[at:]] for at in (1, 2))
 
 
-def _talks(now: Position, like: Decision) -> Iterator[tuple[Decision, tuple[Act, ...]]]:
+def _talks(now: AttackPosition, like: Decision) -> Iterator[tuple[Decision, tuple[Act, ...]]]:
     """The different talks that include the first two processes of a decision, each with its acts."""
     pair = {naming.process_of(now, each) for each in like.words[:2]}
     others, seen = [each for each in now.loyal if each not in pair], set[tuple[Act, ...]]()
@@ -164,7 +164,7 @@ def _without(line: Line, acts: Iterable[Act]) -> Line:
     return rest
 
 
-def _decisions_for(now: Position, act: Act) -> Iterator[Decision]:
+def _decisions_for(now: AttackPosition, act: Act) -> Iterator[Decision]:
     whole = _decision_for(now, act._replace(crash=None))
     if whole and act.crash == 0 and whole.verb != "ask":
         yield naming.about(now, "crash", [act.process])
@@ -174,7 +174,7 @@ def _decisions_for(now: Position, act: Act) -> Iterator[Decision]:
         yield naming.about(now, "crash", [act.process], str(act.crash))
 
 
-def _decision_for(now: Position, act: Act) -> Decision | None:
+def _decision_for(now: AttackPosition, act: Act) -> Decision | None:
     """The decision that causes a step, or None if the step happens by itself or cannot happen."""
     process, event, _ = act
     if event in (START, RESTART, DAWN):
@@ -205,12 +205,12 @@ _CALM_STEPS: Final = 100
 """The extra steps charged for the move "calm", whose run is watched for more steps than it counts itself."""
 
 
-def is_enumerable(now: Position) -> bool:
+def is_enumerable(now: AttackPosition) -> bool:
     """Whether all moves can be listed. A traitor's lies cannot."""
     return "lie" not in verbs(now)
 
 
-def win_within(start: Position, moves: int) -> Position | None:
+def win_within(start: AttackPosition, moves: int) -> AttackPosition | None:
     """The shortest win within `moves` more moves, or None if there is none."""
     is_pool = _is_pool(start)
     seen, layer = set[Hashable](), [start]
@@ -225,7 +225,7 @@ def win_within(start: Position, moves: int) -> Position | None:
     return None
 
 
-def safe_states(start: Position) -> set[State] | None:
+def safe_states(start: AttackPosition) -> set[State] | None:
     """Prove that no number of moves wins: return a superset of the reachable states, or None without a proof.
 
     Talks, holds, and cuts at which messages only wait are left out, since single deliveries can do the same.
@@ -249,7 +249,7 @@ def safe_states(start: Position) -> set[State] | None:
     return {each.state for each in reached.values()}
 
 
-def _merged(known: Position, other: Position) -> Position:
+def _merged(known: AttackPosition, other: AttackPosition) -> AttackPosition:
     """A position with the messages of both. It is `known` itself if that has them all."""
     if not (missing := Counter(other.in_flight) - Counter(known.in_flight)):
         return known
@@ -258,18 +258,18 @@ def _merged(known: Position, other: Position) -> Position:
     return replace(known, run=run)
 
 
-def can_crash(now: Position) -> bool:
+def can_crash(now: AttackPosition) -> bool:
     return "crash" in verbs(now) and any(map(now.run.may_crash, now.loyal))
 
 
-def _is_pool(now: Position) -> bool:
+def _is_pool(now: AttackPosition) -> bool:
     """Whether the attacker picks each message that arrives, so that their order and spare ones don't matter."""
     faults = now.setup.faults
     in_order = {"talk", "round"} if faults.asynchronous else {"talk", "round", "calm"}
     return bool(faults.reorders) and not (verbs(now) & in_order or is_timely(now.setup) or can_crash(now))
 
 
-def _key(now: Position, is_pool: bool) -> Hashable:
+def _key(now: AttackPosition, is_pool: bool) -> Hashable:
     """A key that equivalent positions share.
 
     It leaves out the messages in flight if they are a pool. While a crash is possible, the key is the whole
@@ -282,18 +282,18 @@ def _key(now: Position, is_pool: bool) -> Hashable:
     return now.state, in_flight, sent, tuple(sorted(now.held)), now.apart
 
 
-def _successors(now: Position, is_pool: bool) -> Iterator[Position]:
+def _successors(now: AttackPosition, is_pool: bool) -> Iterator[AttackPosition]:
     for move in _moves(now, is_pool):
         now.run.budget.spend(_CALM_STEPS if move.verb == "calm" else 1)
         if after := attempt(now, move):
             yield after
 
 
-def _is_ignored(now: Position, message: int) -> bool:
+def _is_ignored(now: AttackPosition, message: int) -> bool:
     return not now.world.line_count(now.run.cause(now.world.envelope(message).receiver, message))
 
 
-def _moves(now: Position, is_pool: bool) -> Iterator[Decision]:
+def _moves(now: AttackPosition, is_pool: bool) -> Iterator[Decision]:
     """Every possible move, and some that the rules refuse. In a pool, it never helps to waste a message."""
     for verb in sorted(verbs(now) - ({"hold", "lose"} if is_pool else set())):
         match verb:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import Any, Final
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.replay.paths import new_request
 from engine.checker.world.acts import Act
 from engine.language.seals import MAX_SEALED, Seal
@@ -18,12 +18,12 @@ from engine.language.setup import DONE, Payload
 from engine.language.values import FrozenDict, brief, items_of, unboxed
 
 
-def about(now: Position, verb: str, processes: Iterable[int], *more: str) -> Decision:
+def about(now: AttackPosition, verb: str, processes: Iterable[int], *more: str) -> Decision:
     """A decision whose arguments are the names of these processes, and then `more`."""
     return Decision(verb, (*(now.names[each] for each in processes), *more))
 
 
-def process_of(now: Position, word: str) -> int:
+def process_of(now: AttackPosition, word: str) -> int:
     """The index of the process with this name. Case matters only if two names differ in nothing else."""
     alike = [name for name in now.names if name.lower() == word.lower()]
     if not alike:
@@ -31,19 +31,19 @@ def process_of(now: Position, word: str) -> int:
     return now.names.index(word if word in alike else alike[0])
 
 
-def _address(now: Position, message: int) -> tuple[int, int, str]:
+def _address(now: AttackPosition, message: int) -> tuple[int, int, str]:
     sender, receiver, payload = now.world.envelope(message)
     return sender, receiver, payload.kind
 
 
-def about_message(now: Position, verb: str, messages: Sequence[int], at: int) -> Decision:
+def about_message(now: AttackPosition, verb: str, messages: Sequence[int], at: int) -> Decision:
     """A decision that applies `verb` to `messages[at]`. This is the inverse of `message_index`."""
     sender, receiver, kind = address = _address(now, messages[at])
     number = 1 + sum(_address(now, each) == address for each in messages[:at])
     return about(now, verb, (sender, receiver), kind, *([str(number)] if number > 1 else []))
 
 
-def message_index(now: Position, messages: Sequence[int], decision: Decision) -> int:
+def message_index(now: AttackPosition, messages: Sequence[int], decision: Decision) -> int:
     """Which of these messages a decision is about. Its number counts those of one kind on one link."""
     if len(decision.words) not in (3, 4):
         raise decision.misuse()
@@ -57,11 +57,11 @@ def message_index(now: Position, messages: Sequence[int], decision: Decision) ->
     raise DecisionError("there is no such letter")
 
 
-def lie(now: Position, traitor: int, receivers: Iterable[int], message: Payload) -> Decision:
+def lie(now: AttackPosition, traitor: int, receivers: Iterable[int], message: Payload) -> Decision:
     return about(now, "lie", (traitor, *receivers))._replace(message=message_text(message, now.names))
 
 
-def timer_choices(now: Position) -> dict[Decision, Act]:
+def timer_choices(now: AttackPosition) -> dict[Decision, Act]:
     """A decision for each timer that is running, oldest first."""
     choices = {}
     for act in now.run.timeouts():
@@ -71,7 +71,7 @@ def timer_choices(now: Position) -> dict[Decision, Act]:
     return choices
 
 
-def client_choices(now: Position) -> dict[Decision, Act]:
+def client_choices(now: AttackPosition) -> dict[Decision, Act]:
     """A decision for each thing that a service's clients can do now.
 
     New clients come first, and are named by their operation. The others are named by their ticket.

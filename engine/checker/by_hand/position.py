@@ -23,7 +23,7 @@ class Transition(NamedTuple):
 
 
 @dataclass(frozen=True, eq=False)
-class Position:
+class AttackPosition:
     """The state of an attack by hand. Neither it nor its run ever changes. Messages are envelope numbers.
 
     Attributes:
@@ -40,13 +40,13 @@ class Position:
     withheld: frozenset[str] = frozenset()
     held: tuple[int, ...] = ()
     apart: frozenset[int] = frozenset()
-    interruptible: Mapping[int, Position] = field(default_factory=dict)
+    interruptible: Mapping[int, AttackPosition] = field(default_factory=dict)
     is_broken: bool = False
-    previous: Position | None = None
+    previous: AttackPosition | None = None
     decision: Decision | None = None
 
     @classmethod
-    def start(cls, setup: Setup, handlers: Handlers) -> Position:
+    def start(cls, setup: Setup, handlers: Handlers) -> AttackPosition:
         """The position once all processes have started. Raises `CodeError`."""
         return cls(setup, ReplayedRun(simulated_world(setup, handlers)))._caught_up()
 
@@ -68,7 +68,7 @@ class Position:
         return [p for p in range(len(self.names)) if p not in (*self.state.down, *self.world.traitors)]
 
     @property
-    def path(self) -> list[Position]:
+    def path(self) -> list[AttackPosition]:
         """All positions from the start to this one."""
         path = [self]
         while previous := path[-1].previous:
@@ -123,7 +123,7 @@ class Position:
 
     # Steps. They are not checked here.
 
-    def without(self, at: int) -> Position:
+    def without(self, at: int) -> AttackPosition:
         """This position without the message at this index of `in_flight`."""
         run, held = self.run.fork(), list(self.held)
         message = run.network.in_flight.pop(at)
@@ -131,21 +131,21 @@ class Position:
             held.remove(message)
         return replace(self, run=run, held=tuple(held), interruptible={})
 
-    def delivering(self, at: int) -> Position:
+    def delivering(self, at: int) -> AttackPosition:
         message = self.in_flight[at]
         return self.without(at).after(Act(self.world.envelope(message).receiver, message))
 
-    def after(self, act: Act) -> Position:
+    def after(self, act: Act) -> AttackPosition:
         """The position after a step, and after all that is then due at once, such as a restart."""
         return replace(self, interruptible={})._after_one(act)._caught_up()
 
-    def _caught_up(self) -> Position:
+    def _caught_up(self) -> AttackPosition:
         now = self
         while now.state.agenda and not now.is_broken:
             now = now._after_one(Act(*now.state.agenda[0]))
         return now
 
-    def _after_one(self, act: Act) -> Position:
+    def _after_one(self, act: Act) -> AttackPosition:
         run, is_broken = self.run.fork(), False
         try:
             run.do(act)

@@ -13,8 +13,8 @@ from engine.checker.by_hand.naming import (
     process_of,
     timer_choices,
 )
-from engine.checker.by_hand.position import Position
-from engine.checker.liveness.recovery import Recovery, fault_free_rest
+from engine.checker.by_hand.position import AttackPosition
+from engine.checker.liveness.recovery import RecoveryCheck, fault_free_rest
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun
 from engine.checker.search.fault_models import is_timely
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION, Act, Event, act_of
@@ -30,12 +30,12 @@ MAX_TALK: Final = 100
 class HarmlessCalmError(DecisionError):
     """Ending the faults now would break no goal. `after` is the position that it would lead to."""
 
-    def __init__(self, after: Position) -> None:
+    def __init__(self, after: AttackPosition) -> None:
         super().__init__("if you stopped interfering now, no promise would break: make another move")
         self.after = after
 
 
-def verbs(now: Position) -> set[str]:
+def verbs(now: AttackPosition) -> set[str]:
     """The kinds of decision that the fault model has, and that are not withheld."""
     setup, faults, service = now.setup, now.setup.faults, now.setup.service
     delays = faults.asynchronous or faults.reliable
@@ -55,7 +55,7 @@ def verbs(now: Position) -> set[str]:
     return {verb for names, applies in allowed.items() if applies for verb in names.split()} - now.withheld
 
 
-def decide(now: Position, decision: Decision) -> Position:
+def decide(now: AttackPosition, decision: Decision) -> AttackPosition:
     """The position after a decision. Raises `DecisionError`, or `CodeError` for a mistake in the level."""
     if now.is_over:
         raise DecisionError("the run is over")
@@ -66,21 +66,21 @@ def decide(now: Position, decision: Decision) -> Position:
     return replace(_RULES[decision.verb](now, decision), withheld=now.withheld, previous=now, decision=decision)
 
 
-def attempt(now: Position, decision: Decision) -> Position | None:
+def attempt(now: AttackPosition, decision: Decision) -> AttackPosition | None:
     """The position after a decision, or None if the decision is impossible."""
     with suppress(DecisionError):
         return decide(now, decision)
     return None
 
 
-def follow(now: Position, decisions: Iterable[Decision]) -> Position:
+def follow(now: AttackPosition, decisions: Iterable[Decision]) -> AttackPosition:
     """The position after these decisions. Any that is impossible when its turn comes is skipped."""
     for decision in decisions:
         now = attempt(now, decision) or now
     return now
 
 
-def _loyal(now: Position, name: str) -> int:
+def _loyal(now: AttackPosition, name: str) -> int:
     process = process_of(now, name)
     if process not in now.loyal:
         why = "has stopped" if process in now.state.down else "is the traitor, and runs no code"
@@ -88,7 +88,7 @@ def _loyal(now: Position, name: str) -> int:
     return process
 
 
-def _subject(now: Position, decision: Decision, *lengths: int) -> int:
+def _subject(now: AttackPosition, decision: Decision, *lengths: int) -> int:
     """The loyal process that a decision names first. Its number of arguments must be among `lengths`."""
     if len(decision.words) not in lengths:
         raise decision.misuse()
@@ -98,7 +98,7 @@ def _subject(now: Position, decision: Decision, *lengths: int) -> int:
 # Messages.
 
 
-def _deliver(now: Position, decision: Decision) -> Position:
+def _deliver(now: AttackPosition, decision: Decision) -> AttackPosition:
     at = message_index(now, now.in_flight, decision)
     _require_link(now, now.in_flight[at])
     if at not in now.deliverable():
@@ -106,29 +106,29 @@ def _deliver(now: Position, decision: Decision) -> Position:
     return now.delivering(at)
 
 
-def _repeat(now: Position, decision: Decision) -> Position:
+def _repeat(now: AttackPosition, decision: Decision) -> AttackPosition:
     message = now.repeatable[message_index(now, now.repeatable, decision)]
     _require_link(now, message)
     return now.after(Act(now.world.envelope(message).receiver, message))
 
 
-def _require_link(now: Position, message: int) -> None:
+def _require_link(now: AttackPosition, message: int) -> None:
     if now.crosses_cut(message):
         raise DecisionError("that letter cannot cross the cut until you heal it")
 
 
-def _hold(now: Position, decision: Decision) -> Position:
+def _hold(now: AttackPosition, decision: Decision) -> AttackPosition:
     at = message_index(now, now.in_flight, decision)
     if now.is_held(at):
         raise DecisionError("that letter is held already, until you deliver it")
     return replace(now, held=(*now.held, now.in_flight[at]), interruptible={})
 
 
-def _lose(now: Position, decision: Decision) -> Position:
+def _lose(now: AttackPosition, decision: Decision) -> AttackPosition:
     return now.without(message_index(now, now.in_flight, decision))
 
 
-def _talk(now: Position, decision: Decision) -> Position:
+def _talk(now: AttackPosition, decision: Decision) -> AttackPosition:
     group = {process_of(now, each) for each in decision.words or now.names}
     if _next_among(now, group) is None:
         raise DecisionError(f"no letter{' between them' if decision.words else ''} is free to arrive")
@@ -139,13 +139,13 @@ def _talk(now: Position, decision: Decision) -> Position:
     return replace(now, interruptible={})
 
 
-def _next_among(now: Position, group: Collection[int]) -> int | None:
+def _next_among(now: AttackPosition, group: Collection[int]) -> int | None:
     messages = now.in_flight
     inside = (at for at in now.deliverable() if all(p in group for p in now.world.envelope(messages[at])[:2]))
     return next((at for at in inside if not now.is_held(at)), None)
 
 
-def _cut(now: Position, decision: Decision) -> Position:
+def _cut(now: AttackPosition, decision: Decision) -> AttackPosition:
     group, most = frozenset(_loyal(now, each) for each in decision.words), now.setup.faults.partitions
     if not 0 < len(group) < len(now.loyal):
         raise DecisionError("a cut needs somebody on each side")
@@ -161,7 +161,7 @@ def _cut(now: Position, decision: Decision) -> Position:
     return replace(now, interruptible={})
 
 
-def _heal(now: Position, _: Decision) -> Position:
+def _heal(now: AttackPosition, _: Decision) -> AttackPosition:
     if not now.cut_off:
         raise DecisionError("nobody is cut off")
     return replace(now if now.apart else now.after(Act(0, HEAL)), apart=frozenset(), interruptible={})
@@ -170,7 +170,7 @@ def _heal(now: Position, _: Decision) -> Position:
 # Processes.
 
 
-def _timeout(now: Position, decision: Decision) -> Position:
+def _timeout(now: AttackPosition, decision: Decision) -> AttackPosition:
     process = _subject(now, decision, 1, 2)
     own = {each: act for each, act in timer_choices(now).items() if act.process == process}
     act = next((act for each, act in own.items() if decision.words[1:] in ((), each.words[1:])), None)
@@ -181,7 +181,7 @@ def _timeout(now: Position, decision: Decision) -> Position:
     return now.after(act)
 
 
-def _crash(now: Position, decision: Decision) -> Position:
+def _crash(now: AttackPosition, decision: Decision) -> AttackPosition:
     process = _subject(now, decision, 1, 2)
     name, points = now.names[process], crash_points(now, process)
     if not now.run.may_crash(process):
@@ -198,7 +198,7 @@ def _crash(now: Position, decision: Decision) -> Position:
     return _interrupted(now, process, points[-1])
 
 
-def _idlest_event(now: Position, process: int) -> Event | None:
+def _idlest_event(now: AttackPosition, process: int) -> Event | None:
     """The possible event whose handler would do the least in a process, or None if there is none.
 
     A crash needs such an event, because in the `World` it always interrupts a handler.
@@ -212,7 +212,7 @@ def _idlest_event(now: Position, process: int) -> Event | None:
     return min(events, key=lambda each: now.world.line_count(now.run.cause(process, each)), default=None)
 
 
-def crash_points(now: Position, process: int) -> Sequence[int]:
+def crash_points(now: AttackPosition, process: int) -> Sequence[int]:
     """The numbers of statements after which a crash can interrupt the step that a process has just taken.
 
     Empty if it has not just taken one.
@@ -223,26 +223,26 @@ def crash_points(now: Position, process: int) -> Sequence[int]:
     return range(now.world.line_count(before.run.cause(process, event)) + 1)
 
 
-def _interrupted(now: Position, process: int, statements: int) -> Position:
+def _interrupted(now: AttackPosition, process: int, statements: int) -> AttackPosition:
     before = now.interruptible[process]
     return before.after(now.steps[len(before.steps)].act._replace(crash=statements))
 
 
-def _kill(now: Position, decision: Decision) -> Position:
+def _kill(now: AttackPosition, decision: Decision) -> AttackPosition:
     process = _subject(now, decision, 1)
     if process not in now.world.mortals(now.state.down):
         raise DecisionError(f"this weather does not let you stop {now.names[process]} now")
     return now.after(Act(process, DEATH))
 
 
-def _client(now: Position, decision: Decision) -> Position:
+def _client(now: AttackPosition, decision: Decision) -> AttackPosition:
     name = now.names[_subject(now, decision, 2)]
     if act := client_choices(now).get(decision._replace(words=(name, decision.words[1]))):
         return now.after(act)
     raise DecisionError(f"no client can say that to {name} now")
 
 
-def _lie(now: Position, decision: Decision) -> Position:
+def _lie(now: AttackPosition, decision: Decision) -> AttackPosition:
     if len(decision.words) < 2:
         raise decision.misuse()
     traitor, message = process_of(now, decision.words[0]), checked_lie(now, decision.message)
@@ -256,12 +256,12 @@ def _lie(now: Position, decision: Decision) -> Position:
     return now
 
 
-def readers(now: Position, kind: str) -> list[int]:
+def readers(now: AttackPosition, kind: str) -> list[int]:
     """The loyal processes that have a handler for a kind of message."""
     return [each for each in now.loyal if now.world.handlers[HandlerId(now.world.machine.role_ids[each], kind)]]
 
 
-def checked_lie(now: Position, text: str) -> Payload:
+def checked_lie(now: AttackPosition, text: str) -> Payload:
     """Parse a traitor's message. Raises `DecisionError` unless the traitors can write it."""
     try:
         kind, values = parse_message(text)
@@ -282,20 +282,20 @@ def checked_lie(now: Position, text: str) -> Payload:
 # Time.
 
 
-def _round(now: Position, _: Decision) -> Position:
+def _round(now: AttackPosition, _: Decision) -> AttackPosition:
     while now.in_flight and not now.is_broken:
         now = now.delivering(0)
     now = now if now.is_broken else now.after(Act(0, BELL))
     return replace(now, is_broken=True) if now.is_over and now.world.unmet(now.state) else now
 
 
-def _calm(now: Position, _: Decision) -> Position:
+def _calm(now: AttackPosition, _: Decision) -> AttackPosition:
     if not (after := calmed(now)).is_broken:
         raise HarmlessCalmError(after)
     return after
 
 
-def calmed(now: Position) -> Position:
+def calmed(now: AttackPosition) -> AttackPosition:
     """What a position leads to once the faults stop. Of an endless run, only the first steps are taken."""
     rest, fails = _calm_rest(now.run.fork())
     now = replace(now, held=(), apart=frozenset(), previous=now, decision=Decision("calm"))
@@ -310,7 +310,7 @@ def _calm_rest(run: ReplayedRun) -> tuple[list[Act], bool]:
     """The steps that follow if the faults stop now, and whether they break a goal or leave one unmet."""
     before = len(run.acts)
     try:
-        fails = bool(Recovery().outcome(run))
+        fails = bool(RecoveryCheck().outcome(run))
     except FailingRunError:
         return run.acts[before:], True
     except AbandonedRunError:
@@ -319,7 +319,7 @@ def _calm_rest(run: ReplayedRun) -> tuple[list[Act], bool]:
     return [act_of(run.world, *each) for each in zip(rest.states, rest.moves[:MAX_TALK], strict=False)], fails
 
 
-_RULES: Final[Mapping[str, Callable[[Position, Decision], Position]]] = {
+_RULES: Final[Mapping[str, Callable[[AttackPosition, Decision], AttackPosition]]] = {
     "deliver": _deliver, "hold": _hold, "lose": _lose, "repeat": _repeat, "talk": _talk,
     "cut": _cut, "heal": _heal, "timeout": _timeout, "crash": _crash, "kill": _kill,
     "ask": _client, "done": _client, "lie": _lie, "round": _round, "calm": _calm,

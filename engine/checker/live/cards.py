@@ -18,7 +18,7 @@ from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.transitions import Model
-from engine.model.verdict import Property, PropertyKind, Verdict
+from engine.model.verdict import Property, PropertyKind, PropertyVerdict
 
 BELL: Final = "bell"
 ROUND: Final = 200
@@ -42,7 +42,7 @@ class _TimedKey(str):
     milliseconds: int
 
 
-class Step(NamedTuple):
+class LiveStep(NamedTuple):
     """The latest step of a typed protocol's process: its event, its replies and outputs, and what it prints."""
 
     cause: Event
@@ -50,7 +50,7 @@ class Step(NamedTuple):
     printed: tuple[str, ...] = ()
 
 
-class Local(NamedTuple):
+class LiveState(NamedTuple):
     """The state of one process in a live run.
 
     `held` has its messages for the next round. After an `error` in its code it does nothing. The clock checks
@@ -66,7 +66,7 @@ class Local(NamedTuple):
     sent: int = 0
     held: tuple[Send, ...] = ()
     error: str = ""
-    step: Step | None = None
+    step: LiveStep | None = None
     stop_after: int | None = None
     seen: frozenset[Payload] = frozenset()
 
@@ -98,11 +98,11 @@ class LiveCards(Machine):
         faults = Faults(traitors=self._world.traitors, fifo=not self.setup.faults.reorders)
         return Asynchronous(self, (None,) * self.processes, faults)
 
-    def begin(self, process: int) -> Local:
+    def begin(self, process: int) -> LiveState:
         asleep = self.names[process] in self.setup.latecomers
-        return Local(self._handlers.begin(process), min(1, self.setup.rounds), asleep)
+        return LiveState(self._handlers.begin(process), min(1, self.setup.rounds), asleep)
 
-    def step(self, process: int, state: Any, event: Event) -> tuple[Local, tuple[Command, ...]]:
+    def step(self, process: int, state: Any, event: Event) -> tuple[LiveState, tuple[Command, ...]]:
         if state.error or process in self._world.traitors:
             return state, ()
         self._handlers.meter.used = 0  # The limit is meant for one search, and this run may never end.
@@ -111,7 +111,7 @@ class LiveCards(Machine):
         except CodeError as error:
             return state._replace(error=str(error)), ()
 
-    def _step(self, process: int, state: Local, event: Event) -> tuple[Local, tuple[Command, ...]]:
+    def _step(self, process: int, state: LiveState, event: Event) -> tuple[LiveState, tuple[Command, ...]]:
         rounds, given = self.setup.rounds, {"round": min(state.round, self.setup.rounds)}
         bell = (RestartTimer(BELL),) if 0 < state.round <= rounds else ()
         match event:
@@ -135,12 +135,14 @@ class LiveCards(Machine):
                 return self._run(process, state, message.payload.kind, given | fields)
         return self._run(process, state, TIMER, given)
 
-    def _lines(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[LineResult, ...]:
+    def _lines(
+        self, process: int, state: LiveState, event: str, given: dict[str, Any]
+    ) -> tuple[LineResult, ...]:
         return self._handlers.run_handler(process, state.variables, event, given)
 
     def _run(
-        self, process: int, state: Local, event: str, given: dict[str, Any], more: tuple[Command, ...] = ()
-    ) -> tuple[Local, tuple[Command, ...]]:
+        self, process: int, state: LiveState, event: str, given: dict[str, Any], more: tuple[Command, ...] = ()
+    ) -> tuple[LiveState, tuple[Command, ...]]:
         lines = self._lines(process, state, event, given)
         commands = [command for line in lines for command in line.commands]
         held = tuple(each for each in commands if isinstance(each, Send) and state.round and event != START)
@@ -197,30 +199,30 @@ class LiveCards(Machine):
             Property("code", "always", self._runs, "the orders run without an error"),
         )
 
-    def final_verdicts(self, model: Model, now: Configuration) -> Iterator[Verdict]:
+    def final_verdicts(self, model: Model, now: Configuration) -> Iterator[PropertyVerdict]:
         """The verdicts on the goals, worded for a run that has ended."""
         return (self._judge(each, model, now, ended=True) for each in self.setup.goals)
 
-    def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> Verdict:
+    def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> PropertyVerdict:
         self._handlers.meter.used, view = 0, self.view(now)
         try:
             for item in self._handlers.failing_items(goal, view):
                 says = fill(self._says[goal.id], {**view, "it": item})
-                return Verdict(False, says if ended or goal.when == "never" else SO_FAR + says)
+                return PropertyVerdict(False, says if ended or goal.when == "never" else SO_FAR + says)
         except CodeError as error:
-            return Verdict(False, f"The level's code fails: {error}.")
-        return Verdict(True, "")
+            return PropertyVerdict(False, f"The level's code fails: {error}.")
+        return PropertyVerdict(True, "")
 
-    def _fits(self, model: Model, now: Configuration) -> Verdict:
+    def _fits(self, model: Model, now: Configuration) -> PropertyVerdict:
         most = max(MAX_IN_FLIGHT, self.setup.capacity)
-        return Verdict(len(now.wire) <= most, f"Over {most} letters are on the road.")
+        return PropertyVerdict(len(now.wire) <= most, f"Over {most} letters are on the road.")
 
-    def _runs(self, model: Model, now: Configuration) -> Verdict:
+    def _runs(self, model: Model, now: Configuration) -> PropertyVerdict:
         states = now.states
         failed = (
             f"{name}'s orders fail: {s.error}." for name, s in zip(self.names, states, strict=True) if s.error
         )
-        return Verdict(not (why := next(failed, "")), why)
+        return PropertyVerdict(not (why := next(failed, "")), why)
 
     # Display.
 

@@ -11,7 +11,7 @@ from engine.checker.live.machine import LiveProtocol, NewRequest, Retry, Timer
 from engine.checker.world.lies import writable
 from engine.language.setup import CLIENT, READ, REQUEST, Payload, Setup
 from engine.model.actions import Delivery, Expiry, SchedulerEvent
-from engine.model.cluster.clock import Clock
+from engine.model.cluster.clock import ClusterClock
 from engine.model.cluster.moment import Moment
 from engine.model.configuration import Configuration
 from engine.model.events import Message, Receive, Timeout
@@ -30,7 +30,7 @@ def moment_at(frames: Sequence[Moment], time: int) -> Moment:
 
 
 @dataclass(frozen=True)
-class ProtocolClock(Clock):
+class ProtocolClock(ClusterClock):
     """Schedules the events of a typed protocol's live run, or plays back a recorded one.
 
     As in the checker's fault-free runs, messages arrive before a timer without a length runs out.

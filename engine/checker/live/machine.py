@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, NamedTuple
 
-from engine.checker.live.cards import MAX_IN_FLIGHT, LiveCards, Local, Step
-from engine.checker.world.history import Entry, History
+from engine.checker.live.cards import MAX_IN_FLIGHT, LiveCards, LiveState, LiveStep
+from engine.checker.world.history import History, HistoryEvent
 from engine.checker.world.lies import overheard
 from engine.checker.world.state import Reaction
 from engine.language.parse.syntax import Template
@@ -18,7 +18,7 @@ from engine.language.setup import CLIENT, ERROR, HISTORY_NAMES, TIMER, Goal, Han
 from engine.model.configuration import Configuration
 from engine.model.events import CancelTimer, Command, Event, Receive, RestartTimer, Send, Timeout
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.grammar import full_stop
 
 HOUR: Final = 20
@@ -68,15 +68,15 @@ class LiveProtocol(LiveCards):
         super().__init__(setup, program.handlers, says)
         self.program, self.goal = program, goal
 
-    def step(self, process: int, state: Any, event: Event) -> tuple[Local, tuple[Command, ...]]:
+    def step(self, process: int, state: Any, event: Event) -> tuple[LiveState, tuple[Command, ...]]:
         if self.names[process] in self.setup.away:
             return state, ()
         if self.setup.has_seals and process in self._world.traitors and isinstance(event, Receive):
             return state._replace(seen=state.seen.union(overheard(event.message.payload, 0))), ()
         return super().step(process, state, event)
 
-    def _step(self, process: int, state: Local, event: Event) -> tuple[Local, tuple[Command, ...]]:
-        state = state._replace(step=Step(event))
+    def _step(self, process: int, state: LiveState, event: Event) -> tuple[LiveState, tuple[Command, ...]]:
+        state = state._replace(step=LiveStep(event))
         match event:
             case Timeout(Timer(name)) if self.setup.service:
                 return self._run(
@@ -84,13 +84,15 @@ class LiveProtocol(LiveCards):
                 )
         return super()._step(process, state, event)
 
-    def _lines(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[LineResult, ...]:
+    def _lines(
+        self, process: int, state: LiveState, event: str, given: dict[str, Any]
+    ) -> tuple[LineResult, ...]:
         lines = super()._lines(process, state, event, given)
         return Reaction(process, event, None, lines).until(state.stop_after).lines
 
     def _run(
-        self, process: int, state: Local, event: str, given: dict[str, Any], more: tuple[Command, ...] = ()
-    ) -> tuple[Local, tuple[Command, ...]]:
+        self, process: int, state: LiveState, event: str, given: dict[str, Any], more: tuple[Command, ...] = ()
+    ) -> tuple[LiveState, tuple[Command, ...]]:
         assert state.step is not None
         after, issued = super()._run(process, state, event, given)
         commands, outputs = list[Command](), list[Payload]()
@@ -109,7 +111,7 @@ class LiveProtocol(LiveCards):
         step = state.step._replace(outputs=tuple(outputs), printed=self._printed(process, state, event, given))
         return after._replace(step=step, stop_after=None, error=error), (*commands, *more)
 
-    def _printed(self, process: int, state: Local, event: str, given: dict[str, Any]) -> tuple[str, ...]:
+    def _printed(self, process: int, state: LiveState, event: str, given: dict[str, Any]) -> tuple[str, ...]:
         assert isinstance(self._handlers, TypedMachine)
         outputs = printed(self._handlers, process, state.variables, event, given)
         if outputs and state.stop_after is not None:
@@ -166,7 +168,7 @@ class LiveProtocol(LiveCards):
                 if isinstance(cause, Receive) and cause.message.sender == CLIENT:
                     messages = (cause.message.payload, *messages)
                 for message in messages:
-                    history = history.after(Entry(process, message))
+                    history = history.after(HistoryEvent(process, message))
         return (history,)
 
     def view(self, now: Configuration) -> dict[str, Any]:
@@ -181,7 +183,7 @@ class LiveProtocol(LiveCards):
         kept["code"] = "the code runs without an error"
         return tuple(replace(each, kept=kept.get(each.name, each.kept)) for each in super().properties())
 
-    def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> Verdict:
+    def _judge(self, goal: Goal, model: Model, now: Configuration, ended: bool = False) -> PropertyVerdict:
         """The verdict on one goal in the configuration `now`.
 
         Only the first unmet "at-the-end" goal is reported, since a later one's text may assume that it is met.
@@ -191,37 +193,37 @@ class LiveProtocol(LiveCards):
             return verdict
         earlier = (each for each in self.setup.goals[: self.setup.goals.index(goal)] if each.when == goal.when)
         is_first = all(self._judge(each, model, now).holds for each in earlier)
-        return verdict if is_first else Verdict(True, "")
+        return verdict if is_first else PropertyVerdict(True, "")
 
-    def _fits(self, model: Model, now: Configuration) -> Verdict:
+    def _fits(self, model: Model, now: Configuration) -> PropertyVerdict:
         if sum(isinstance(key, Timer) for _, key in now.timers) > MAX_IN_FLIGHT:
-            return Verdict(False, f"Over {MAX_IN_FLIGHT} timers are running.")
+            return PropertyVerdict(False, f"Over {MAX_IN_FLIGHT} timers are running.")
         return super()._fits(model, now)
 
-    def _runs(self, model: Model, now: Configuration) -> Verdict:
+    def _runs(self, model: Model, now: Configuration) -> PropertyVerdict:
         for name, state in zip(self.names, now.states, strict=True):
             if state.error:
-                return Verdict(False, f"{name}'s code stops at {full_stop(state.error)}")
+                return PropertyVerdict(False, f"{name}'s code stops at {full_stop(state.error)}")
         for history in now.noted:
             for ticket in (each for each in history.replies if each not in history.requests):
-                return Verdict(
+                return PropertyVerdict(
                     False, f"There is a reply to the ticket {readable(ticket)}, which no client has."
                 )
-        return Verdict(True, "")
+        return PropertyVerdict(True, "")
 
     # Display.
 
-    def _named(self, process: int, state: Local) -> dict[str, Any]:
+    def _named(self, process: int, state: LiveState) -> dict[str, Any]:
         role = self.setup.roles[self._handlers.role_ids[process]]
         return dict(zip(role.variables, state.variables, strict=True))
 
-    def variables(self, process: int, state: Local) -> dict[str, Any]:
+    def variables(self, process: int, state: LiveState) -> dict[str, Any]:
         """The variables to show for a process: its inputs, and those that the player has declared."""
         role = self._handlers.role_ids[process]
         shown = {*self.program.variables[role], *self.setup.roles[role].inputs}
         return {name: value for name, value in self._named(process, state).items() if name in shown}
 
-    def outputs(self, process: int, state: Local) -> list[str]:
+    def outputs(self, process: int, state: LiveState) -> list[str]:
         """A process's outputs so far, written as calls. Those of a service are in its history instead."""
         return calls_in(self.setup.roles[self._handlers.role_ids[process]], self._named(process, state))
 

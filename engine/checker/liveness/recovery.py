@@ -66,7 +66,7 @@ def _runs_out_of_room(run: ReplayedRun, rest: Trace) -> bool:
     return (is_full or len(last.timers) > MAX_TIMERS) and world.unmet(before) is not None
 
 
-class Recovery:
+class RecoveryCheck:
     """Checks whether the runs of one world recover once the faults stop, and caches the states that do."""
 
     def __init__(self) -> None:

@@ -8,11 +8,11 @@ from sys import maxsize
 from typing import NamedTuple
 
 from engine.checker.liveness.fault_free import EXTENSION, play
-from engine.checker.liveness.recovery import Recovery, fault_free_rest, harassed, possible_deaths
+from engine.checker.liveness.recovery import RecoveryCheck, fault_free_rest, harassed, possible_deaths
 from engine.checker.liveness.typed_runs import abridged
 from engine.checker.replay.paths import follow
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd
-from engine.checker.world.acts import BELL, DEATH, Act, Replay, act_of
+from engine.checker.world.acts import BELL, DEATH, Act, ActReplay, act_of
 from engine.checker.world.path import PathStep, RunPath
 from engine.checker.world.state import Move
 from engine.checker.world.trace import Trace, possible_moves
@@ -85,18 +85,18 @@ def trace_of(found: Counterexample, handlers: Handlers) -> Trace:
     return Trace(world, tuple(replay.moves), tuple(replay.states), ending, violation or world.unmet(last))
 
 
-def _replay(world: World, acts: list[Act], is_violation: bool) -> Replay:
+def _replay(world: World, acts: list[Act], is_violation: bool) -> ActReplay:
     """Turn acts into moves of the `World`.
 
     The steps of different processes are reordered if that saves delays, and no goal can tell.
     """
-    replay = Replay(world, in_order=world.setup.service is not None)
+    replay = ActReplay(world, in_order=world.setup.service is not None)
     if not world.faults.asynchronous:
         replay.continue_without_faults(acts)
     elif is_violation:
         replay.moves_for(acts)
         if not replay.breaks_a_goal:
-            replay = Replay(world, in_order=True)
+            replay = ActReplay(world, in_order=True)
             replay.moves_for(acts)
     else:
         replay.moves_for([each for each in acts if each.event != DEATH])
@@ -163,7 +163,7 @@ def replayed(world: World, path: RunPath) -> tuple[ReplayedRun, RunEnd]:
 
 
 def recovery_of(run: ReplayedRun) -> RunEnd:
-    return RunEnd.ENDLESS if harassed(run) else Recovery().outcome(run, EXTENSION)
+    return RunEnd.ENDLESS if harassed(run) else RecoveryCheck().outcome(run, EXTENSION)
 
 
 def outcome_of(run: ReplayedRun, path: RunPath, taken: RunPath, recover: Callable[[], RunEnd]) -> RunEnd:

@@ -45,7 +45,7 @@ def served(state: State, move: Move) -> Served:
 
 
 @dataclass(slots=True)
-class Step:
+class CachedStep:
     """A cached transition, valid in any state in which its move has the same cause.
 
     A move for a message leaves out the message's position.
@@ -86,7 +86,7 @@ class Graph:
         """Envelope -> the part of a node on which its arrival depends."""
         self._offers: dict[tuple[int, Hashable], list[tuple[list[Move], int]]] = {}
         """(control part, traffic) -> groups of moves that concern no message in flight, with masks."""
-        self._steps: dict[Hashable, tuple[Step, ...]] = {}
+        self._steps: dict[Hashable, tuple[CachedStep, ...]] = {}
         self._unread: dict[int, tuple[frozenset[int], int]] = {}
         """Control part -> the envelopes that nobody reads, and a mask without their fields."""
         self._clients, self._twins = clients(world), twins(world)
@@ -115,7 +115,7 @@ class Graph:
         locals = tuple([node >> shift & _MASK for shift in self._shifts])
         return State(locals, in_flight, *self._controls.values[node & _MASK][2:])
 
-    def steps(self, node: Node, in_flight: InFlight) -> list[tuple[int, tuple[Step, ...]]]:
+    def steps(self, node: Node, in_flight: InFlight) -> list[tuple[int, tuple[CachedStep, ...]]]:
         """The steps from a state, in groups, each with the position of its message or else 0."""
         known, masks, found = self._steps, self._masks, []
         postpone = self.postpones_crashes and len(set(map(masks.get, in_flight))) > 1
@@ -143,7 +143,7 @@ class Graph:
             found.append((0, steps))
         return found
 
-    def _message_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[Step, ...]:
+    def _message_steps(self, node: Node, envelope: int, postpone: bool) -> tuple[CachedStep, ...]:
         """The steps that deliver, drop or delay one message, with any crashes.
 
         With `postpone`, the only crashes are those between two messages that the receiver sends.
@@ -245,7 +245,7 @@ class Graph:
         )
         return self._anonymous_parts((control, inbox))
 
-    def in_flight_after(self, in_flight: InFlight, at: int, step: Step, after: Node) -> InFlight:
+    def in_flight_after(self, in_flight: InFlight, at: int, step: CachedStep, after: Node) -> InFlight:
         if step.move.kind in TAKES_MESSAGE:
             in_flight = in_flight[:at] + in_flight[at + 1 :]
         if step.silences:
@@ -294,12 +294,12 @@ class Graph:
             groups.setdefault(group, ([], mask))[0].append(move)
         return list(groups.values())
 
-    def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[Step, ...]:
+    def _learn(self, node: Node, state: State, moves: Sequence[Move]) -> tuple[CachedStep, ...]:
         """Compute the steps for these moves and their crashes, except those with an earlier one's result.
 
         The earlier one never has more faults. For example, a message that changes nothing need not be captured.
         """
-        world, steps = self._world, dict[Hashable, Step]()
+        world, steps = self._world, dict[Hashable, CachedStep]()
         seen, before = world.as_goals_see(state), node % (1 << self._in_flight_shift)
         unchanged = state._replace(in_flight=())
         for move in (*moves, *world.crashes(state, moves)):
@@ -316,7 +316,7 @@ class Graph:
                 if envelope not in self._masks:
                     self._meet(envelope)
             taken = self._unit(state.in_flight[0]) if move.kind in TAKES_MESSAGE else 0
-            step = Step(
+            step = CachedStep(
                 world.fault_count(state, move),
                 self.node(after, sent) - before - taken,
                 after.down != state.down or not after.deaf <= state.deaf,

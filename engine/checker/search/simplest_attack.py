@@ -12,7 +12,7 @@ from typing import Final
 
 from engine.checker.liveness.fault_free import is_idle, play
 from engine.checker.search.giving_up import TOO_MANY_LIES, is_exhausted, largest_variable
-from engine.checker.search.graph import Graph, InFlight, Node, Served, Step, served
+from engine.checker.search.graph import CachedStep, Graph, InFlight, Node, Served, served
 from engine.checker.world.state import TAKES_MESSAGE, Move, State
 from engine.checker.world.trace import Trace, numbered_move
 from engine.checker.world.transitions import World
@@ -21,7 +21,7 @@ from engine.oracle.question import SearchLimits
 Key = Hashable
 """What identifies a state in the search. See `Graph.key`."""
 Edges = dict[Key, list[tuple[Served, Key]]]
-_Route = tuple[int, Node, InFlight, Key, Step | None, int]
+_Route = tuple[int, Node, InFlight, Key, CachedStep | None, int]
 """A rank and its state, the key of the state before, the step from there, and its message's position."""
 _FAULT: Final = 1 << 40
 _STEP: Final = 1 << 20

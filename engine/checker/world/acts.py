@@ -2,7 +2,7 @@
 
 An act says what a process reacts to, and leaves out how the adversary arranges that. The searches work with
 acts, because the adversary would have to duplicate or delay a message long before it knows that it needs it.
-`Replay` adds those moves afterwards.
+`ActReplay` adds those moves afterwards.
 """
 
 from collections.abc import Sequence
@@ -65,7 +65,7 @@ def move_for(world: World, state: State, act: Act) -> Move | None:
     return None
 
 
-class Replay:
+class ActReplay:
     """Turns acts into moves, and adds the drops, delays and duplicates that they need.
 
     The last state depends only on the order of each process's own acts, so few messages need a delay. The

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from functools import cache, cached_property
 from typing import NamedTuple
 
-from engine.checker.world.history import Entry, History
+from engine.checker.world.history import History, HistoryEvent
 from engine.checker.world.state import Envelope, Move, State
 from engine.language.run.machine import CardMachine
 from engine.language.setup import (
@@ -29,7 +29,7 @@ class _Outputs(NamedTuple):
 
     messages: tuple[int, ...]
     timers: tuple[tuple[int, bool], ...]
-    entries: tuple[Entry, ...]
+    entries: tuple[HistoryEvent, ...]
 
 
 def _changed(timers: tuple[int, ...], changes: tuple[tuple[int, bool], ...]) -> tuple[int, ...]:
@@ -167,7 +167,7 @@ class Clients(ABC):
         messages, changes, entries = self._outputs(after.in_flight)
         history, timers, asked = self.history(before), before.timers, before.asked
         if move.kind == "request" and isinstance(event, int):
-            history = history.after(Entry(process, self.envelope(event).payload))
+            history = history.after(HistoryEvent(process, self.envelope(event).payload))
             asked = (event,) if event in asked else (*asked, event)
         elif move.kind == "timeout":
             changes, asked = ((before.timers[move.subject], False), *changes), ()
@@ -191,7 +191,7 @@ class Clients(ABC):
         for number in sent:
             sender, receiver, message = envelope = self.envelope(number)
             if receiver == CLIENT:
-                entries.append(Entry(sender, message))
+                entries.append(HistoryEvent(sender, message))
             elif message.kind in (TIMER, CANCEL):
                 timer = self.envelope_number(envelope._replace(payload=Payload(TIMER, message.values)))
                 timers.append((timer, message.kind == TIMER))

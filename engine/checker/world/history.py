@@ -28,8 +28,8 @@ class History:
     def __init__(self, setup: Setup) -> None:
         """Makes an empty history."""
         self._records = HistoryRecords(setup)
-        self._service, self._next = self._records.service, dict[Entry, History]()
-        self.entries: tuple[Entry, ...] = ()
+        self._service, self._next = self._records.service, dict[HistoryEvent, History]()
+        self.entries: tuple[HistoryEvent, ...] = ()
         self.events: tuple[Record, ...] = ()
         self.requests: dict[Any, Payload] = {}
         self.request_records: dict[Any, Record] = {}
@@ -38,7 +38,7 @@ class History:
         self.done = frozenset[Any]()
         self.replier: int | None = None
 
-    def after(self, entry: Entry) -> History:
+    def after(self, entry: HistoryEvent) -> History:
         """The history with one more entry.
 
         A request, a reply or an uncounted output that only repeats an earlier one adds nothing.
@@ -54,7 +54,7 @@ class History:
             return self
         return self._next.get(entry) or self._next.setdefault(entry, self.longer(entry))
 
-    def longer(self, entry: Entry) -> History:
+    def longer(self, entry: HistoryEvent) -> History:
         """A new history with this entry, even if it only repeats an earlier one."""
         new, records, (process, message) = object.__new__(History), self._records, entry
         event = records.event(len(self.entries), entry)
@@ -77,7 +77,7 @@ class History:
             new.request_records = self.request_records | {ticket: record}
         return new
 
-    def _repeats_output(self, entry: Entry) -> bool:
+    def _repeats_output(self, entry: HistoryEvent) -> bool:
         """Whether an entry is an uncounted output that equals the latest output of its process."""
         if entry.payload.kind == DONE or entry.payload.kind in self._service.counted:
             return False
@@ -167,7 +167,7 @@ class History:
 # Turns the entries of a service's history into the records that its goals read.
 
 
-class Entry(NamedTuple):
+class HistoryEvent(NamedTuple):
     """One event in a history: a request, a reply or another output, at this process.
 
     The values of a request or a reply begin with its ticket.
@@ -188,7 +188,7 @@ class HistoryRecords:
         self.service, self._setup, self._names = setup.service, setup, tuple(setup.cast)
         self.event, self.request = cache(self._event), cache(self._request)
 
-    def _event(self, time: int, entry: Entry) -> Record:
+    def _event(self, time: int, entry: HistoryEvent) -> Record:
         """The record of an entry, as goals read it in `history`."""
         name, (kind, values) = self._names[entry.process], entry.payload
         fields = dict(zip(self._fields(name, kind), unboxed(values), strict=True))

@@ -26,7 +26,7 @@ from engine.model.events import (
 )
 from engine.model.machine import Machine, Timing
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 
 MAX_TOTAL_WORK: Final = 3_000_000
 """The most operations that one machine may spend on its cards and goals."""
@@ -233,11 +233,11 @@ class CardMachine(Machine):
             for goal in self.setup.goals
         )
 
-    def _judge(self, goal: Goal, model: Model, now: Configuration) -> Verdict:
+    def _judge(self, goal: Goal, model: Model, now: Configuration) -> PropertyVerdict:
         failing = list(
             self.failing_items(goal, self.view(now.states, now.crashed, len(now.crashed) + now.restarts))
         )
-        return Verdict(not failing, f"the goal “{goal.id}” {'fails' if failing else 'holds'}")
+        return PropertyVerdict(not failing, f"the goal “{goal.id}” {'fails' if failing else 'holds'}")
 
     # Display.
 

@@ -8,7 +8,7 @@ from typing import Any, Final
 from engine.language.parse.syntax import CodeError
 from engine.language.run.machine import Variables
 from engine.language.run.typed_machine import TypedMachine
-from engine.language.setup import CLIENT, ERROR, REQUEST, Model, Payload
+from engine.language.setup import CLIENT, ERROR, REQUEST, Payload, ServiceModel
 from engine.language.values import unboxed
 from engine.model.events import Send
 
@@ -16,7 +16,7 @@ CACHED_OPERATIONS: Final = 20_000
 _ORIGIN: Final = ("service", "model")
 
 
-def model_of(machine: TypedMachine, process: int) -> Model:
+def model_of(machine: TypedMachine, process: int) -> ServiceModel:
     """Makes a sequential specification from the `request` handler of a process.
 
     `machine` runs the model's text. The model raises `CodeError` for a mistake in it.
@@ -33,15 +33,15 @@ def model_of(machine: TypedMachine, process: int) -> Model:
             raise CodeError("the model must reply to each request once, and do nothing else", 1, _ORIGIN)
         return after, unboxed(replies[0].values[1:])
 
-    return Model(machine.begin(process), ModelFunction(machine, process, apply))
+    return ServiceModel(machine.begin(process), ModelFunction(machine, process, apply))
 
 
-# The function of a service's `Model`, which also says what code it runs.
+# The function of a service's `ServiceModel`, which also says what code it runs.
 
 
 @dataclass(frozen=True)
 class ModelFunction:
-    """A `Model.apply` that exposes the `machine` and the `process` whose handler answers its requests."""
+    """A `ServiceModel.apply` that exposes the `machine` and `process` whose handler answers requests."""
 
     machine: TypedMachine
     process: int

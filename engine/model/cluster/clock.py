@@ -50,7 +50,7 @@ def without_limits(model: Model) -> Model:
 
 
 @dataclass(frozen=True)
-class Clock:
+class ClusterClock:
     """Advances the moments of one asynchronous model. `engine.model.cluster.clock` interferes with them.
 
     A lost message is captured when it is due. If the model allows no more captures, it is held back instead.
@@ -264,13 +264,13 @@ def _not_held(wire: Sequence[Message], lost: Collection[int], fifo: bool) -> tup
 
 
 def run_script(
-    clock: Clock,
+    clock: ClusterClock,
     moment: Moment,
     time: int,
     script: Sequence[TimedPoke],
     on_skip: Callable[[int, ImpossiblePoke], object] | None = None,
 ) -> Moment:
-    """`Clock.run_until`, with the script's pokes. An impossible one is skipped; `on_skip` gets its index."""
+    """`run_until`, with the script's pokes. An impossible one is skipped, and `on_skip` gets its index."""
     known = len(moment.violations)
     for cue in script[moment.cues :]:
         if cue.time > time:
@@ -287,7 +287,7 @@ def run_script(
     return moment if len(moment.violations) > known else clock.run_until(moment, time)
 
 
-def poke(clock: Clock, moment: Moment, wanted: Poke) -> Moment:
+def poke(clock: ClusterClock, moment: Moment, wanted: Poke) -> Moment:
     """The moment after a poke. Raises `ImpossiblePoke`."""
     machine = clock.model.machine
     if clock.waiting(moment):

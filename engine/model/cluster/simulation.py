@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import Final, NamedTuple
 
-from engine.model.cluster.clock import Clock, poke, run_script
+from engine.model.cluster.clock import ClusterClock, poke, run_script
 from engine.model.cluster.moment import RECENT_POKES, ImpossiblePoke, Moment, Poke, TimedPoke
 from engine.model.configuration import Configuration
 from engine.model.machine import Machine
@@ -21,7 +21,7 @@ _RETRY_STATES: Final = 6_000
 """How long to look for another counterexample with fewer pokes."""
 
 
-class Counterexample(NamedTuple):
+class SimulatedViolation(NamedTuple):
     """A run that violates a property at the time `end`."""
 
     seed: int
@@ -29,7 +29,7 @@ class Counterexample(NamedTuple):
     script: tuple[TimedPoke, ...]
     end: int
 
-    def play(self, clock: Clock, start: Configuration | None = None) -> Moment:
+    def play(self, clock: ClusterClock, start: Configuration | None = None) -> Moment:
         """The moment of the first violation, or `end` if there is none."""
         clock = replace(clock, seed=self.seed, latency=self.latency)
         moment = clock.start(start)
@@ -37,7 +37,7 @@ class Counterexample(NamedTuple):
 
 
 @dataclass
-class Simulation:
+class ClusterSimulation:
     """A search for a violation of one of `clock.safety`. The same arguments give the same result.
 
     Attributes:
@@ -47,15 +47,15 @@ class Simulation:
         states: how many configurations have been visited, in those runs and in shrinking.
     """
 
-    clock: Clock
+    clock: ClusterClock
     limits: SearchLimits
     start: Configuration | None = None
-    accepts: Callable[[Counterexample], bool] = lambda found: True
+    accepts: Callable[[SimulatedViolation], bool] = lambda found: True
     runs: int = 0
     states: int = 0
     stopped: bool = False
 
-    def find(self) -> Counterexample | None:
+    def find(self) -> SimulatedViolation | None:
         """A shrunk counterexample, or None if a limit is reached first. None proves nothing."""
         best, enough = None, self.limits.states
         while self._visit(1) and self.states <= enough and (best is None or best.script):
@@ -81,7 +81,7 @@ class Simulation:
             self.stopped = self.limits.should_stop(self.states)
         return not self.stopped
 
-    def _random_run(self, seed: int, most_pokes: int) -> Counterexample | None:
+    def _random_run(self, seed: int, most_pokes: int) -> SimulatedViolation | None:
         nemesis = Nemesis(self.clock.model.machine, Random(seed), self.clock.latency)
         clock = replace(self.clock, seed=seed, latency=nemesis.latency)
         before = poked = moment = clock.start(self.start)
@@ -95,9 +95,9 @@ class Simulation:
             if not self._visit(moment.now.steps - before.now.steps) or due is None or quiet:
                 break
             before, moment = moment, moment if moment.violations else clock.run_until(moment, due)
-        return Counterexample(seed, clock.latency, moment.pokes, moment.time) if moment.violations else None
+        return SimulatedViolation(seed, clock.latency, moment.pokes, moment.time) if moment.violations else None
 
-    def _shrunk(self, found: Counterexample) -> Counterexample:
+    def _shrunk(self, found: SimulatedViolation) -> SimulatedViolation:
         """Remove pokes, one or two at a time, for as long as the violation still happens, and no later."""
         cuts = [(at, size) for at in reversed(range(len(found.script))) for size in (2, 1)]
         for at, size in cuts:

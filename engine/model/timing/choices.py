@@ -8,7 +8,7 @@ from engine.model.configuration import NETWORK, Choice, Configuration, Option, O
 from engine.model.events import Ask, Message
 from engine.model.journal import Entry
 from engine.model.nicknames import label_of
-from engine.model.transitions import Decision, MessageGroup, Model, OutgoingMessage
+from engine.model.transitions import MessageGroup, Model, OutgoingMessage, PlayerDecision
 from engine.util.fast_dataclasses import replace
 
 
@@ -21,9 +21,9 @@ def seat_choice(model: Model, configuration: Configuration) -> Choice:
     return Choice(Owner.of("traitor"), Subject("seat", text=text), options, 0)
 
 
-def question_choice(model: Model, item: Decision | tuple[int, Ask]) -> Choice:
+def question_choice(model: Model, item: PlayerDecision | tuple[int, Ask]) -> Choice:
     """The choice for a decision that the player makes, or for the answer to an `Ask`."""
-    if isinstance(item, Decision):
+    if isinstance(item, PlayerDecision):
         return _decision_choice(model, item)
     process, ask = item
     text, secret = f"{model.name(process)}: {ask.key}", model.machine.secret(ask.key)
@@ -32,7 +32,7 @@ def question_choice(model: Model, item: Decision | tuple[int, Ask]) -> Choice:
     return Choice(Owner.of(ask.owner), subject, options, 0, weights=ask.weights)
 
 
-def _decision_choice(model: Model, decision: Decision) -> Choice:
+def _decision_choice(model: Model, decision: PlayerDecision) -> Choice:
     values = model.machine.verdicts
     subject = Subject("decision", decision.process, text=f"{model.name(decision.process)} decides")
     options = tuple(Option(str(value), 0, Choose(value)) for value in values)

@@ -195,7 +195,7 @@ class PhaseResult(NamedTuple):
     late: bool = False
 
 
-class Phase(NamedTuple):
+class OpenPhase(NamedTuple):
     """The possible outcomes of the earliest unfinished phase.
 
     Attributes:
@@ -207,7 +207,7 @@ class Phase(NamedTuple):
     after: tuple[GraphNode, ...]
 
 
-class Graph:
+class PhaseGraph:
     """The phase graph for one set of rules. See the module docstring for `generous`."""
 
     def __init__(self, rules: Rules, generous: bool) -> None:
@@ -243,10 +243,10 @@ class Graph:
         """Whether too few processes are left to finish the slowest phase, and so any phase."""
         return not now.waiting or sum(now.votes[now.level]) < self.rules.wait
 
-    def phase(self, now: GraphNode) -> Phase:
+    def phase(self, now: GraphNode) -> OpenPhase:
         """All outcomes of the earliest unfinished phase."""
         if self.blocked(now):
-            return Phase(frozenset(), ())
+            return OpenPhase(frozenset(), ())
         level = now.level
         slow = Counter(waiter for waiter in now.waiting if waiter.level == level)
         decided: set[int] = set()
@@ -269,7 +269,7 @@ class Graph:
                 after = self._after(now, together)
                 if after is not None:
                     found[after] = None
-        return Phase(frozenset(decided), tuple(found))
+        return OpenPhase(frozenset(decided), tuple(found))
 
     def _can_begin_in_order(self, now: GraphNode, ends: list[PhaseResult]) -> bool:
         """Whether the late processes can begin in an order in which each hears only those before it."""
@@ -414,6 +414,6 @@ _MAX_CACHED: Final = 200_000
 
 
 @lru_cache(maxsize=64)
-def graph(rules: Rules, generous: bool = False) -> Graph:
+def graph(rules: Rules, generous: bool = False) -> PhaseGraph:
     """The graph for these rules, cached so that its tables are reused."""
-    return Graph(rules, generous)
+    return PhaseGraph(rules, generous)

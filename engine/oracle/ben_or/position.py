@@ -17,8 +17,8 @@ from engine.oracle.ben_or.phase_graph import (
     NONE,
     ActiveProcess,
     Counts,
-    Graph,
     GraphNode,
+    PhaseGraph,
     Rules,
     add_counts,
     instant,
@@ -175,7 +175,7 @@ class Board:
 
     # Turning paths of the graph into deliveries.
 
-    def events_to(self, graph: Graph, good: Callable[[Board], bool]) -> list[Event] | None:
+    def events_to(self, graph: PhaseGraph, good: Callable[[Board], bool]) -> list[Event] | None:
         """Events that end a slowest process's phase and lead to a `good` board, or None.
 
         They are the deliveries to that process, in order, followed by its coin outcome, if any.
@@ -199,7 +199,7 @@ class Board:
                             return found
         return None
 
-    def quorums(self, process: int, among: Graph) -> list[list[InTransit]]:
+    def quorums(self, process: int, among: PhaseGraph) -> list[list[InTransit]]:
         """For each outcome of a slowest process's phase, the messages that produce it."""
         now = self.graph_node()
         if now is None or among.blocked(now):

@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterator
 from engine.model.configuration import Phase
 from engine.model.properties import find_property
 from engine.oracle.answers import gave_up, impossible, not_applicable
-from engine.oracle.ben_or.phase_graph import Graph, GraphNode, graph
+from engine.oracle.ben_or.phase_graph import GraphNode, PhaseGraph, graph
 from engine.oracle.ben_or.position import Board, Event, InTransit, apply_events, rules_of
 from engine.oracle.question import (
     DEFAULT_LIMITS,
@@ -124,7 +124,7 @@ class _StallSearch:
         text = f"All {len(self.known):,} ways through the phases were searched: every survivor decides."
         return impossible("every phase covered", text, states=len(self.known))
 
-    def stall_predicate(self, phases: Graph) -> Callable[[Board], bool]:
+    def stall_predicate(self, phases: PhaseGraph) -> Callable[[Board], bool]:
         """A predicate: whether some live process on a board can be kept from ever deciding."""
 
         def stalls(board: Board) -> bool:
@@ -137,7 +137,7 @@ class _StallSearch:
 
         return stalls
 
-    def stalls(self, phases: Graph, now: GraphNode, crashes: int) -> bool:
+    def stalls(self, phases: PhaseGraph, now: GraphNode, crashes: int) -> bool:
         """Whether some process can be kept from ever deciding, with this many crashes left."""
         if phases.blocked(now):
             return bool(now.waiting)
@@ -150,7 +150,7 @@ class _StallSearch:
             known = self.known[key] = self._stalls(phases, now, crashes)
         return known
 
-    def _stalls(self, phases: Graph, now: GraphNode, crashes: int) -> bool:
+    def _stalls(self, phases: PhaseGraph, now: GraphNode, crashes: int) -> bool:
         level = now.level
         assert now.left is not None
         if level == 2 * now.left - 1:
@@ -162,7 +162,7 @@ class _StallSearch:
         fewer = [now.without(waiter) for waiter in sorted(set(now.waiting))] if crashes else []
         return any(successor is not None and self.stalls(phases, successor, crashes - 1) for successor in fewer)
 
-    def _line(self, phases: Graph) -> list[Event]:
+    def _line(self, phases: PhaseGraph) -> list[Event]:
         """A schedule in which some process never decides. Stale messages are delivered after each phase."""
         good = self.stall_predicate(phases)
         board, events = self.board.copy(), list[Event]()

@@ -28,7 +28,7 @@ from engine.model.orders import Order
 from engine.model.properties import describe_decisions, find_property
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
 from engine.protocols.oral.interactive_consistency import InteractiveConsistency
 from engine.protocols.oral.oral_messages import OralMessages
@@ -256,7 +256,7 @@ def _by_validity(model: Model, now: Configuration, general: int) -> Duty | None:
         return Duty(model.inputs[0], False, "it is his own order")
     if isinstance(model.machine, InteractiveConsistency):
         return None  # Its validity is about lists, which nobody decides.
-    alone: dict[Any, Verdict] = {}
+    alone: dict[Any, PropertyVerdict] = {}
     for value in model.machine.verdicts:
         decisions = tuple(value if p == general else None for p in range(model.machine.processes))
         try:

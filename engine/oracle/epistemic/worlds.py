@@ -26,7 +26,7 @@ from engine.model.properties import find_property
 from engine.model.run import Run, View
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Model
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.epistemic.knowledge import all_runs, completed_rounds
 from engine.oracle.epistemic.possible_traitors import Duty, duty
 from engine.oracle.question import SearchLimits
@@ -77,7 +77,7 @@ class PossibleWorld:
         """What the general must do in this world."""
         return duty(self.end, viewer)
 
-    def verdict(self, viewer: int, decision: Order, condition: str = "consistency") -> Verdict:
+    def verdict(self, viewer: int, decision: Order, condition: str = "consistency") -> PropertyVerdict:
         """Whether a condition holds in this world if the general makes this decision."""
         now, model = self.end.now, self.end.protocol
         decisions = tuple(decision if p == viewer else value for p, value in enumerate(now.decisions))

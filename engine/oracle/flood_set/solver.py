@@ -25,7 +25,7 @@ from engine.model.run import Run
 from engine.model.timing.synchronous import subsets
 from engine.oracle.answers import gave_up, impossible, not_applicable, reported_cost
 from engine.oracle.explore import BestFirst
-from engine.oracle.flood_set.symmetry import BITS, FloodTransitions, Groups, Move
+from engine.oracle.flood_set.symmetry import BITS, FloodTransitions, Groups, RoundMove
 from engine.oracle.question import DEFAULT_LIMITS, Answer, Explanation, Question, SearchLimits, Unanswerable
 from engine.oracle.search import EXHAUSTIVE_SEARCH
 from engine.protocols.synchronous.flood_set import FloodSet, FloodSetState
@@ -129,7 +129,7 @@ class CrashSearch:
             return gave_up(self.states)
         return self._impossible() if found is None else self._winnable(*found)
 
-    def search(self, limits: SearchLimits) -> tuple[int, list[Move]] | None:
+    def search(self, limits: SearchLimits) -> tuple[int, list[RoundMove]] | None:
         """The minimum number of crashes, and each round's move until the outcome is certain.
 
         None if the goal is unreachable, or if a limit was reached (which sets `ended`).
@@ -194,13 +194,13 @@ class CrashSearch:
 
     # The answers.
 
-    def _winnable(self, cost: int, moves: list[Move]) -> Answer:
+    def _winnable(self, cost: int, moves: list[RoundMove]) -> Answer:
         line = self.line(moves)
         because = explain_attack(self.question, self.machine, cost, line)
         return Answer("winnable", because, reported_cost(self.question, cost), line, states=self.states)
 
     def _impossible(self) -> Answer:
-        case = Case(self.question, self.machine, self.left, self.up, self.fallen)
+        case = PosedQuestion(self.question, self.machine, self.left, self.up, self.fallen)
         because, proof = explain_impossible(case, self.states)
         if not self.question.start.picks and because.rule != EXHAUSTIVE_SEARCH:
             proof += self._tightness_note()
@@ -217,7 +217,7 @@ class CrashSearch:
         found = case.search(SearchLimits())
         return () if found is None else tightness_note(shorter, found[0], case.line(found[1]))
 
-    def line(self, road: list[Move]) -> Run[Configuration]:
+    def line(self, road: list[RoundMove]) -> Run[Configuration]:
         """Turn moves into a run. Among symmetric processes, the lowest numbers act first."""
         run = self.question.start.then()
         for move in road:
@@ -232,7 +232,7 @@ class CrashSearch:
                 run.extend(pick)
         return run.finish_honestly()
 
-    def _crashes_by_name(self, now: Configuration, move: Move) -> dict[int, tuple[int, ...]]:
+    def _crashes_by_name(self, now: Configuration, move: RoundMove) -> dict[int, tuple[int, ...]]:
         """Map each process that crashes in a round to the processes that it still reaches."""
         members = self.flood.members(self.model, now)
         dead: list[list[int]] = []
@@ -308,7 +308,7 @@ def explain_attack(question: Question, machine: FloodSet, cost: int, line: Run[C
 
 
 @dataclass(frozen=True, slots=True)
-class Case:
+class PosedQuestion:
     """A question and its starting position.
 
     Attributes:
@@ -324,7 +324,7 @@ class Case:
     fallen: bool
 
 
-def explain_impossible(case: Case, states: int) -> tuple[Explanation, tuple[str, ...]]:
+def explain_impossible(case: PosedQuestion, states: int) -> tuple[Explanation, tuple[str, ...]]:
     """Why the goal is unreachable, and the proof. `states` counts the positions searched, up to symmetry."""
     question, machine, now = case.question, case.machine, case.question.start.now
     if question.wanted:
@@ -359,7 +359,7 @@ def _holders(question: Question, machine: FloodSet) -> int:
     return sum(machine.defaults[0] in _orders(now, p) for p in question.model.loyal(now))
 
 
-def _default(case: Case, after: int) -> tuple[Explanation, tuple[str, ...]]:
+def _default(case: PosedQuestion, after: int) -> tuple[Explanation, tuple[str, ...]]:
     """Why the default order cannot be hidden from a single process, with `after` more rounds to come."""
     holders = _holders(case.question, case.machine)
     needs = holders + after

@@ -24,7 +24,7 @@ BITS: Final = {ATTACK: 1, RETREAT: 2}
 """The bit for each order, for representing a set of orders as a bit mask."""
 
 
-class Kind(NamedTuple):
+class ProcessKind(NamedTuple):
     """The part of a live process's state that affects later rounds.
 
     Attributes:
@@ -51,7 +51,7 @@ class RoundInput(NamedTuple):
     """What a surviving process receives in a round from the processes that crash in it.
 
     Attributes:
-        orders: the orders of those that reached it, as in `Kind`.
+        orders: the orders of those that reached it, as in `ProcessKind`.
         decided: whether one of these had decided.
         some: whether any reached it.
         missed: whether any did not.
@@ -84,7 +84,7 @@ class ProcessClass(NamedTuple):
         free: whether they can still crash in this round.
     """
 
-    kind: Kind
+    kind: ProcessKind
     news: RoundInput = NO_INPUT
     free: bool = True
 
@@ -96,7 +96,7 @@ Reached = tuple[int, ...]
 """For each kind of crashing process, how many of them reach a given process."""
 
 
-class Move(NamedTuple):
+class RoundMove(NamedTuple):
     """One round's transition, up to symmetry.
 
     Attributes:
@@ -108,7 +108,7 @@ class Move(NamedTuple):
     """
 
     fallen: tuple[int, ...]
-    becomes: tuple[tuple[tuple[Kind, int, Reached], ...], ...]
+    becomes: tuple[tuple[tuple[ProcessKind, int, Reached], ...], ...]
     groups: Groups
     last_words: tuple[Order, ...]
 
@@ -121,7 +121,7 @@ class FloodTransitions:
 
     # From a configuration to groups.
 
-    def kind(self, now: Configuration, process: int) -> Kind:
+    def kind(self, now: Configuration, process: int) -> ProcessKind:
         """The abstract state of a live process."""
         state = now.states[process]
         assert isinstance(state, FloodSetState)
@@ -129,7 +129,7 @@ class FloodTransitions:
         uneven = self.machine.early and any(sender in now.crashed for sender in state.senders)
         default = self.machine.defaults[process]
         decided = now.decisions[process]
-        return Kind(orders, "", decided, False) if decided else Kind(orders, default, "", uneven)
+        return ProcessKind(orders, "", decided, False) if decided else ProcessKind(orders, default, "", uneven)
 
     def members(self, model: Model, now: Configuration) -> dict[ProcessClass, list[int]]:
         """Map each group, in sorted order, to its processes. Works at the start or in the middle of a round."""
@@ -151,12 +151,12 @@ class FloodTransitions:
 
     # Round transitions.
 
-    def moves(self, groups: Groups, round_: int, crashes: int) -> Iterator[Move]:
+    def moves(self, groups: Groups, round_: int, crashes: int) -> Iterator[RoundMove]:
         """Every distinct outcome of a round with exactly this many additional crashes."""
         for fallen in _selections([count if alike.free else 0 for alike, count in groups], crashes):
             yield from self._rounds(groups, fallen, round_)
 
-    def _rounds(self, groups: Groups, fallen: tuple[int, ...], round_: int) -> Iterator[Move]:
+    def _rounds(self, groups: Groups, fallen: tuple[int, ...], round_: int) -> Iterator[RoundMove]:
         crashing = crashing_kinds(groups, fallen)
         up = [(alike, count - crashes) for (alike, count), crashes in zip(groups, fallen, strict=True)]
         common, any_decided = 0, False
@@ -173,14 +173,14 @@ class FloodTransitions:
         ]
         seen: set[Groups] = set()
         for becomes in product(*(_distributions(r, count) for r, (_, count) in zip(results, up, strict=True))):
-            counts: dict[Kind, int] = {}
+            counts: dict[ProcessKind, int] = {}
             for part in becomes:
                 for kind, count, _ in part:
                     counts[kind] = counts.get(kind, 0) + count
             after = tuple((ProcessClass(kind), count) for kind, count in sorted(counts.items()))
             if after not in seen:
                 seen.add(after)
-                yield Move(fallen, becomes, after, decided)
+                yield RoundMove(fallen, becomes, after, decided)
 
     def _results(
         self,
@@ -188,24 +188,26 @@ class FloodTransitions:
         possible: Sequence[tuple[RoundInput, Reached]],
         common: RoundInput,
         round_: int,
-    ) -> dict[Kind, Reached]:
+    ) -> dict[ProcessKind, Reached]:
         """The states that a process can reach, each with the crashing processes that it must hear from."""
-        found: dict[Kind, Reached] = {}
+        found: dict[ProcessKind, Reached] = {}
         for news, reached in possible:
             kind = self._after(alike.kind, alike.news.merge(news), common, round_)
             found.setdefault(kind, reached)
         return found
 
-    def _after(self, kind: Kind, news: RoundInput, common: RoundInput, round_: int) -> Kind:
+    def _after(self, kind: ProcessKind, news: RoundInput, common: RoundInput, round_: int) -> ProcessKind:
         """A process's state at the end of a round, as in `FloodSet.step`."""
         early = self.machine.early
-        held = Kind(kind.orders | common.orders | news.orders, kind.default, kind.decided, early and news.some)
+        held = ProcessKind(
+            kind.orders | common.orders | news.orders, kind.default, kind.decided, early and news.some
+        )
         if kind.decided:
-            return Kind(held.orders, "", kind.decided, False)
+            return ProcessKind(held.orders, "", kind.decided, False)
         told = self.machine.announce and (common.decided or news.decided)
         sure = told or (early and not (kind.uneven or news.missed))
         if sure or round_ == self.machine.rounds:
-            return Kind(held.orders, "", held.value, False)
+            return ProcessKind(held.orders, "", held.value, False)
         return held
 
 
@@ -220,16 +222,16 @@ def _selections(counts: list[int], number: int) -> Iterator[tuple[int, ...]]:
             yield (first, *others)
 
 
-def crashing_kinds(groups: Groups, fallen: tuple[int, ...]) -> list[tuple[Kind, int]]:
+def crashing_kinds(groups: Groups, fallen: tuple[int, ...]) -> list[tuple[ProcessKind, int]]:
     """The kinds of crashing processes with their counts, in group order."""
     return [(alike.kind, n) for (alike, _), n in zip(groups, fallen, strict=True) if n]
 
 
-def _news_from(kind: Kind, reached: bool) -> RoundInput:
+def _news_from(kind: ProcessKind, reached: bool) -> RoundInput:
     return RoundInput(kind.orders, kind.decided != "", True, False) if reached else RoundInput(missed=True)
 
 
-def _possible_news(crashing: list[tuple[Kind, int]]) -> list[tuple[RoundInput, Reached]]:
+def _possible_news(crashing: list[tuple[ProcessKind, int]]) -> list[tuple[RoundInput, Reached]]:
     """Each possible `RoundInput` for a survivor, with how many crashing processes of each kind reach it."""
     found: dict[RoundInput, Reached] = {}
     # For several crashing processes of one kind, it only matters whether none, some or all are heard.
@@ -244,11 +246,13 @@ def _possible_news(crashing: list[tuple[Kind, int]]) -> list[tuple[RoundInput, R
     return list(found.items())
 
 
-def _distributions(results: dict[Kind, Reached], count: int) -> Iterator[tuple[tuple[Kind, int, Reached], ...]]:
+def _distributions(
+    results: dict[ProcessKind, Reached], count: int
+) -> Iterator[tuple[tuple[ProcessKind, int, Reached], ...]]:
     """Every way to distribute `count` identical processes over the resulting kinds."""
     kinds = list(results.items())
 
-    def share(place: int, left: int) -> Iterator[tuple[tuple[Kind, int, Reached], ...]]:
+    def share(place: int, left: int) -> Iterator[tuple[tuple[ProcessKind, int, Reached], ...]]:
         if left == 0:
             yield ()
             return

@@ -37,7 +37,7 @@ NOBODY = -1
 
 
 @dataclass(frozen=True, slots=True)
-class Violation:
+class CheapestViolation:
     """The cheapest violation of a condition.
 
     Attributes:
@@ -51,7 +51,7 @@ class Violation:
     watched: tuple[int, ...]
 
 
-class Tables:
+class CostTables:
     """The cost tables for one instance of oral messages with fixed traitors.
 
     Args:
@@ -122,7 +122,9 @@ class Tables:
         """Whether validity applies, or agreement if `validity` is False."""
         return (self._commander_loyal and bool(self.loyal)) if validity else len(self.loyal) >= 2
 
-    def cheapest_violation(self, validity: bool, limits: SearchLimits = DEFAULT_LIMITS) -> Violation | None:
+    def cheapest_violation(
+        self, validity: bool, limits: SearchLimits = DEFAULT_LIMITS
+    ) -> CheapestViolation | None:
         """The cheapest violation of validity, or of agreement if `validity` is False; None if there is none.
 
         On `SearchLimitExceeded`, the completed tables stay cached.
@@ -158,12 +160,12 @@ class Tables:
                 pairs.append((one + other if last else max(one, other), a, b, at_a))
         return sorted(pairs)
 
-    def _as_violation(self, lies: int, a: int, b: int, place: int) -> Violation | None:
+    def _as_violation(self, lies: int, a: int, b: int, place: int) -> CheapestViolation | None:
         if lies >= INFINITE_COST:
             return None
         says: list[Says] = []
         self._trace((0,), self._order, a, b, place, says)
-        return Violation(lies, tuple(says), tuple(p for p in (a, b) if p != NOBODY))
+        return CheapestViolation(lies, tuple(says), tuple(p for p in (a, b) if p != NOBODY))
 
     # The tables.
 

@@ -30,8 +30,8 @@ from engine.oracle.answers import (
     reported_cost,
     seatings,
 )
-from engine.oracle.oral.count_by_path import Tables, Violation, strategy_of
-from engine.oracle.oral.lemmas import Step, prove
+from engine.oracle.oral.count_by_path import CheapestViolation, CostTables, strategy_of
+from engine.oracle.oral.lemmas import ProofStep, prove
 from engine.oracle.question import (
     DEFAULT_LIMITS,
     Answer,
@@ -186,9 +186,9 @@ class _Result:
     """
 
     question: Question
-    breach: Violation | None = None
+    breach: CheapestViolation | None = None
     about: int = -1
-    steps: tuple[Step, ...] = ()
+    steps: tuple[ProofStep, ...] = ()
     words: int = 0
     states: int = 0
     unknown: bool = False
@@ -244,9 +244,9 @@ def _solve_seating(
     loyal = [p for p in range(machine.processes) if p not in traitors]
     if question.about == "agreement" and len(loyal) < 2:
         return _Result(question, vacuous=True)
-    cheapest: Violation | None = None
+    cheapest: CheapestViolation | None = None
     about, states, words = -1, 0, 0
-    steps: dict[Step, None] = {}
+    steps: dict[ProofStep, None] = {}
     for root in range(machine.processes):
         if root in traitors and question.about == "validity":
             continue
@@ -266,13 +266,13 @@ def _solve_seating(
                 Says(instance.order[s.general], instance.to_global(s.heard), instance.order[s.to], s.order)
                 for s in breach.says
             )
-            cheapest, about = Violation(breach.lies, says, instance.to_global(breach.watched)), root
+            cheapest, about = CheapestViolation(breach.lies, says, instance.to_global(breach.watched)), root
     return _Result(question, cheapest, about, tuple(steps), words, states)
 
 
 def _tables(
     question: Question, machine: InteractiveConsistency, instance: Instance, now: Configuration
-) -> Tables:
+) -> CostTables:
     model, traitors = question.model, now.traitors
     om = OralMessages(machine.processes, machine.depth, tuple(machine.defaults[p] for p in instance.order))
     mine = [p for p in traitors if question.owns(f"traitor:{p}")]
@@ -283,14 +283,14 @@ def _tables(
     }
     there = frozenset(instance.to_local(mine))
     order = model.inputs[instance.order[0]]
-    tables = Tables(om, order, tuple(sorted(instance.to_local(traitors))), there, agents)
+    tables = CostTables(om, order, tuple(sorted(instance.to_local(traitors))), there, agents)
     tables.at(instance.at(machine, om, now))
     return tables
 
 
 def _lemmas(
     question: Question, machine: InteractiveConsistency, traitors: tuple[int, ...], root: int
-) -> tuple[Step, ...]:
+) -> tuple[ProofStep, ...]:
     ties = {machine.defaults[p] for p in range(machine.processes) if p != root and p not in traitors}
     tie = ties.pop() if len(ties) == 1 else None
     yours = all(question.owns(f"traitor:{p}") for p in traitors)

@@ -24,7 +24,7 @@ from engine.util.grammar import quantity, upper
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class ProofStep:
     """One line of a proof, and whether its inequality holds."""
 
     text: str
@@ -32,11 +32,11 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
-class Proof:
+class LemmaProof:
     """Whether the lemmas prove correctness, and the proof steps."""
 
     proves: bool
-    steps: tuple[Step, ...]
+    steps: tuple[ProofStep, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +63,7 @@ def prove(
     order: Order,
     tie: Order | None = RETREAT,
     yours: bool = True,
-) -> Proof:
+) -> LemmaProof:
     """Try to prove OM(depth) correct for `generals` generals, including the commander.
 
     Args:
@@ -73,19 +73,21 @@ def prove(
     """
     wording = _Wording(tie, yours)
     depth = min(depth, max(generals - 2, 0))
-    steps: list[Step] = []
+    steps: list[ProofStep] = []
     if commander_loyal:
         _loyal_sender("the loyal commander", depth, generals - 1, traitors, order, steps, wording)
     else:
         _traitor_sender(depth, generals - 1, traitors - 1, steps, wording, commander=True)
-    return Proof(all(step.holds for step in steps), tuple(steps))
+    return LemmaProof(all(step.holds for step in steps), tuple(steps))
 
 
 def _loyal_sender(
-    who: str, depth: int, receivers: int, traitors: int, order: Order, steps: list[Step], wording: _Wording
+    who: str, depth: int, receivers: int, traitors: int, order: Order, steps: list[ProofStep], wording: _Wording
 ) -> None:
     if depth == 0:
-        steps.append(Step(f"{upper(who)} tells every tent directly, so nobody can change the message.", True))
+        steps.append(
+            ProofStep(f"{upper(who)} tells every tent directly, so nobody can change the message.", True)
+        )
         return
     sure = receivers - traitors
     holds = sure >= traitors if order == wording.tie else sure > traitors
@@ -103,22 +105,27 @@ def _loyal_sender(
     )
     if not traitors:
         text = f"{upper(who)} says {order.upper()}, and nobody who passes it on lies."
-    steps.append(Step(text, holds))
+    steps.append(ProofStep(text, holds))
     if holds and depth > 1:
         _loyal_sender("a loyal lieutenant", depth - 1, receivers - 1, traitors, order, steps, wording)
 
 
 def _traitor_sender(
-    depth: int, receivers: int, traitors: int, steps: list[Step], wording: _Wording, commander: bool = False
+    depth: int,
+    receivers: int,
+    traitors: int,
+    steps: list[ProofStep],
+    wording: _Wording,
+    commander: bool = False,
 ) -> None:
     """Add the lines for a traitor as the sender; `traitors` are those among the receivers."""
     who = "the traitor commander" if commander else "a traitor lieutenant"
     if receivers - traitors < 2:
-        steps.append(Step(f"Fewer than two loyal tents listen to {who}: they cannot disagree.", True))
+        steps.append(ProofStep(f"Fewer than two loyal tents listen to {who}: they cannot disagree.", True))
         return
     if depth == 0:
         text = f"{upper(who)} is the last to speak: each tent believes what it hears."
-        steps.append(Step(text, False))
+        steps.append(ProofStep(text, False))
         return
     sure = receivers - 1 - traitors
     loyal = receivers - traitors
@@ -132,7 +139,7 @@ def _traitor_sender(
             f"{passes}. Each loyal tent counts {quantity(receivers - 1, 'vote')} on that: {sure} honest, which"
             f" {wording.fixed}, and {traitors} {wording.whose}; {outcome}."
         )
-    steps.append(Step(text, holds))
+    steps.append(ProofStep(text, holds))
     if not holds:
         return
     if depth > 1:
@@ -145,14 +152,14 @@ def _traitor_sender(
         text = (
             f"All loyal tents count the same {quantity(receivers, 'vote')}, but they count a tie differently."
         )
-        steps.append(Step(text, False))
+        steps.append(ProofStep(text, False))
     if all(step.holds for step in steps):
         text = (
             f"So all loyal tents count the same {quantity(receivers, 'vote')}, and make the same decision."
             if commander
             else f"So all loyal tents agree on what {who} passes on."
         )
-        steps.append(Step(text, True))
+        steps.append(ProofStep(text, True))
 
 
 # Count the votes that the player cannot influence, as evidence that a goal is impossible.

@@ -26,9 +26,9 @@ from engine.oracle.answers import (
     reported_cost,
     seatings,
 )
-from engine.oracle.oral.count_by_path import Tables, strategy_of
+from engine.oracle.oral.count_by_path import CostTables, strategy_of
 from engine.oracle.oral.knapsack import Condition
-from engine.oracle.oral.lemmas import Proof, Step, prove
+from engine.oracle.oral.lemmas import LemmaProof, ProofStep, prove
 from engine.oracle.question import (
     DEFAULT_LIMITS,
     Answer,
@@ -164,7 +164,7 @@ def _after_other_seats(question: Question) -> tuple[Run[Configuration], Model]:
 
 # The answer.
 
-_Cache = dict[tuple[tuple[int, ...], frozenset[int]], tuple[Mapping[int, Agent], Tables]]
+_Cache = dict[tuple[tuple[int, ...], frozenset[int]], tuple[Mapping[int, Agent], CostTables]]
 
 _CACHES: WeakKeyDictionary[Model, _Cache] = WeakKeyDictionary()
 """Cached tables by model. An entry is removed while it is in use."""
@@ -248,14 +248,14 @@ def _solve_seating(
 
 def _tables(
     model: Model, traitors: tuple[int, ...], owns: Callable[[str], bool], cast: Cast, cache: _Cache
-) -> Tables:
+) -> CostTables:
     """The tables for these traitors, reused from an earlier question if possible."""
     mine = frozenset(p for p in traitors if owns(f"traitor:{p}"))
     agents = {p: agent_for(cast, f"traitor:{p}") for p in traitors if p not in mine}
     known = cache.get((traitors, mine))
     if known is not None and known[0] == agents:
         return known[1]
-    tables = Tables(oral_machine(model), model.inputs[0], traitors, mine, agents)
+    tables = CostTables(oral_machine(model), model.inputs[0], traitors, mine, agents)
     cache[traitors, mine] = agents, tables
     return tables
 
@@ -316,10 +316,10 @@ def possible_traitor_sets(question: Question, now: Configuration) -> list[tuple[
     return [tuple(sorted({*now.traitors, *seating.seats})) for seating in found]
 
 
-def lemma_proofs(question: Question, now: Configuration) -> Proof:
+def lemma_proofs(question: Question, now: Configuration) -> LemmaProof:
     """Instantiate the two lemmas for this model, for each class of seatings that the player could take."""
     model, machine = question.model, oral_machine(question.model)
-    steps: list[Step] = []
+    steps: list[ProofStep] = []
     proves, seen = True, set()
     for traitors in possible_traitor_sets(question, now):
         ties = {machine.defaults[p] for p in range(1, machine.processes) if p not in traitors}
@@ -334,4 +334,4 @@ def lemma_proofs(question: Question, now: Configuration) -> Proof:
         )
         steps += proof.steps
         proves = proves and proof.proves
-    return Proof(proves, tuple(steps))
+    return LemmaProof(proves, tuple(steps))

@@ -10,7 +10,7 @@ from typing import Final, Literal
 from engine.model.configuration import Configuration, Measure
 from engine.model.faults import Faults
 from engine.model.machine import Machine
-from engine.model.network_faults import PERFECT, Cut
+from engine.model.network_faults import PERFECT, LinkCut
 from engine.model.orders import ORDERS, Order
 from engine.model.transitions import Model
 from engine.model.verdict import Property
@@ -112,18 +112,20 @@ def conditions_of(adversary: Adversary, machine: Machine) -> tuple[Property, ...
 
 
 @dataclass(frozen=True, slots=True)
-class Case:
+class AdversaryCase:
     """The adversary's choices before the run: the traitors' seats, the inputs, and the link failures."""
 
     seats: tuple[int, ...]
     inputs: tuple[Order | None, ...]
-    cuts: tuple[Cut, ...] = ()
+    cuts: tuple[LinkCut, ...] = ()
 
     def model(self, plan: Plan, adversary: Adversary) -> Model:
         return plan.model(self.inputs, faults_of(plan, adversary, self.seats, self.cuts))
 
 
-def faults_of(plan: Plan, adversary: Adversary, seats: tuple[int, ...], cuts: tuple[Cut, ...] = ()) -> Faults:
+def faults_of(
+    plan: Plan, adversary: Adversary, seats: tuple[int, ...], cuts: tuple[LinkCut, ...] = ()
+) -> Faults:
     """The faults of a plan with these traitors and link failures."""
     roads = replace(
         plan.roads,
@@ -206,13 +208,13 @@ def inputs(plan: Plan, adversary: Adversary, seats: tuple[int, ...] = ()) -> Ite
                 yield (*orders, *nobody[wishes:])
 
 
-def link_failures(plan: Plan, adversary: Adversary) -> Iterator[tuple[Cut, ...]]:
+def link_failures(plan: Plan, adversary: Adversary) -> Iterator[tuple[LinkCut, ...]]:
     """All schedules of link failures, fewest failures first, starting with none."""
     rounds = range(1, plan.machine.rounds + 1)
     for size in range(adversary.falls + 1):
         for roads in combinations(roads_of(plan), size):
             for times in product(rounds, repeat=size):
-                yield tuple(Cut(a, b, since) for (a, b), since in zip(roads, times, strict=True))
+                yield tuple(LinkCut(a, b, since) for (a, b), since in zip(roads, times, strict=True))
 
 
 def theorem_2_applies(plan: Plan) -> bool:
@@ -251,7 +253,7 @@ def behaviour_counts(
     conditions = conditions_of(adversary, plan.machine)
     for seats in placements(plan, adversary):
         for initial in inputs(plan, adversary, seats):
-            model = Case(seats, initial).model(plan, adversary)
+            model = AdversaryCase(seats, initial).model(plan, adversary)
             # Behaviours that lead to equal configurations have equal outcomes, so they are counted together.
             rounds: dict[Configuration, int] = {model.initial(): 1}
             while rounds:

@@ -15,12 +15,19 @@ from engine.model.agents import Agent, Flip, Silent, Split
 from engine.model.configuration import Choice
 from engine.model.faults import Faults
 from engine.model.machine import Timing
-from engine.model.network_faults import Cut
+from engine.model.network_faults import LinkCut
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.oracle.plans.adversary import Adversary, Case, class_size, inputs, link_failures, placements
+from engine.oracle.plans.adversary import (
+    Adversary,
+    AdversaryCase,
+    class_size,
+    inputs,
+    link_failures,
+    placements,
+)
 from engine.oracle.plans.attacks import Attack, CaseResult, SearchBudget, attack, attack_phase_king, proof
 from engine.oracle.plans.narrow_roads import describe_congestion, flipping_attack, without_capacity_limit
 from engine.oracle.plans.plan import Plan, Price, bill, inputs_for
@@ -109,7 +116,7 @@ class Assessment:
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class PricedPlan:
     """The assessment and price of one plan."""
 
     assessment: Assessment
@@ -126,8 +133,8 @@ class PlanComparison:
         certain: whether no plan with an unknown result could be cheaper than the best.
     """
 
-    best: Entry | None
-    entries: tuple[Entry, ...] = field(default=())
+    best: PricedPlan | None
+    entries: tuple[PricedPlan, ...] = field(default=())
     certain: bool = True
 
 
@@ -172,7 +179,7 @@ def cheapest(
     entries = []
     for plan in plans:
         assessment = assess(plan, adversary, limits)
-        entries.append(Entry(assessment, price.total(assessment.costs)))
+        entries.append(PricedPlan(assessment, price.total(assessment.costs)))
     payable = [entry for entry in entries if purse is None or entry.price <= purse]
     holding = [entry for entry in payable if entry.assessment.verdict == "holds"]
     best = min(holding, key=lambda entry: entry.price, default=None)
@@ -245,20 +252,20 @@ def _cases(
             if most is not None and len(cuts) >= most:
                 break
             for initial in inputs(plan, adversary, traitors):
-                found = attack(plan, adversary, Case(traitors, initial, cuts), meter, most)
+                found = attack(plan, adversary, AdversaryCase(traitors, initial, cuts), meter, most)
                 if found.attack is not None:
                     most = found.attack.cost if most is None else min(most, found.attack.cost)
                 yield found
 
 
-def _distinct_cuts(plan: Plan, adversary: Adversary, seats: tuple[int, ...]) -> Iterator[tuple[Cut, ...]]:
+def _distinct_cuts(plan: Plan, adversary: Adversary, seats: tuple[int, ...]) -> Iterator[tuple[LinkCut, ...]]:
     """The link failures to try, without those that only repeat an earlier run.
 
     If the adversary has no other choice, a single failure is determined by the first message that it loses.
     """
     single = adversary.falls == 1 and plan.machine.timing is Timing.ROUNDS
     runs = (
-        [Run(Case(seats, each).model(plan, adversary)) for each in inputs(plan, adversary, seats)]
+        [Run(AdversaryCase(seats, each).model(plan, adversary)) for each in inputs(plan, adversary, seats)]
         if single
         else []
     )
@@ -358,7 +365,7 @@ def _only_lie(found: Attack) -> str:
     return f" (sending {'nothing' if said == 'silence' else said} to {receiver})"
 
 
-def _describe_cuts(model: Model, cuts: tuple[Cut, ...]) -> str:
+def _describe_cuts(model: Model, cuts: tuple[LinkCut, ...]) -> str:
     """Describe the link failures, such as "C-L1 is cut in round 2"."""
     return join_names([f"{model.name(cut.a)}-{model.name(cut.b)} is cut in round {cut.since}" for cut in cuts])
 
@@ -446,7 +453,7 @@ def near_miss(plan: Plan, adversary: Adversary) -> Run[Any] | None:
 
 def _with_captures(plan: Plan, adversary: Adversary, spared: int) -> Run[Any]:
     """The run of two generals in which the city passes `spared` times, then captures for as long as it can."""
-    run: Run[Any] = Run(Case((), inputs_for(plan, ATTACK)).model(plan, adversary))
+    run: Run[Any] = Run(AdversaryCase((), inputs_for(plan, ATTACK)).model(plan, adversary))
     while (choice := run.pending) is not None:
         captures = choice.subject.kind == "fate" and len(run.picks) >= spared
         run = run.then(len(choice.options) - 1 if captures else choice.honest)
@@ -464,7 +471,7 @@ def _attacks(plan: Plan, adversary: Adversary) -> Iterator[Run[Any]]:
         kinds = (Split, Silent, _Forger)
     for cuts in link_failures(plan, adversary):
         for seats, kind in product(full, kinds if full[0] else kinds[:1]):
-            case = Case(seats, next(inputs(plan, adversary, seats)), cuts)
+            case = AdversaryCase(seats, next(inputs(plan, adversary, seats)), cuts)
             yield play(case.model(plan, adversary), {"traitor": kind()})
 
 

@@ -7,7 +7,7 @@ from typing import Any, Final, Literal
 from engine.model.configuration import Configuration
 from engine.model.day import Fault, day
 from engine.model.machine import Timing
-from engine.model.network_faults import PERFECT, Cut
+from engine.model.network_faults import PERFECT, LinkCut
 from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.play_out import play
 from engine.model.properties import find_property
@@ -18,9 +18,9 @@ from engine.model.verdict import Property
 from engine.oracle.agent import ADVERSARIES
 from engine.oracle.ask import ask
 from engine.oracle.oral.knapsack import Condition
-from engine.oracle.oral.lemmas import Proof, prove
+from engine.oracle.oral.lemmas import LemmaProof, prove
 from engine.oracle.oral.solver import fewest_lies
-from engine.oracle.plans.adversary import Adversary, Case, conditions_of, theorem_2_applies
+from engine.oracle.plans.adversary import Adversary, AdversaryCase, conditions_of, theorem_2_applies
 from engine.oracle.plans.phase_king import cheapest_attack, is_provably_safe
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import Explanation, Limit, Question, SearchLimits, Verdict, stopped_after
@@ -33,7 +33,7 @@ BOTH: Final = frozenset(("agreement", "validity"))
 
 
 def attack(
-    plan: Plan, adversary: Adversary, case: Case, meter: SearchBudget, most: int | None = None
+    plan: Plan, adversary: Adversary, case: AdversaryCase, meter: SearchBudget, most: int | None = None
 ) -> CaseResult:
     """The cheapest attack on a plan in one case, drawing on the search budget `meter`.
 
@@ -61,7 +61,7 @@ def attack(
 
 
 def _late_messages(
-    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...]
+    plan: Plan, adversary: Adversary, case: AdversaryCase, conditions: tuple[Property, ...]
 ) -> CaseResult | None:
     """Try delaying one message or two message groups (couriers), which costs the adversary nothing.
 
@@ -98,7 +98,7 @@ def _delayed_runs(model: Model) -> Iterator[Run[Configuration]]:
 
 
 def _at_no_cost(
-    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...], most: int
+    plan: Plan, adversary: Adversary, case: AdversaryCase, conditions: tuple[Property, ...], most: int
 ) -> CaseResult:
     """Check only for a zero-cost attack, when any other would be too expensive."""
     if most == 0 or case.cuts:
@@ -115,7 +115,12 @@ def _at_no_cost(
 
 
 def _oral(
-    plan: Plan, machine: OralMessages, adversary: Adversary, case: Case, meter: SearchBudget, most: int | None
+    plan: Plan,
+    machine: OralMessages,
+    adversary: Adversary,
+    case: AdversaryCase,
+    meter: SearchBudget,
+    most: int | None,
 ) -> CaseResult:
     order = case.inputs[0]
     assert order is not None
@@ -147,7 +152,7 @@ def _oral(
     return CaseResult("broken", "tables", Attack(name, case.seats, lies, run, least=sure), states)
 
 
-def proof(machine: OralMessages, seats: tuple[int, ...], order: Order) -> Proof:
+def proof(machine: OralMessages, seats: tuple[int, ...], order: Order) -> LemmaProof:
     """Instantiate the two OM(m) lemmas for these traitors."""
     ties = set(machine.defaults[1:])
     tie = ties.pop() if len(ties) == 1 else None
@@ -158,7 +163,7 @@ def proof(machine: OralMessages, seats: tuple[int, ...], order: Order) -> Proof:
 
 
 def _signed(
-    plan: Plan, machine: SignedMessages, adversary: Adversary, case: Case, most: int | None
+    plan: Plan, machine: SignedMessages, adversary: Adversary, case: AdversaryCase, most: int | None
 ) -> CaseResult | None:
     """The result by Theorem 2, or a single lie that breaks SM(m); None if neither covers the case."""
     if not theorem_2_applies(plan) or not _capacity_suffices(plan, machine):
@@ -189,7 +194,7 @@ def _capacity_suffices(plan: Plan, machine: SignedMessages) -> bool:
     return machine.chosen(1, (ATTACK, RETREAT)) == RETREAT and capacity == 1
 
 
-def _single_lie(model: Model, case: Case, victim: int) -> Attack | None:
+def _single_lie(model: Model, case: AdversaryCase, victim: int) -> Attack | None:
     """Break agreement with one lie: a chain of traitors' signatures sent to one general in the last round.
 
     It works if both orders together lead to a different decision from the order that the others hold. With a
@@ -225,13 +230,13 @@ def attack_phase_king(
     meter.used(found.states)
     if found.lies is None:
         return CaseResult(found.verdict, "court", states=found.states)
-    model = Case(seats, found.inputs).model(plan, adversary)
+    model = AdversaryCase(seats, found.inputs).model(plan, adversary)
     run = play(model, {"traitor": Script.of(tells=found.tells)})
     return CaseResult("broken", "court", Attack(found.condition, seats, found.lies, run), found.states)
 
 
 def _by_question(
-    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...], meter: SearchBudget
+    plan: Plan, adversary: Adversary, case: AdversaryCase, conditions: tuple[Property, ...], meter: SearchBudget
 ) -> CaseResult:
     """The cheapest attack over all conditions, found by the general solvers."""
     start: Run[Configuration] = Run(case.model(plan, adversary))
@@ -259,7 +264,7 @@ def _by_question(
 
 
 def _fewest_crashes(
-    plan: Plan, adversary: Adversary, case: Case, conditions: tuple[Property, ...], meter: SearchBudget
+    plan: Plan, adversary: Adversary, case: AdversaryCase, conditions: tuple[Property, ...], meter: SearchBudget
 ) -> CaseResult:
     """The fewest crashes in an asynchronous run, where a crash costs one step like any other pick.
 
@@ -302,7 +307,7 @@ class Attack:
     seats: tuple[int, ...]
     cost: int
     run: Run[Configuration] = field(compare=False)
-    cuts: tuple[Cut, ...] = ()
+    cuts: tuple[LinkCut, ...] = ()
     least: bool = True
 
     @property

@@ -25,7 +25,7 @@ def minimum_cut(riders: Collection[RouteGates], most: int) -> tuple[str, ...] | 
 
 
 @dataclass(frozen=True, slots=True)
-class Odds:
+class GateOdds:
     """The exact probability of each outcome for the message; they add up to 1.
 
     Attributes:
@@ -39,7 +39,7 @@ class Odds:
     calm: Fraction
 
 
-def odds(riders: Sequence[RouteGates], closed: Fraction, loss: Fraction = Fraction(0)) -> Odds:
+def odds(riders: Sequence[RouteGates], closed: Fraction, loss: Fraction = Fraction(0)) -> GateOdds:
     """The exact odds for one copy on each of the routes `riders`.
 
     Gates are closed independently with probability `closed`. A copy on an open route is lost with probability
@@ -55,4 +55,4 @@ def odds(riders: Sequence[RouteGates], closed: Fraction, loss: Fraction = Fracti
             lost += chance * loss**unblocked
             if not closed_gates:
                 calm = chance * (1 - loss**unblocked)
-    return Odds(lost, 1 - lost - calm, calm)
+    return GateOdds(lost, 1 - lost - calm, calm)

@@ -11,7 +11,7 @@ from engine.model.agents import Flip
 from engine.model.configuration import Configuration
 from engine.model.play_out import play
 from engine.model.run import Run
-from engine.oracle.plans.adversary import Adversary, Case, conditions_of, inputs
+from engine.oracle.plans.adversary import Adversary, AdversaryCase, conditions_of, inputs
 from engine.oracle.plans.attacks import Attack
 from engine.oracle.plans.plan import Plan
 from engine.protocols.oral.oral_messages import OralMessages
@@ -56,7 +56,7 @@ def flipping_attack(plan: Plan, adversary: Adversary) -> Attack | None:
     groups = [tuple(range(1, count + 1)) for count in range(most + 1)]
     for seats in groups if adversary.seats is None else [tuple(sorted(adversary.seats))]:
         for initial in inputs(plan, adversary, seats):
-            model = Case(seats, initial).model(plan, adversary)
+            model = AdversaryCase(seats, initial).model(plan, adversary)
             run = play(model, {"traitor": Flip()})
             for condition in conditions_of(adversary, machine):
                 if not condition.judge(model, run.now).holds:

@@ -174,7 +174,7 @@ SignedOrders = tuple[Mask, dict[Mask, Signers]]
 
 
 @dataclass(frozen=True, slots=True)
-class Position:
+class RoundPosition:
     """The state of a round before its next message is chosen.
 
     Attributes:
@@ -230,7 +230,7 @@ def signed_machine(question: Question) -> SignedMessages:
     return machine
 
 
-def position_of(question: Question, army: Roles, now: Configuration) -> Position:
+def position_of(question: Question, army: Roles, now: Configuration) -> RoundPosition:
     """Abstract a configuration whose next message is pending."""
     states = now.states
     out = 0
@@ -251,7 +251,7 @@ def position_of(question: Question, army: Roles, now: Configuration) -> Position
         have = {chain.order: chain.signers for chain in states[t].held}
         attack, retreat = (_known(have.get(order), now.round) for order in ORDERS)
         knowing.append((attack, retreat))
-    return Position(now.round, out, without_revealed(tuple(knowing), out), said)
+    return RoundPosition(now.round, out, without_revealed(tuple(knowing), out), said)
 
 
 def _known(signers: Signers | None, round_: int) -> OrderKnowledge:

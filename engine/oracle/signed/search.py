@@ -26,8 +26,8 @@ from engine.oracle.signed.position import (
     GoalOutcomes,
     Mask,
     OrderKnowledge,
-    Position,
     Roles,
+    RoundPosition,
     SignedOrders,
     Signers,
     TraitorKnowledge,
@@ -51,7 +51,7 @@ BIT: Final = (1, 2)
 
 @dataclass(frozen=True, slots=True)
 class RoundStart:
-    """The start of a round. The fields are those of `Position`."""
+    """The start of a round. The fields are those of `RoundPosition`."""
 
     round: int
     out: Mask
@@ -61,7 +61,7 @@ class RoundStart:
 class TraitorMoves:
     """The traitors' messages in all rounds from a position on. Those already chosen stay fixed."""
 
-    def __init__(self, army: Roles, begin: Position) -> None:
+    def __init__(self, army: Roles, begin: RoundPosition) -> None:
         self.army, self.begin = army, begin
 
     def honest(self, moment: RoundStart, speaker: int, receiver: int) -> Mask:
@@ -245,7 +245,7 @@ _Step = tuple[_Node | None, Lies]
 class SignedSearch:
     """The A* search from one position."""
 
-    def __init__(self, army: Roles, begin: Position, wanted: GoalOutcomes) -> None:
+    def __init__(self, army: Roles, begin: RoundPosition, wanted: GoalOutcomes) -> None:
         self.army, self.wanted = army, wanted
         self.letters = TraitorMoves(army, begin)
         self.root = _Node(RoundStart(begin.round, begin.out, begin.knowing))

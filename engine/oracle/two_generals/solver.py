@@ -110,7 +110,7 @@ class CapturePlan:
     takes: dict[int, int]
 
 
-class Tables:
+class CaptureTables:
     """The fewest captures for each pair of counts, computed in one pass over the remaining bundles."""
 
     def __init__(self, letters: BundleTree, limits: SearchLimits) -> None:
@@ -278,7 +278,7 @@ def _without_captures(question: Question, end: Run[Configuration]) -> Answer:
 def _fewest(question: Question, machine: Messengers, limits: SearchLimits) -> Answer:
     """The cheapest wanted outcome, if the capture budget allows it."""
     messages = BundleTree(machine, question.start.now)
-    tables = Tables(messages, limits)
+    tables = CaptureTables(messages, limits)
     aims = (BOTH_STAY,) if question.wanted else DISAGREEMENTS
     total = sum(node.copies for node in messages.nodes)
     most = 1

@@ -54,7 +54,7 @@ class Link:
 
 
 @dataclass(frozen=True, slots=True)
-class Chain:
+class WorldChain:
     """The chain of worlds of a plan, from "every letter arrives" to "no attack planned".
 
     Attributes:
@@ -71,7 +71,7 @@ def who_cannot_tell(one: Run[Configuration], other: Run[Configuration]) -> tuple
     return tuple(p for p in (0, 1) if indistinguishable(p, one, other))
 
 
-def chain(model: Model) -> Chain:
+def chain(model: Model) -> WorldChain:
     """The chain of worlds of a two-generals plan, ignoring the capture limit.
 
     Raises `Unanswerable` for other protocols.
@@ -91,7 +91,7 @@ def chain(model: Model) -> Chain:
         same = tuple(p for p, view in enumerate(before) if view == views[p])
         title = _title(taken) if number + 1 < len(worlds) else "no attack planned"
         links.append(Link(title, run, taken, same, tuple(run.now.decisions), _why(model, same)))
-    return Chain(tuple(links), next(i for i, link in enumerate(links) if not link.kept))
+    return WorldChain(tuple(links), next(i for i, link in enumerate(links) if not link.kept))
 
 
 def _why(model: Model, same: tuple[int, ...]) -> str:

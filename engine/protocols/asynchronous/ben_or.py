@@ -28,7 +28,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity, with_verb
 
@@ -271,49 +271,55 @@ class BenOr(Machine):
             ),
         )
 
-    def _termination(self, model: Model, configuration: Configuration) -> Verdict:
+    def _termination(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         loyal = model.loyal(configuration)
         undecided = [p for p in loyal if configuration.decisions[p] is None]
         if not undecided:
-            return Verdict(True, describe_decisions(model, configuration, loyal) or "no loyal process is left")
+            return PropertyVerdict(
+                True, describe_decisions(model, configuration, loyal) or "no loyal process is left"
+            )
         names = [model.name(p) for p in undecided]
         gave_up = [p for p in undecided if configuration.states[p].phase == DONE]
         if gave_up == undecided:
-            return Verdict(False, f"{join_names(names)} gave up undecided after {self.last} rounds")
+            return PropertyVerdict(False, f"{join_names(names)} gave up undecided after {self.last} rounds")
         why = f"{with_verb(names, 'has', 'have')} not decided"
         if model.choice(configuration) is None:
             why += f": {self.wait} votes are needed, and no more will come"
-        return Verdict(False, why)
+        return PropertyVerdict(False, why)
 
-    def _cycle(self, model: Model, configuration: Configuration) -> Verdict:
+    def _cycle(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         """Whether the run is back in its initial state, so that the scheduler could repeat it forever."""
         everybody = range(self.processes)
         if configuration.traitors:
-            return Verdict(False, "there are traitors, so nothing is claimed", stated=False)
+            return PropertyVerdict(False, "there are traitors, so nothing is claimed", stated=False)
         if configuration.crashed:
             down = join_names([model.name(p) for p in configuration.crashed])
-            return Verdict(False, f"{down} crashed")
+            return PropertyVerdict(False, f"{down} crashed")
         if any(value is not None for value in configuration.decisions):
-            return Verdict(False, describe_decisions(model, configuration, everybody))
+            return PropertyVerdict(False, describe_decisions(model, configuration, everybody))
         states = configuration.states
         passed = {self._finished_rounds(state) for state in states}
         if len(passed) > 1 or None in passed:
-            return Verdict(False, "the processes are not all at the start of the same round")
+            return PropertyVerdict(False, "the processes are not all at the start of the same round")
         rounds = passed.pop()
         if not rounds:
-            return Verdict(False, "no round has ended yet")
+            return PropertyVerdict(False, "no round has ended yet")
         if self.coin == "parity" and rounds % 2:
-            return Verdict(False, f"the coin rule gives another result in round {rounds + 1} than in round 1")
+            return PropertyVerdict(
+                False, f"the coin rule gives another result in round {rounds + 1} than in round 1"
+            )
         changed = [p for p in everybody if states[p].x != model.inputs[p]]
         if changed:
             who = changed[0]
             now, first = states[who].x.upper(), model.inputs[who].upper()
-            return Verdict(False, f"{model.name(who)} holds {now} but began with {first}")
+            return PropertyVerdict(False, f"{model.name(who)} holds {now} but began with {first}")
         old = sum(message.payload.round <= rounds for message in configuration.wire)
         if old:
-            return Verdict(False, f"messages of earlier rounds are left: {old}")
+            return PropertyVerdict(False, f"messages of earlier rounds are left: {old}")
         over = quantity(rounds, "round")
-        return Verdict(True, f"after {over} everybody is back at his starting order, and nobody has decided")
+        return PropertyVerdict(
+            True, f"after {over} everybody is back at his starting order, and nobody has decided"
+        )
 
     def _finished_rounds(self, state: BenOrState) -> int | None:
         """The number of rounds a process has finished, if it has just begun one or given up; else None."""

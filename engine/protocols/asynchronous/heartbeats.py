@@ -32,7 +32,7 @@ from engine.model.machine import Machine, Timing
 from engine.model.properties import termination
 from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, SEED, VERSION, Parameter, Protocol, generals
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, with_verb
 
@@ -185,25 +185,33 @@ class Heartbeats(Machine):
     def _live_watchers(self, configuration: Configuration) -> list[tuple[int, WatcherState]]:
         return [(p, configuration.states[p]) for p in self.watchers if p not in configuration.crashed]
 
-    def _accuracy(self, model: Model, configuration: Configuration) -> Verdict:
+    def _accuracy(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if OUTPOST in configuration.crashed:
-            return Verdict(True, "the outpost has crashed", stated=False)
+            return PropertyVerdict(True, "the outpost has crashed", stated=False)
         wrong = [model.name(p) for p, watch in self._live_watchers(configuration) if watch.suspects]
         if wrong:
-            return Verdict(False, f"{with_verb(wrong, 'suspects', 'suspect')} the outpost, but it is alive")
-        return Verdict(True, "the outpost is alive and nobody suspects it")
+            return PropertyVerdict(
+                False, f"{with_verb(wrong, 'suspects', 'suspect')} the outpost, but it is alive"
+            )
+        return PropertyVerdict(True, "the outpost is alive and nobody suspects it")
 
-    def _completeness(self, model: Model, configuration: Configuration) -> Verdict:
+    def _completeness(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if OUTPOST not in configuration.crashed:
-            return Verdict(True, "the outpost has not crashed", stated=False)
+            return PropertyVerdict(True, "the outpost has not crashed", stated=False)
         watching = self._live_watchers(configuration)
         active = [(model.name(p), watch) for p, watch in watching if watch.number <= self.beats]
         if not active:
-            return Verdict(True, "everybody had stopped watching when the outpost crashed", stated=False)
+            return PropertyVerdict(
+                True, "everybody had stopped watching when the outpost crashed", stated=False
+            )
         unaware = [name for name, watch in active if not watch.suspects]
         if unaware:
-            return Verdict(False, f"{with_verb(unaware, 'still believes', 'still believe')} it is alive")
-        return Verdict(True, f"{join_names([name for name, _ in active])} suspected the crashed outpost")
+            return PropertyVerdict(
+                False, f"{with_verb(unaware, 'still believes', 'still believe')} it is alive"
+            )
+        return PropertyVerdict(
+            True, f"{join_names([name for name, _ in active])} suspected the crashed outpost"
+        )
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         """Report whether each watcher `suspects` the outpost, and its number of `mistakes`."""

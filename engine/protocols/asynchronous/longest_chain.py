@@ -14,7 +14,7 @@ from engine.model.events import Answer, Ask, Command, Decide, Event, RoundEnd, S
 from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity
 
@@ -172,15 +172,15 @@ class LongestChain(Machine):
             ),
         )
 
-    def _finality(self, model: Model, configuration: Configuration) -> Verdict:
+    def _finality(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         race = configuration.states[ATTACKER]
         if configuration.decisions[MERCHANT] == REPLACED:
             why = f"{quantity(race.secret, 'block')} found in secret replace {race.public} public ones"
-            return Verdict(False, why)
+            return PropertyVerdict(False, why)
         asked = f"{race.public} of {self.confirmations} confirmations"
         if race.public >= self.confirmations:
             asked = f"the goods were delivered, {quantity(race.public, 'block')} are public"
-        return Verdict(True, f"{asked}, and the attacker has {race.secret} in secret")
+        return PropertyVerdict(True, f"{asked}, and the attacker has {race.secret} in secret")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         """Report each side's `blocks`, and each formula's `double_spend` probability and label.

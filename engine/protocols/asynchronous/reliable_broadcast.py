@@ -25,7 +25,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.model.versions import RulesVersion
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity, with_verb
@@ -203,32 +203,36 @@ class ReliableBroadcast(Machine):
             ),
         )
 
-    def _validity(self, model: Model, configuration: Configuration) -> Verdict:
+    def _validity(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         for down, why in ((configuration.traitors, "is a traitor"), (configuration.crashed, "crashed")):
             if 0 in down:
-                return Verdict(True, f"the commander {why}", stated=False)
+                return PropertyVerdict(True, f"the commander {why}", stated=False)
         order = model.inputs[0]
         loyal = model.loyal(configuration)
         for p in loyal:
             if configuration.decisions[p] not in (None, order):
                 did = self.decision_text(configuration.decisions[p])
-                return Verdict(False, f"{model.name(p)} {did} though the loyal commander said {order.upper()}")
+                return PropertyVerdict(
+                    False, f"{model.name(p)} {did} though the loyal commander said {order.upper()}"
+                )
         waiting = [model.name(p) for p in loyal if configuration.decisions[p] is None]
         said = f"the loyal commander said {order.upper()}"
         if waiting:
-            return Verdict(False, f"{said}, and {self._undelivered_text(model, configuration, waiting)}")
-        return Verdict(True, f"{said}: {describe_decisions(model, configuration, loyal)}", premise=said)
+            return PropertyVerdict(
+                False, f"{said}, and {self._undelivered_text(model, configuration, waiting)}"
+            )
+        return PropertyVerdict(True, f"{said}: {describe_decisions(model, configuration, loyal)}", premise=said)
 
-    def _totality(self, model: Model, configuration: Configuration) -> Verdict:
+    def _totality(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         loyal = model.loyal(configuration)
         done = [model.name(p) for p in loyal if configuration.decisions[p] is not None]
         waiting = [model.name(p) for p in loyal if configuration.decisions[p] is None]
         if not done:
-            return Verdict(True, "nobody has delivered an order")
+            return PropertyVerdict(True, "nobody has delivered an order")
         if waiting:
             without = self._undelivered_text(model, configuration, waiting)
-            return Verdict(False, f"{with_verb(done, 'has', 'have')} delivered an order, and {without}")
-        return Verdict(True, f"all have delivered: {describe_decisions(model, configuration, loyal)}")
+            return PropertyVerdict(False, f"{with_verb(done, 'has', 'have')} delivered an order, and {without}")
+        return PropertyVerdict(True, f"all have delivered: {describe_decisions(model, configuration, loyal)}")
 
     @staticmethod
     def _undelivered_text(model: Model, configuration: Configuration, waiting: list[str]) -> str:

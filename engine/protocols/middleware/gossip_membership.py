@@ -31,7 +31,7 @@ from engine.model.events import Answer, Ask, Command, Event, RoundEnd, Send, Sta
 from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
@@ -336,9 +336,9 @@ class GossipMembership(Machine):
             if p != member and member in configuration.states[p].having(*statuses)
         ]
 
-    def _same_members(self, model: Model, configuration: Configuration) -> Verdict:
+    def _same_members(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if configuration.phase is not Phase.OVER:
-            return Verdict(True, "there is still time for the news to spread")
+            return PropertyVerdict(True, "there is still time for the news to spread")
         group = self.group(model, configuration)
         for member in range(self.processes):
             listing = self._believers(model, configuration, member, ALIVE, SUSPECT)
@@ -346,33 +346,33 @@ class GossipMembership(Machine):
             if missing and (listing or member in group):
                 name = model.name(member)
                 if member in group:
-                    return Verdict(
+                    return PropertyVerdict(
                         False, f"{name} is in the group, but {with_verb(missing, 'does', 'do')} not list {name}"
                     )
-                return Verdict(
+                return PropertyVerdict(
                     False,
                     f"{with_verb(listing, 'lists', 'list')} {name}, but {with_verb(missing, 'does', 'do')} not",
                 )
-        return Verdict(True, "all members agree on who is in the group")
+        return PropertyVerdict(True, "all members agree on who is in the group")
 
-    def _accuracy(self, model: Model, configuration: Configuration) -> Verdict:
+    def _accuracy(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         for member in model.loyal(configuration):
             wrong = [] if member in self.leavers else self._believers(model, configuration, member, DEAD)
             if wrong:
                 who = with_verb(wrong, "believes", "believe")
-                return Verdict(False, f"{who} that {model.name(member)} is dead, which is false")
-        return Verdict(True, "no live member is believed dead")
+                return PropertyVerdict(False, f"{who} that {model.name(member)} is dead, which is false")
+        return PropertyVerdict(True, "no live member is believed dead")
 
-    def _completeness(self, model: Model, configuration: Configuration) -> Verdict:
+    def _completeness(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if configuration.phase is not Phase.OVER:
-            return Verdict(True, "there is still time to notice")
+            return PropertyVerdict(True, "there is still time to notice")
         for member in configuration.crashed:
             unaware = self._believers(model, configuration, member, ALIVE, SUSPECT)
             if unaware:
-                return Verdict(
+                return PropertyVerdict(
                     False, f"{with_verb(unaware, 'does', 'do')} not believe that {model.name(member)} is dead"
                 )
-        return Verdict(True, "all members believe that the crashed ones are dead")
+        return PropertyVerdict(True, "all members believe that the crashed ones are dead")
 
 
 GOSSIP_MEMBERSHIP = Protocol(

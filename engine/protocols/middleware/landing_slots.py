@@ -14,7 +14,7 @@ from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, 
 from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, FAIR, FIFO, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 
 NORTH: Final = 0
@@ -185,18 +185,18 @@ class LandingSlots(Machine):
             ),
         )
 
-    def _no_double_booking(self, model: Model, configuration: Configuration) -> Verdict:
+    def _no_double_booking(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         north, south = (set(state.given) for state in configuration.states)
         if north & south:
             slot = min(north & south)
             why = f"{model.name(NORTH)} and {model.name(SOUTH)} both gave slot {slot} to a plane"
-            return Verdict(False, why)
-        return Verdict(True, f"{len(north | south)} planes got a slot each")
+            return PropertyVerdict(False, why)
+        return PropertyVerdict(True, f"{len(north | south)} planes got a slot each")
 
-    def _few_circle(self, model: Model, configuration: Configuration) -> Verdict:
+    def _few_circle(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         count = circling(configuration)
         circle = "one plane circles" if count == 1 else f"{count or 'no'} planes circle"
-        return Verdict(count <= MAX_CIRCLING, circle)
+        return PropertyVerdict(count <= MAX_CIRCLING, circle)
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         states = configuration.states

@@ -26,7 +26,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
@@ -55,7 +55,7 @@ class Lease:
 
 
 @dataclass(frozen=True, slots=True)
-class Client:
+class LockClient:
     """A client's state. `token` is 0 without a grant; `holding` means that it *believes* it has the lock."""
 
     stage: Literal["waiting", "holding", "written", "refused", "stopped"] = "waiting"
@@ -111,7 +111,7 @@ class LockService(Machine):
         self.names = (*(f"C{i}" for i in range(1, clients + 1)), "Lock", "Store")
 
     def begin(self, process: int) -> Any:
-        return Lock() if process == self.lock else Store() if process == self.store else Client()
+        return Lock() if process == self.lock else Store() if process == self.store else LockClient()
 
     def needs_timer(self, process: int, state: Any, key: Any) -> bool:
         return not isinstance(key, Lease) or (state.holder >= 0 and key.token == state.token)
@@ -130,7 +130,7 @@ class LockService(Machine):
             return self._store_step(state, event)
         return self._client_step(state, event)
 
-    def _client_step(self, state: Client, event: Event) -> tuple[Client, tuple[Command, ...]]:
+    def _client_step(self, state: LockClient, event: Event) -> tuple[LockClient, tuple[Command, ...]]:
         if state.stage == "stopped":
             return state, ()
         if isinstance(event, (Start, Restart)):
@@ -142,9 +142,9 @@ class LockService(Machine):
             return state, ()
         payload = event.message.payload
         if payload.what == "grant":
-            return Client("holding", payload.token), (SetTimer(WORK),)
+            return LockClient("holding", payload.token), (SetTimer(WORK),)
         if payload.what == "expired":
-            return Client("stopped", payload.token) if state.stage in ("waiting", "holding") else state, ()
+            return LockClient("stopped", payload.token) if state.stage in ("waiting", "holding") else state, ()
         stage: Any = payload.what
         return replace(state, stage=stage), (Send(self.lock, LockMessage("release", state.token)),)
 
@@ -250,27 +250,29 @@ class LockService(Machine):
             ),
         )
 
-    def _no_overwrite(self, model: Model, configuration: Configuration) -> Verdict:
+    def _no_overwrite(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         store = configuration.states[self.store]
         for earlier, later in pairwise(store.writes):
             if later < earlier:
-                return Verdict(False, f"the write with token {later} overwrote the one with token {earlier}")
+                return PropertyVerdict(
+                    False, f"the write with token {later} overwrote the one with token {earlier}"
+                )
         for token in store.refused:
-            return Verdict(True, f"the late write with token {token} was refused")
-        return Verdict(True, "all writes came in the order of their tokens")
+            return PropertyVerdict(True, f"the late write with token {token} was refused")
+        return PropertyVerdict(True, "all writes came in the order of their tokens")
 
-    def _mutual_exclusion(self, model: Model, configuration: Configuration) -> Verdict:
+    def _mutual_exclusion(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if configuration.noted:
             one, other = (model.name(p) for p in configuration.noted[0])
-            return Verdict(False, f"{one} and {other} both thought that they held the lock")
-        return Verdict(True, "no two clients thought they held the lock at once")
+            return PropertyVerdict(False, f"{one} and {other} both thought that they held the lock")
+        return PropertyVerdict(True, "no two clients thought they held the lock at once")
 
-    def _progress(self, model: Model, configuration: Configuration) -> Verdict:
+    def _progress(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         up = [p for p in model.loyal(configuration) if p < self.clients]
         stuck = [model.name(p) for p in up if configuration.states[p].stage == "waiting"]
         if stuck:
-            return Verdict(False, f"{with_verb(stuck, 'waits', 'wait')} for the lock")
-        return Verdict(True, "every live client got the lock")
+            return PropertyVerdict(False, f"{with_verb(stuck, 'waits', 'wait')} for the lock")
+        return PropertyVerdict(True, "every live client got the lock")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         store = configuration.states[self.store]

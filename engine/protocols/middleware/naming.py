@@ -14,7 +14,7 @@ from engine.model.events import Command, Event, Message, RoundEnd, Send, Start
 from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, CRASHES, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import quantity, with_verb
 
@@ -69,7 +69,7 @@ class Camp:
 
 
 @dataclass(frozen=True, slots=True)
-class Client:
+class NamingClient:
     """The state of a client.
 
     Attributes:
@@ -128,7 +128,7 @@ class Naming(Machine):
         return NEW if self.moves and tick >= self.moves else OLD
 
     def begin(self, process: int) -> Any:
-        return Directory() if process == DIRECTORY else Camp() if process in (OLD, NEW) else Client()
+        return Directory() if process == DIRECTORY else Camp() if process in (OLD, NEW) else NamingClient()
 
     def step(self, process: int, state: Any, event: Event) -> tuple[Any, tuple[Command, ...]]:
         if not isinstance(event, (Start, RoundEnd)):
@@ -170,8 +170,8 @@ class Naming(Machine):
         return state, (Send(DIRECTORY, NamingMessage("register", process, next_tick)),)
 
     def _client_step(
-        self, process: int, state: Client, tick: int, inbox: Inbox
-    ) -> tuple[Client, tuple[Command, ...]]:
+        self, process: int, state: NamingClient, tick: int, inbox: Inbox
+    ) -> tuple[NamingClient, tuple[Command, ...]]:
         """Send a request to the cached camp in every tick, or look it up. Retry a lookup that times out."""
         for message in inbox:
             if message.payload.what == "answer" and message.payload.camp != NO_ADDRESS:
@@ -237,22 +237,22 @@ class Naming(Machine):
             ),
         )
 
-    def _staleness(self, model: Model, configuration: Configuration) -> Verdict:
+    def _staleness(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         states = configuration.states
         directory = states[DIRECTORY]
         if not self.moves or self.moves > configuration.round:
-            return Verdict(True, "the server has not moved", stated=False)
+            return PropertyVerdict(True, "the server has not moved", stated=False)
         # The directory names the old camp until it learns of the new one or the old entry expires.
         end = directory.learned or directory.at + self.registration
         last, who = max((states[client].wrote_old, client) for client in self.clients)
         if last > end + self.ttl:
             why = f"{model.name(who)} wrote to the old camp in tick {last}; the directory named it until {end}"
-            return Verdict(False, why)
-        return Verdict(
+            return PropertyVerdict(False, why)
+        return PropertyVerdict(
             True, f"the directory named the old camp until tick {end}; the last request to it: {last}"
         )
 
-    def _found(self, model: Model, configuration: Configuration) -> Verdict:
+    def _found(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         home = self.home(configuration.round)
         lost = [
             model.name(client)
@@ -261,13 +261,13 @@ class Naming(Machine):
             and (configuration.states[client].camp != home or home in configuration.crashed)
         ]
         if lost:
-            return Verdict(False, f"{with_verb(lost, 'does', 'do')} not write to the right camp")
-        return Verdict(True, f"everybody writes to the {self.names[home].lower()}")
+            return PropertyVerdict(False, f"{with_verb(lost, 'does', 'do')} not write to the right camp")
+        return PropertyVerdict(True, f"everybody writes to the {self.names[home].lower()}")
 
-    def _few_misrouted(self, model: Model, configuration: Configuration) -> Verdict:
+    def _few_misrouted(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         states = configuration.states
         astray = states[OLD].astray + states[NEW].astray
-        return Verdict(astray <= self.spare, f"{quantity(astray, 'request')} went to the wrong camp")
+        return PropertyVerdict(astray <= self.spare, f"{quantity(astray, 'request')} went to the wrong camp")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         states = configuration.states

@@ -25,7 +25,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 
 CLIENT: Final = 0
@@ -69,7 +69,7 @@ class Task:
 
 
 @dataclass(frozen=True, slots=True)
-class Client:
+class CallClient:
     """The state of the client. It is on disk, except for the timer.
 
     Attributes:
@@ -84,7 +84,7 @@ class Client:
 
 
 @dataclass(frozen=True, slots=True)
-class Server:
+class CallServer:
     """The state of the server.
 
     Attributes:
@@ -127,7 +127,7 @@ class RemoteCall(Machine):
         self.table = table if style == "at-most-once" else ""
 
     def begin(self, process: int) -> Any:
-        return Client() if process == CLIENT else Server((0,) * self.requests)
+        return CallClient() if process == CLIENT else CallServer((0,) * self.requests)
 
     def needs_timer(self, process: int, state: Any, key: Any) -> bool:
         return not isinstance(key, RetryTimer) or key.request == state.request
@@ -140,7 +140,7 @@ class RemoteCall(Machine):
 
     # The client.
 
-    def _client_step(self, state: Client, event: Event) -> tuple[Client, tuple[Command, ...]]:
+    def _client_step(self, state: CallClient, event: Event) -> tuple[CallClient, tuple[Command, ...]]:
         if isinstance(event, Start):
             return self._next_request(state)
         if isinstance(event, Restart) and 1 <= state.request <= self.requests:
@@ -155,17 +155,17 @@ class RemoteCall(Machine):
             return state, (*done, *commands)
         return state, ()
 
-    def _call(self, state: Client) -> tuple[Client, tuple[Command, ...]]:
+    def _call(self, state: CallClient) -> tuple[CallClient, tuple[Command, ...]]:
         call = Send(SERVER, RpcMessage("call", state.request))
         return replace(state, tries=state.tries + 1), (call, SetTimer(RetryTimer(state.request)))
 
-    def _next_request(self, state: Client) -> tuple[Client, tuple[Command, ...]]:
+    def _next_request(self, state: CallClient) -> tuple[CallClient, tuple[Command, ...]]:
         state = replace(state, request=state.request + 1, tries=0)
         return self._call(state) if state.request <= self.requests else (state, ())
 
     # The server.
 
-    def _server_step(self, state: Server, event: Event) -> tuple[Server, tuple[Command, ...]]:
+    def _server_step(self, state: CallServer, event: Event) -> tuple[CallServer, tuple[Command, ...]]:
         if isinstance(event, Receive):
             return self._on_call(state, event.message.payload.request)
         if isinstance(event, Timeout) and isinstance(event.key, Task):
@@ -181,7 +181,7 @@ class RemoteCall(Machine):
             return replace(state, table=() if self.table == "volatile" else state.table, working=()), ()
         return state, ()
 
-    def _on_call(self, state: Server, request: int) -> tuple[Server, tuple[Command, ...]]:
+    def _on_call(self, state: CallServer, request: int) -> tuple[CallServer, tuple[Command, ...]]:
         if request in state.working:
             return state, ()
         if request in state.table:
@@ -196,12 +196,12 @@ class RemoteCall(Machine):
         working = tuple(sorted((*state.working, request)))
         return replace(first(state, request), working=working), (*reply, SetTimer(Task(request, "finish")))
 
-    def _debit(self, state: Server, request: int) -> Server:
+    def _debit(self, state: CallServer, request: int) -> CallServer:
         debits = list(state.debits)
         debits[request - 1] += 1
         return replace(state, debits=tuple(debits))
 
-    def _record(self, state: Server, request: int) -> Server:
+    def _record(self, state: CallServer, request: int) -> CallServer:
         return replace(state, table=tuple(sorted({*state.table, request})))
 
     # Display and properties.
@@ -256,28 +256,32 @@ class RemoteCall(Machine):
             Property("receipt", "eventually", self._receipt, known, doubt),
         )
 
-    def _check_debits(self, model: Model, configuration: Configuration, *, twice: bool, never: bool) -> Verdict:
+    def _check_debits(
+        self, model: Model, configuration: Configuration, *, twice: bool, never: bool
+    ) -> PropertyVerdict:
         server = configuration.states[SERVER]
         for request, count in enumerate(server.debits, 1):
             which = f"request {request}" if self.requests > 1 else "the request"
             if twice and count > 1:
                 times = "twice" if count == 2 else f"{count} times"
-                return Verdict(False, f"{which} was carried out {times}: {-DEBIT * count} instead of {-DEBIT}")
+                return PropertyVerdict(
+                    False, f"{which} was carried out {times}: {-DEBIT * count} instead of {-DEBIT}"
+                )
             if never and not count:
-                return Verdict(False, f"{which} was never carried out")
-        return Verdict(True, f"the account is charged {DEBIT * sum(server.debits)} in total")
+                return PropertyVerdict(False, f"{which} was never carried out")
+        return PropertyVerdict(True, f"the account is charged {DEBIT * sum(server.debits)} in total")
 
-    def _receipt(self, model: Model, configuration: Configuration) -> Verdict:
+    def _receipt(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         client = configuration.states[CLIENT]
         missing = self.requests - len(client.receipts)
         if CLIENT in configuration.crashed:
-            return Verdict(True, "the client is down", stated=False)
+            return PropertyVerdict(True, "the client is down", stated=False)
         if missing:
-            return Verdict(
+            return PropertyVerdict(
                 False,
                 f"the client has no receipt for {missing} of {self.requests} requests, and cannot know why",
             )
-        return Verdict(True, "the client has every receipt")
+        return PropertyVerdict(True, "the client has every receipt")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         client = configuration.states[CLIENT]

@@ -25,7 +25,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 
 State = tuple[Order | None, Levels]
 
@@ -90,28 +90,28 @@ class InteractiveConsistency(RelayingMachine):
             if configuration.decisions[p] is not None
         }
 
-    def _agreement(self, model: Model, configuration: Configuration) -> Verdict:
+    def _agreement(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         vectors = self._vectors(model, configuration)
         if len(vectors) < 2:
-            return Verdict(True, "there are fewer than two loyal generals", stated=False)
+            return PropertyVerdict(True, "there are fewer than two loyal generals", stated=False)
         first, *others = vectors
         for p in others:
             for j, (mine, theirs) in enumerate(zip(vectors[first], vectors[p], strict=True)):
                 if mine != theirs:
                     ours = f"{model.name(first)} has {mine.upper()} for {model.name(j)}"
-                    return Verdict(False, f"{ours}, {model.name(p)} {theirs.upper()}")
-        return Verdict(True, "all loyal generals have the same vector")
+                    return PropertyVerdict(False, f"{ours}, {model.name(p)} {theirs.upper()}")
+        return PropertyVerdict(True, "all loyal generals have the same vector")
 
-    def _validity(self, model: Model, configuration: Configuration) -> Verdict:
+    def _validity(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         for p, vector in self._vectors(model, configuration).items():
             for j in model.loyal(configuration):
                 if vector[j] != model.inputs[j]:
-                    return Verdict(
+                    return PropertyVerdict(
                         False,
                         f"{model.name(p)} has {vector[j].upper()} for the loyal {model.name(j)},"
                         f" who said {model.inputs[j].upper()}",
                     )
-        return Verdict(True, "all loyal vectors contain the true orders of all loyal generals")
+        return PropertyVerdict(True, "all loyal vectors contain the true orders of all loyal generals")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         loyal = model.loyal(configuration)

@@ -10,7 +10,7 @@ from engine.model.configuration import Configuration
 from engine.model.orders import Order
 from engine.model.properties import describe_decisions
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names
 
@@ -161,22 +161,22 @@ def majorities(acceptors: Iterable[Any], majority: int) -> list[Proposal]:
 def agreement(proposers: Sequence[int], acceptors: Sequence[int], majority: int) -> Property:
     """At most one value is ever chosen, and no proposer learns another. Crashed processes count too."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         found = chosen(configuration, acceptors, majority)
         if len({value for _, value in found}) > 1:
             two = [next(entry for entry in found if entry[1] == value) for value in model.machine.verdicts]
             (one, first), (other, second) = ((value.upper(), ballot) for ballot, value in two)
-            return Verdict(False, f"{one} is chosen in ballot {first}, {other} in ballot {second}")
+            return PropertyVerdict(False, f"{one} is chosen in ballot {first}, {other} in ballot {second}")
         learned = [p for p in proposers if configuration.decisions[p] is not None]
         values = {value for _, value in found} | {configuration.decisions[p] for p in learned}
         if len(values) > 1:
             if len({configuration.decisions[p] for p in learned}) > 1:
-                return Verdict(False, describe_decisions(model, configuration, learned))
+                return PropertyVerdict(False, describe_decisions(model, configuration, learned))
             which = _votes_text(model, configuration, acceptors, found[0])
-            return Verdict(False, f"{which}, yet {describe_decisions(model, configuration, learned)}")
+            return PropertyVerdict(False, f"{which}, yet {describe_decisions(model, configuration, learned)}")
         if not found:
-            return Verdict(True, "nothing is chosen yet")
-        return Verdict(True, _votes_text(model, configuration, acceptors, found[0]))
+            return PropertyVerdict(True, "nothing is chosen yet")
+        return PropertyVerdict(True, _votes_text(model, configuration, acceptors, found[0]))
 
     kept = "at most one order is ever chosen"
     return Property("agreement", "always", judge, kept, "two orders are chosen")
@@ -185,15 +185,17 @@ def agreement(proposers: Sequence[int], acceptors: Sequence[int], majority: int)
 def validity(proposers: Sequence[int], acceptors: Sequence[int], majority: int) -> Property:
     """Only values that a proposer started with are chosen or learned."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         own = {model.inputs[p] for p in proposers}
         values = {value for _, value in chosen(configuration, acceptors, majority)}
         values |= {configuration.decisions[p] for p in proposers} - {None}
         for value in sorted(values - own):
-            return Verdict(False, f"{value.upper()} is chosen though no proposer started with it")
+            return PropertyVerdict(False, f"{value.upper()} is chosen though no proposer started with it")
         if not values:
-            return Verdict(True, "nothing is chosen yet")
-        return Verdict(True, f"a proposer started with {join_names(sorted(value.upper() for value in values))}")
+            return PropertyVerdict(True, "nothing is chosen yet")
+        return PropertyVerdict(
+            True, f"a proposer started with {join_names(sorted(value.upper() for value in values))}"
+        )
 
     kept = "only a value that a proposer started with is chosen"
     return Property("validity", "always", judge, kept, "a value is chosen that no proposer started with")
@@ -202,15 +204,15 @@ def validity(proposers: Sequence[int], acceptors: Sequence[int], majority: int) 
 def promises_kept(proposers: Sequence[int]) -> Property:
     """P1a: a promise reports the last proposal accepted, and after it nothing in a lower ballot is accepted."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         for p, state in enumerate(configuration.states):
             if p in proposers or state.breach is None:
                 continue
             broken = f"{model.name(p)} promised {state.breach.promised} and"
             what = f"accepted {state.breach.value.upper()} at {state.breach.ballot}"
             then = "then" if state.breach.after else "did not say that it had"
-            return Verdict(False, f"{broken} {then} {what}")
-        return Verdict(True, "every promise is kept")
+            return PropertyVerdict(False, f"{broken} {then} {what}")
+        return PropertyVerdict(True, "every promise is kept")
 
     kept = "every acceptor keeps its promises"
     return Property("promises-kept", "always", judge, kept, "an acceptor breaks its promise")
@@ -219,7 +221,7 @@ def promises_kept(proposers: Sequence[int]) -> Property:
 def proposals_safe(proposers: Sequence[int], acceptors: Sequence[int], majority: int) -> Property:
     """P2c: for a proposal (b, v), some majority accepted nothing below b, or v in the highest ballot below."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         states = configuration.states
         horizon = max(states[a].horizon for a in acceptors)
         proposals = {(states[p].ballot, states[p].value) for p in proposers if states[p].value}
@@ -228,8 +230,8 @@ def proposals_safe(proposers: Sequence[int], acceptors: Sequence[int], majority:
             if ballot > horizon and not any(
                 _allows(configuration, quorum, ballot, value) for quorum in combinations(acceptors, majority)
             ):
-                return Verdict(False, f"no majority allows {value.upper()} to be proposed at {ballot}")
-        return Verdict(True, "every proposal is allowed by a majority")
+                return PropertyVerdict(False, f"no majority allows {value.upper()} to be proposed at {ballot}")
+        return PropertyVerdict(True, "every proposal is allowed by a majority")
 
     kept = "every proposal respects what a majority accepted in lower ballots"
     return Property(

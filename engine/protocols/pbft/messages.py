@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from engine.model.configuration import Configuration
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, with_verb
 
@@ -201,57 +201,59 @@ def _requested(initial: Sequence[str], configuration: Configuration) -> tuple[st
     return (*initial, *(request for state in configuration.states for request in state.taken))
 
 
-def _agreement(model: Model, configuration: Configuration) -> Verdict:
+def _agreement(model: Model, configuration: Configuration) -> PropertyVerdict:
     first: dict[int, tuple[int, str]] = {}
     for p, state in _loyal(configuration):
         for number, request in state.committed:
             other, known = first.setdefault(number, (p, request))
             if known != request:
                 ours = f"{model.name(other)} committed {known} as {number}"
-                return Verdict(False, f"{ours}, {model.name(p)} committed {request}")
+                return PropertyVerdict(False, f"{ours}, {model.name(p)} committed {request}")
     if not first:
-        return Verdict(True, "nobody has committed anything")
+        return PropertyVerdict(True, "nobody has committed anything")
     what = [f"{k} is {'empty' if request == NULL else request}" for k, (_, request) in sorted(first.items())]
-    return Verdict(True, f"the logs agree: {join_names(what)}")
+    return PropertyVerdict(True, f"the logs agree: {join_names(what)}")
 
 
-def _validity(requests: Sequence[str], model: Model, configuration: Configuration) -> Verdict:
+def _validity(requests: Sequence[str], model: Model, configuration: Configuration) -> PropertyVerdict:
     for p, state in _loyal(configuration):
         for request in executed(state.committed):
             if request not in requests:
-                return Verdict(False, f"{model.name(p)} executed {request}, which no client asked for")
-    return Verdict(True, "only client requests were executed, once each")
+                return PropertyVerdict(False, f"{model.name(p)} executed {request}, which no client asked for")
+    return PropertyVerdict(True, "only client requests were executed, once each")
 
 
-def _answered(requests: Sequence[str], faults: int, model: Model, configuration: Configuration) -> Verdict:
+def _answered(
+    requests: Sequence[str], faults: int, model: Model, configuration: Configuration
+) -> PropertyVerdict:
     states = _loyal(configuration)
     for request in requests:
         by = [model.name(p) for p, state in states if request in executed(state.committed)]
         if len(by) <= faults:
             who = f"only {join_names(by)}" if by else "no loyal replica"
-            return Verdict(
+            return PropertyVerdict(
                 False, f"{who} executed {request}, but its client needs {faults + 1} matching replies"
             )
-    return Verdict(True, f"at least {faults + 1} loyal replicas executed each request")
+    return PropertyVerdict(True, f"at least {faults + 1} loyal replicas executed each request")
 
 
-def _termination(requests: Sequence[str], model: Model, configuration: Configuration) -> Verdict:
+def _termination(requests: Sequence[str], model: Model, configuration: Configuration) -> PropertyVerdict:
     waiting = [
         model.name(p)
         for p, state in _loyal(configuration)
         if p not in configuration.crashed and len(executed(state.committed)) < len(requests)
     ]
     if waiting:
-        return Verdict(False, f"{with_verb(waiting, 'has', 'have')} not executed every request")
-    return Verdict(True, "every loyal replica executed every request")
+        return PropertyVerdict(False, f"{with_verb(waiting, 'has', 'have')} not executed every request")
+    return PropertyVerdict(True, "every loyal replica executed every request")
 
 
-def _primary_kept(model: Model, configuration: Configuration) -> Verdict:
+def _primary_kept(model: Model, configuration: Configuration) -> PropertyVerdict:
     moved_on = [model.name(p) for p, state in _loyal(configuration) if state.view > 0]
     first = model.name(0)
     if len(moved_on) == len(_loyal(configuration)):
-        return Verdict(False, f"nobody follows {first} any more")
-    return Verdict(
+        return PropertyVerdict(False, f"nobody follows {first} any more")
+    return PropertyVerdict(
         True, f"only {join_names(moved_on)} asked for another leader" if moved_on else f"{first} still leads"
     )
 

@@ -7,7 +7,7 @@ from typing import Final, Literal, NamedTuple
 
 from engine.model.configuration import Configuration
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 
 
 class LogEntry(NamedTuple):
@@ -117,7 +117,7 @@ def message_text(message: object) -> str:
 # Each check yields a sentence for every violation. Most need the history of the run, which `records` collects.
 
 
-class Record(NamedTuple):
+class TermLog(NamedTuple):
     """A log that a server had as leader, or had committed, in some term."""
 
     kind: Literal["led", "committed"]
@@ -126,16 +126,16 @@ class Record(NamedTuple):
     log: Log
 
 
-def records(states: Sequence[Server]) -> Iterator[Record]:
+def records(states: Sequence[Server]) -> Iterator[TermLog]:
     """The history variables for these states."""
     for server, state in enumerate(states):
         if state.role == "leader":
-            yield Record("led", state.term, server, state.log)
+            yield TermLog("led", state.term, server, state.log)
         if state.commit_index:
-            yield Record("committed", state.term, server, state.log[: state.commit_index])
+            yield TermLog("committed", state.term, server, state.log[: state.commit_index])
 
 
-def compacted(history: tuple[Record, ...], new: Iterable[Record]) -> tuple[Record, ...]:
+def compacted(history: tuple[TermLog, ...], new: Iterable[TermLog]) -> tuple[TermLog, ...]:
     """The history with new records, but without any that another implies. It grows with leaders, not writes."""
     for record in new:
         if not any(_implies(old, record) for old in reversed(history)):
@@ -143,7 +143,7 @@ def compacted(history: tuple[Record, ...], new: Iterable[Record]) -> tuple[Recor
     return history
 
 
-def _implies(record: Record, other: Record) -> bool:
+def _implies(record: TermLog, other: TermLog) -> bool:
     if record.kind == other.kind == "committed":
         return record.term <= other.term and _is_prefix(other.log, record.log)
     return record[:3] == other[:3] and _is_prefix(other.log, record.log)
@@ -153,7 +153,7 @@ def _is_prefix(prefix: Log, log: Log) -> bool:
     return log[: len(prefix)] == prefix
 
 
-def _history(now: Configuration, kind: str) -> list[Record]:
+def _history(now: Configuration, kind: str) -> list[TermLog]:
     return [record for record in now.noted if record.kind == kind]
 
 
@@ -213,9 +213,9 @@ def _property(
     broken: str,
     promised: bool = True,
 ) -> Property:
-    def judge(model: Model, now: Configuration) -> Verdict:
+    def judge(model: Model, now: Configuration) -> PropertyVerdict:
         violation = next(violations(model, now), None)
-        return Verdict(violation is None, violation or kept)
+        return PropertyVerdict(violation is None, violation or kept)
 
     return Property(name, "always", judge, kept, broken, promised)
 

@@ -23,7 +23,7 @@ from engine.model.protocol_spec import generals as how_many
 from engine.model.signatures.chain import Chain, countersign, signature_scheme, signed_chain
 from engine.model.signatures.evidence import evidence
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.protocols.graph import neighbours
 from engine.protocols.signed.common import SignedState
 from engine.protocols.signed.traitor_moves import CollusionMachine
@@ -227,7 +227,7 @@ SIGNED_MESSAGES = Protocol(
 def proof(processes: Sequence[int]) -> Property:
     """A loyal process among these holds two different orders with the same day and first signer."""
 
-    def judge(model: Model, configuration: Configuration) -> Verdict:
+    def judge(model: Model, configuration: Configuration) -> PropertyVerdict:
         holders = []
         for p in processes:
             first = {
@@ -239,8 +239,8 @@ def proof(processes: Sequence[int]) -> Property:
             if p in model.loyal(configuration) and len({row[:2] for row in first}) < len(first):
                 holders.append(model.name(p))
         if not holders:
-            return Verdict(False, "no loyal general has two different orders with the same first seal")
-        return Verdict(
+            return PropertyVerdict(False, "no loyal general has two different orders with the same first seal")
+        return PropertyVerdict(
             True, f"{with_verb(holders, 'has', 'have')} two different orders with the same first seal"
         )
 

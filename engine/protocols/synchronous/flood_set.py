@@ -30,7 +30,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names, quantity
 
@@ -232,7 +232,7 @@ class EarlyDeciding(FloodSet):
         )
 
 
-def _promptness(model: Model, configuration: Configuration) -> Verdict:
+def _promptness(model: Model, configuration: Configuration) -> PropertyVerdict:
     """Whether all survivors decided by round t+1, where t is the number of crashes so far."""
     crashes = len(configuration.crashed)
     due = crashes + 1
@@ -243,8 +243,8 @@ def _promptness(model: Model, configuration: Configuration) -> Verdict:
             late.append(model.name(p))
     counted = "no crash" if not crashes else quantity(crashes, "crash")
     if late:
-        return Verdict(False, f"with {counted}, {join_names(late)} had not decided by round {due}")
-    return Verdict(True, f"with {counted}, no survivor needed longer than round {due}")
+        return PropertyVerdict(False, f"with {counted}, {join_names(late)} had not decided by round {due}")
+    return PropertyVerdict(True, f"with {counted}, no survivor needed longer than round {due}")
 
 
 def _protocol(

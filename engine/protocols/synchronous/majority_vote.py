@@ -28,7 +28,7 @@ from engine.model.protocol_spec import (
     generals,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
@@ -192,40 +192,46 @@ class MajorityVote(Machine):
         states = configuration.states
         return {p: states[p] for p in model.loyal(configuration) if p and states[p].outputs}
 
-    def _validity(self, model: Model, configuration: Configuration) -> Verdict:
+    def _validity(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if 0 not in model.loyal(configuration):
-            return Verdict(True, f"{model.name(0)} is faulty", stated=False)
+            return PropertyVerdict(True, f"{model.name(0)} is faulty", stated=False)
         order = model.inputs[0]
         healthy = [p for p in model.loyal(configuration) if p]
         for p in healthy:
             if configuration.decisions[p] not in (None, order):
                 did = model.machine.decision_text(configuration.decisions[p])
-                return Verdict(False, f"{model.name(p)} {did} though {model.name(0)} read {order.upper()}")
+                return PropertyVerdict(
+                    False, f"{model.name(p)} {did} though {model.name(0)} read {order.upper()}"
+                )
         premise = f"{model.name(0)} read {order.upper()}"
-        return Verdict(True, f"{premise}: {describe_decisions(model, configuration, healthy)}", premise=premise)
+        return PropertyVerdict(
+            True, f"{premise}: {describe_decisions(model, configuration, healthy)}", premise=premise
+        )
 
-    def _majority(self, model: Model, configuration: Configuration) -> Verdict:
+    def _majority(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         seen = self._healthy_states(model, configuration)
         if not seen:
-            return Verdict(True, "the outputs have not been compared", stated=False)
+            return PropertyVerdict(True, "the outputs have not been compared", stated=False)
         for p, state in seen.items():
             if self.majority(state) is None:
-                return Verdict(
+                return PropertyVerdict(
                     False, f"{model.name(p)} sees {tally(state)}: no majority, so nobody can be voted out"
                 )
         first = next(iter(seen))
-        return Verdict(True, f"{model.name(first)} sees {tally(seen[first])}")
+        return PropertyVerdict(True, f"{model.name(first)} sees {tally(seen[first])}")
 
-    def _no_healthy_excluded(self, model: Model, configuration: Configuration) -> Verdict:
+    def _no_healthy_excluded(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         seen = self._healthy_states(model, configuration)
         if not seen:
-            return Verdict(True, "the outputs have not been compared", stated=False)
+            return PropertyVerdict(True, "the outputs have not been compared", stated=False)
         for p, state in seen.items():
             out = [j for j in self.voted_out(state) if j in seen]
             if out:
                 who = with_verb([model.name(j) for j in out], "is", "are")
-                return Verdict(False, f"{who} healthy but voted out: {model.name(p)} sees {tally(state)}")
-        return Verdict(True, "no healthy computer is voted out")
+                return PropertyVerdict(
+                    False, f"{who} healthy but voted out: {model.name(p)} sees {tally(state)}"
+                )
+        return PropertyVerdict(True, "no healthy computer is voted out")
 
 
 def tally(state: Computer) -> str:

@@ -16,7 +16,7 @@ from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.properties import agreement, termination
 from engine.model.protocol_spec import CAPTURES, INPUTS, RETREAT_ONLY, SEED, SHARED_INPUT, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 
 MAX_ROUNDS = 20
@@ -153,23 +153,25 @@ class InformationLevels(Machine):
             termination((0, 1)),
         )
 
-    def _validity(self, model: Model, configuration: Configuration) -> Verdict:
+    def _validity(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         decisions = configuration.decisions
         if set(model.inputs) != {ATTACK}:
             marching = [model.name(p) for p in (0, 1) if decisions[p] == ATTACK]
             if marching:
-                return Verdict(False, f"{marching[0]} attacks though at least one did not want to")
-            return Verdict(
+                return PropertyVerdict(False, f"{marching[0]} attacks though at least one did not want to")
+            return PropertyVerdict(
                 True,
                 "at least one did not want to attack, and nobody does",
                 premise="at least one did not want to attack",
             )
         if configuration.taken:
-            return Verdict(True, "a message was captured, so nothing is promised", stated=False)
+            return PropertyVerdict(True, "a message was captured, so nothing is promised", stated=False)
         idle = [model.name(p) for p in (0, 1) if decisions[p] == RETREAT]
         if idle:
-            return Verdict(False, f"{idle[0]} retreats though both wanted to attack and every message arrived")
-        return Verdict(
+            return PropertyVerdict(
+                False, f"{idle[0]} retreats though both wanted to attack and every message arrived"
+            )
+        return PropertyVerdict(
             True, "both wanted to attack, and every message arrived", premise="both wanted to attack"
         )
 

@@ -16,7 +16,7 @@ from engine.model.orders import ATTACK, RETREAT, Order
 from engine.model.properties import agreement, termination
 from engine.model.protocol_spec import CAPTURES, RETREAT_ONLY, SEED, InvalidParameters, Parameter, Protocol
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -137,19 +137,21 @@ class Messengers(Machine):
             termination((0, 1)),
         )
 
-    def _validity(self, model: Model, configuration: Configuration) -> Verdict:
+    def _validity(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         order = model.inputs[0]
         attackers = [model.name(p) for p in (0, 1) if configuration.decisions[p] == ATTACK]
         if order != ATTACK:
             if attackers:
-                return Verdict(False, f"{attackers[0]} marches though the order was RETREAT")
-            return Verdict(True, "the order was RETREAT, and nobody marches", premise="the order was RETREAT")
+                return PropertyVerdict(False, f"{attackers[0]} marches though the order was RETREAT")
+            return PropertyVerdict(
+                True, "the order was RETREAT, and nobody marches", premise="the order was RETREAT"
+            )
         if configuration.taken:
-            return Verdict(True, "a message was captured, so nothing is promised", stated=False)
+            return PropertyVerdict(True, "a message was captured, so nothing is promised", stated=False)
         idle = [model.name(p) for p in (0, 1) if configuration.decisions[p] == RETREAT]
         if idle:
-            return Verdict(False, f"{idle[0]} stays though every message arrived")
-        return Verdict(True, "every message arrived and both march", premise="every message arrived")
+            return PropertyVerdict(False, f"{idle[0]} stays though every message arrived")
+        return PropertyVerdict(True, "every message arrived and both march", premise="every message arrived")
 
 
 def _letter(sender: int, answers: int, after: int | None) -> Bundle:

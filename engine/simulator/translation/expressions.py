@@ -39,7 +39,7 @@ class ExpressionWriter(ABC):
     """
 
     def __init__(
-        self, tables: Tables, places: Mapping[str, int], in_cells: Sequence[str], is_watched: bool
+        self, tables: SymbolTables, places: Mapping[str, int], in_cells: Sequence[str], is_watched: bool
     ) -> None:
         self._tables, self._places, self._in_cells = tables, places, in_cells
         self._is_watched = is_watched
@@ -431,7 +431,7 @@ def _is_no_number(node: ast.AST) -> bool:
 # The numbers that stand for names, strings and places in the generated code.
 
 
-class Tables:
+class SymbolTables:
     """The symbol tables that all the functions of one generated module share.
 
     Attributes:

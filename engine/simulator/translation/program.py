@@ -13,7 +13,7 @@ from engine.language.run.operations import ENDLESS_TURNS
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.seals import MAX_SEALED, MAX_SET_DEPTH
 from engine.language.setup import CRASHES, OUTPUT_LOG, Setup, level_variables
-from engine.simulator.translation.expressions import ExpressionWriter, Tables, place_of
+from engine.simulator.translation.expressions import ExpressionWriter, SymbolTables, place_of
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class _Translator:
     """Collects the functions of a JavaScript module, and builds the data that refers to them by index."""
 
     def __init__(self) -> None:
-        self.tables, self._functions = Tables(), list[str]()
+        self.tables, self._functions = SymbolTables(), list[str]()
 
     def _add(self, code: str) -> int:
         self._functions.append(self.tables.define(code))
@@ -130,13 +130,13 @@ _NOTE: Final = "if (frame.notesLines) commands.note();"
 _COMMANDS: Final = {"send": "send", "start_timer": "startTimer", "cancel_timer": "cancelTimer"}
 
 
-def expression_function(tables: Tables, code: Code, places: Mapping[str, int]) -> str:
+def expression_function(tables: SymbolTables, code: Code, places: Mapping[str, int]) -> str:
     """Translate a goal or a variable's initial value to a function without parameters."""
     writer = _FunctionWriter(tables, places, (), is_watched=False)
     return writer.function((), lambda: f"return {writer.value(code.body[0])};")
 
 
-def handler_function(tables: Tables, code: Code, places: Mapping[str, int], is_watched: bool) -> str:
+def handler_function(tables: SymbolTables, code: Code, places: Mapping[str, int], is_watched: bool) -> str:
     """Translate a handler to a function whose parameters are the fields of its message."""
     loads = (each for each in code.body if isinstance(each, LoadCells))
     writer = _FunctionWriter(tables, places, [name.id for each in loads for name in each.variables], is_watched)

@@ -269,7 +269,7 @@ def steps_of(trace: Trace) -> Iterator[Record]:
 MAX_FACTS: Final = 3
 
 
-class Fact(NamedTuple):
+class CardFact(NamedTuple):
     """A sentence, with the indices of the step and the line that it is about, and of the other steps in it."""
 
     step: int
@@ -278,7 +278,7 @@ class Fact(NamedTuple):
     others: tuple[int, ...] = ()
 
 
-def facts_of(night: Night, trace: Trace) -> list[Fact]:
+def facts_of(night: Night, trace: Trace) -> list[CardFact]:
     """The facts that explain a failing run, the most telling first.
 
     The enemy uses few tricks, so each of them tends to matter.
@@ -334,7 +334,7 @@ class _Facts:
         timeout = f"when the {self._night.words.timer} runs out"
         return {START: "at the start", RESTART: "on waking up", DAWN: "at dawn", TIMER: timeout}[reaction.event]
 
-    def doubled_line(self) -> Iterator[Fact]:
+    def doubled_line(self) -> Iterator[CardFact]:
         """The first line that repeats a letter of its step. Against a few losses, that is no mistake."""
         world = self._trace.world
         if self._night.typed or world.faults.captures or world.faults.asynchronous:
@@ -349,15 +349,15 @@ class _Facts:
                 if (text, sent) in lines[:at] and any(each.receiver not in world.traitors for each in sent):
                     who, times = self._name(reaction.process), _times(lines.count((text, sent)))
                     result = f"so {sent[0].payload.kind} goes out{times}"
-                    yield Fact(step, f"{upper(who)} runs {text}{times} in one block, {result}.", at)
+                    yield CardFact(step, f"{upper(who)} runs {text}{times} in one block, {result}.", at)
                     return
 
     # The enemy's tricks.
 
-    def crashes(self) -> Iterator[Fact]:
+    def crashes(self) -> Iterator[CardFact]:
         for step, (move, reaction) in enumerate(zip(self._trace.moves, self._reactions, strict=True)):
             if move.kind == "kill":
-                yield Fact(step, f"{upper(self._name(move.subject))} stops for good.")
+                yield CardFact(step, f"{upper(self._name(move.subject))} stops for good.")
             elif reaction and (ran := move.crash) is not None:
                 lines = self._lines(step)
                 if isinstance(ran, Cut):
@@ -367,22 +367,22 @@ class _Facts:
                 else:
                     when = f"after {lines[ran - 1]}" if ran else self._occasion(step)
                 text = f"{upper(self._name(reaction.process))} {self._night.words.crashes} {when}."
-                yield Fact(step, text, ran - 1 if ran and self._trace.world.faults.restarts else None)
+                yield CardFact(step, text, ran - 1 if ran and self._trace.world.faults.restarts else None)
 
-    def lies(self) -> Iterator[Fact]:
+    def lies(self) -> Iterator[CardFact]:
         for traitor in self._trace.world.traitors:
             if own := {at: each for at, each in self._arrivals.items() if each.envelope.sender == traitor}:
                 told = Counter(self._lie(step, each) for step, each in own.items())
                 lies = join_names([text + _times(times) for text, times in told.items()])
-                yield Fact(max(own), f"{upper(self._name(traitor))} sends {lies}.", others=tuple(own))
+                yield CardFact(max(own), f"{upper(self._name(traitor))} sends {lies}.", others=tuple(own))
             elif self._trace.world.setup.rounds:
-                yield Fact(len(self._trace.moves) - 1, f"{upper(self._name(traitor))} sends nothing.")
+                yield CardFact(len(self._trace.moves) - 1, f"{upper(self._name(traitor))} sends nothing.")
 
     def _lie(self, step: int, letter: Journey) -> str:
         when = f" in round {self._trace.states[step].round}" if self._trace.world.setup.rounds > 1 else ""
         return f"{self._words(letter)} to {self._name(letter.envelope.receiver)}{when}"
 
-    def late_letters(self) -> Iterator[Fact]:
+    def late_letters(self) -> Iterator[CardFact]:
         """The last letter that arrives twice, or after one that was sent later."""
         for step, letter in sorted(self._arrivals.items(), reverse=True):
             receiver, who = letter.envelope.receiver, self._name(letter.envelope.receiver)
@@ -397,10 +397,10 @@ class _Facts:
             is_repeat = letter.is_copy or any(each.kind == "timeout" for each in self._trace.moves[:step])
             if is_repeat and len(same) == 1 and self._has_effect(step):
                 text = f"{upper(who)} gets {self._from(letter)} a second time{after and ','}{after}."
-                yield Fact(step, text, others=(*same, *newer))
+                yield CardFact(step, text, others=(*same, *newer))
                 return
             if newer and (letter.late or letter.overtaken):
-                yield Fact(step, f"{upper(self._from(letter))} reaches {who}{after}.", others=tuple(newer))
+                yield CardFact(step, f"{upper(self._from(letter))} reaches {who}{after}.", others=tuple(newer))
                 return
 
     def _has_effect(self, step: int) -> bool:
@@ -408,7 +408,7 @@ class _Facts:
         before, after = self._trace.states[step : step + 2]
         return before.locals != after.locals or any(each.sent == step for each in self._journeys)
 
-    def losses(self) -> Iterator[Fact]:
+    def losses(self) -> Iterator[CardFact]:
         if lost := [each for each in self._journeys if each.captured]:
             crowded = self._machine.processes > 2
             counts = Counter(
@@ -417,11 +417,11 @@ class _Facts:
             letters = [text + _times(times) for text, times in counts.items()]
             steps, captures = tuple(e.ended or 0 for e in lost), f"{upper(self._night.words.enemy)} captures"
             if len(letters) <= MAX_FACTS:
-                yield Fact(max(steps), f"{captures} {join_names(letters)}.", others=steps)
+                yield CardFact(max(steps), f"{captures} {join_names(letters)}.", others=steps)
             else:
-                yield Fact(max(steps), f"{captures} {len(lost)} letters.")
+                yield CardFact(max(steps), f"{captures} {len(lost)} letters.")
 
-    def early_timeouts(self) -> Iterator[Fact]:
+    def early_timeouts(self) -> Iterator[CardFact]:
         """The first timer that runs out while a letter is under way that arrives afterwards.
 
         If the run ends first, that is a letter to the timer's owner.
@@ -434,12 +434,12 @@ class _Facts:
                 timer = f"{upper(self._name(move.subject))}'s {self._night.words.timer}"
                 letter = min(slow, key=lambda each: each.envelope.receiver != move.subject)
                 text = f"{timer} runs out while {self._from(letter)} is still under way."
-                yield Fact(step, text, others=(letter.ended or step,))
+                yield CardFact(step, text, others=(letter.ended or step,))
                 return
 
     # How the run ends.
 
-    def breaking_line(self) -> Iterator[Fact]:
+    def breaking_line(self) -> Iterator[CardFact]:
         """The line of the last step after which the goal is broken."""
         step, world = len(self._trace.moves) - 1, self._trace.world
         if not (reaction := self._reactions[step]) or self._trace.moves[step].crash is not None:
@@ -448,22 +448,26 @@ class _Facts:
         for at, line in enumerate(reaction.lines):
             locals = replaced(end.locals, reaction.process, world.number_of(line.variables))
             if world.violation(end._replace(locals=locals)):
-                yield Fact(step, f"{upper(self._occasion(step))}, {who} runs {self._lines(step)[at]}.", at)
+                yield CardFact(step, f"{upper(self._occasion(step))}, {who} runs {self._lines(step)[at]}.", at)
                 return
 
-    def refusal(self) -> Iterator[Fact]:
+    def refusal(self) -> Iterator[CardFact]:
         """The last letter to arrive, if a line turns it away unanswered."""
         for step in sorted(self._arrivals)[-1:]:
             reaction = self._reactions[step]
             if reaction and reaction.lines and reaction.lines[-1].stopped and not reaction.lines[-1].commands:
                 at, who = len(reaction.lines) - 1, self._name(reaction.process)
-                yield Fact(step, f"{upper(self._occasion(step))}, {who} stops at {self._lines(step)[at]}.", at)
+                yield CardFact(
+                    step, f"{upper(self._occasion(step))}, {who} stops at {self._lines(step)[at]}.", at
+                )
 
-    def calm(self) -> Iterator[Fact]:
+    def calm(self) -> Iterator[CardFact]:
         is_delayed = any(each.late or each.overtaken for each in self._journeys)
         is_calm = not (self._trace.fault_count or self._trace.world.traitors or is_delayed)
         if is_calm and self._trace.ending != "violation":
-            yield Fact(len(self._trace.moves) - 1, f"{upper(self._night.words.enemy)} does not even interfere.")
+            yield CardFact(
+                len(self._trace.moves) - 1, f"{upper(self._night.words.enemy)} does not even interfere."
+            )
 
 
 def _times(count: int) -> str:

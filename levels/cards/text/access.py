@@ -10,7 +10,7 @@ from levels.format.orders.night import Night
 
 
 @dataclass(frozen=True)
-class Access:
+class NameAccess:
     """The names that one role's code may read and change in one night.
 
     Attributes:

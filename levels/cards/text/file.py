@@ -20,7 +20,7 @@ _INDENT: Final = re.compile(r"\s*")
 _COLOUR_CODE: Final = re.compile(r"\x1b\[[0-9;]*[mK]")
 
 
-class Section(NamedTuple):
+class FileSection(NamedTuple):
     """A heading, and the numbers of the lines below it. `event` is None for a role's memory."""
 
     line: int
@@ -77,14 +77,14 @@ class OrdersText:
             raise self.error(found[1][0], f"line {found[0][0]} already names the night: delete one of the two")
         return found[0] if found else None
 
-    def sections(self, example: str) -> list[Section]:
+    def sections(self, example: str) -> list[FileSection]:
         """Split the file at its headings. `example` is a valid heading, for error messages."""
         starts, sections = [0, *self._unindented()], []
         for start, end in zip(starts, [*starts[1:], len(self.lines) + 1], strict=True):
             text, body = self.code(start) if start else "", range(start + 1, end)
             if heading := _HEADING.fullmatch(text):
                 fields = None if heading[3] is None else tuple(heading[3].replace(",", " ").split())
-                sections.append(Section(start, heading[1], heading[2], fields, body))
+                sections.append(FileSection(start, heading[1], heading[2], fields, body))
             elif re.match(r"night\b", text) and not _NIGHT.fullmatch(text):
                 raise self.error(start, "give the night's number, as in: night = 1")
             elif text and not _NIGHT.fullmatch(text):

@@ -12,8 +12,8 @@ from engine.checker.search.verdicts import Verdict
 from engine.language.parse.syntax import Code, CodeError, Vocabulary, parse_expression, parse_statements
 from engine.language.setup import HandlerId, Handlers, Line
 from engine.oracle.question import MAX_STATES, SearchLimits
-from levels.cards.text.access import Access, assignments
-from levels.cards.text.file import MAX_BYTES, OrdersText, Section, night_of
+from levels.cards.text.access import NameAccess, assignments
+from levels.cards.text.file import MAX_BYTES, FileSection, OrdersText, night_of
 from levels.cards.text.writing import heading
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.sanitize import clean
@@ -25,7 +25,7 @@ from levels.format.orders.night import Card, Night
 # Otherwise `if True:` or a semicolon would be a transaction. Only the unchanged code of a card stays one step.
 
 
-class Step(NamedTuple):
+class CodeStep(NamedTuple):
     """A statement, the test of an `if`, or the code of a `card`. `lines` are the numbers of its lines.
 
     A `nested` step is inside an `if`, and its `body` does nothing unless that branch was taken.
@@ -37,20 +37,20 @@ class Step(NamedTuple):
     nested: bool
 
 
-def steps_of(code: Sequence[ast.stmt], cards: Mapping[Line, Code]) -> tuple[Step, ...]:
+def steps_of(code: Sequence[ast.stmt], cards: Mapping[Line, Code]) -> tuple[CodeStep, ...]:
     longest_first = sorted(cards.items(), key=lambda each: -len(each[1].body))
     return tuple(_steps(code, longest_first, ()))
 
 
 def _steps(
     code: Sequence[ast.stmt], cards: Sequence[tuple[Line, Code]], guards: tuple[ast.expr, ...]
-) -> Iterator[Step]:
+) -> Iterator[CodeStep]:
     """Split statements into steps, each of which runs only if all the `guards` are true."""
 
-    def step(lines: range, body: Sequence[ast.stmt], card: Line | None = None) -> Step:
+    def step(lines: range, body: Sequence[ast.stmt], card: Line | None = None) -> CodeStep:
         for guard in reversed(guards):
             body = [ast.copy_location(ast.If(guard, list(body), []), body[0])]
-        return Step(lines, tuple(body), card, bool(guards))
+        return CodeStep(lines, tuple(body), card, bool(guards))
 
     while code:
         node, size = code[0], 1
@@ -113,7 +113,7 @@ class Program:
     text: OrdersText
     night: Night
     orders: Handlers
-    steps: Mapping[HandlerId, tuple[Step, ...]]
+    steps: Mapping[HandlerId, tuple[CodeStep, ...]]
     trusted: Mapping[int, str]
 
 
@@ -140,7 +140,7 @@ def program_of(text: OrdersText, night: Night) -> Program:
     return Program(text, _with_code(night, cards, reader.memory), fixed | lines, steps, trusted)
 
 
-def _card(text: OrdersText, night: Night, block: HandlerId, step: Step, access: Access) -> Card:
+def _card(text: OrdersText, night: Night, block: HandlerId, step: CodeStep, access: NameAccess) -> Card:
     source = clean(text.lines[step.lines[0] - 1].strip())
     names = (node.id for each in step.body for node in ast.walk(each) if isinstance(node, ast.Name))
     records = frozenset[str]() if step.card else access.records
@@ -174,11 +174,11 @@ class _Reader:
 
     def __init__(self, text: OrdersText, night: Night) -> None:
         self._text, self._night, self._setup = text, night, night.setups[0]
-        self.access = {role: Access.of(night, role) for role in self._setup.roles}
+        self.access = {role: NameAccess.of(night, role) for role in self._setup.roles}
         self.memory: dict[str, dict[str, Code]] = {role: {} for role in self._setup.roles}
 
-    def blocks(self) -> dict[HandlerId, tuple[Step, ...]]:
-        sections: dict[HandlerId, Section] = {}
+    def blocks(self) -> dict[HandlerId, tuple[CodeStep, ...]]:
+        sections: dict[HandlerId, FileSection] = {}
         for section in self._text.sections(heading(self._night, self._night.open[0])):
             self._known(section, section.role, dict.fromkeys(each.role for each in self._night.open), "role")
             if section.event is None:
@@ -187,12 +187,12 @@ class _Reader:
                 raise self._text.error(section.line, f"line {first.line} has the same heading: join the two")
         return {block: self._steps(block, section) for block, section in sections.items()}
 
-    def _known(self, section: Section, name: str, known: Collection[str], what: str) -> None:
+    def _known(self, section: FileSection, name: str, known: Collection[str], what: str) -> None:
         if name not in known:
             message = f"you cannot write orders for the {what} “{name}” in night {self._night.number}"
             raise self._text.error(section.line, f"{message}: use {', '.join(known)}")
 
-    def _block(self, section: Section) -> HandlerId:
+    def _block(self, section: FileSection) -> HandlerId:
         night, block = self._night, HandlerId(section.role, section.event or "")
         if block in night.headings and block not in night.open:
             message = f"night {night.number} has fixed orders for this event: delete the heading and its code"
@@ -213,7 +213,7 @@ class _Reader:
             at = line + error.line - 1
             raise self._text.error(at, self._text.message_for(error, at)) from None
 
-    def _declare(self, section: Section) -> None:
+    def _declare(self, section: FileSection) -> None:
         setup, access, own = self._setup, self.access[section.role], self.memory[section.role]
         fields = (name for each in setup.messages.values() for name in each)
         variables = (name for role in setup.roles.values() for name in role.variables)
@@ -230,7 +230,7 @@ class _Reader:
                     found[2], Vocabulary({*access.constants, "me"}), (IN_FILE, line)
                 )
 
-    def _steps(self, block: HandlerId, section: Section) -> tuple[Step, ...]:
+    def _steps(self, block: HandlerId, section: FileSection) -> tuple[CodeStep, ...]:
         night, access, letters = self._night, self.access[block.role], self._setup.messages
         given = ("me", "round", *(("sender", *letters[block.event]) if block.event in letters else ()))
         words = access.vocabulary(given, (*self._setup.roles[block.role].variables, *self.memory[block.role]))
@@ -243,7 +243,7 @@ class _Reader:
             raise self._text.error(steps[MAX_STEPS].lines[0], message)
         return steps
 
-    def _parsed(self, section: Section, words: Vocabulary, access: Access) -> Sequence[ast.stmt]:
+    def _parsed(self, section: FileSection, words: Vocabulary, access: NameAccess) -> Sequence[ast.stmt]:
         """The statements, with the file's line numbers. For Python, the heading becomes an `if`."""
         lines = list(map(self._text.code, section.body))
         if not any(lines):

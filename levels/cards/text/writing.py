@@ -9,7 +9,7 @@ from typing import Final
 from engine.language.parse.syntax import FUNCTIONS
 from engine.language.run.interpreter import items_of
 from engine.language.setup import HandlerId, Handlers, Line, Setup
-from levels.cards.text.access import Access
+from levels.cards.text.access import NameAccess
 from levels.cards.text.file import nearest
 from levels.cards.tricks import powers_text
 from levels.format.campaign import shipped
@@ -129,7 +129,7 @@ def _list(label: str, items: Iterable[str]) -> Iterator[str]:
 
 
 def _role(night: Night, id_: str) -> Iterator[str]:
-    role, access = night.setups[0].roles[id_], Access.of(night, id_)
+    role, access = night.setups[0].roles[id_], NameAccess.of(night, id_)
     cast = dict.fromkeys(name for setup in night.setups for name, own in setup.cast.items() if own == id_)
     yield _title(f"{id_}: {', '.join(cast)}")
     if all(block.role != id_ for block in night.open):

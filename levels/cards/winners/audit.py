@@ -13,7 +13,7 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import Handlers, Setup
 from levels.cards.winners.enemies import stronger_enemies
-from levels.cards.winners.judge import Budget, Judge, Trial, search, sliced, without_goal
+from levels.cards.winners.judge import Budget, Trial, WinnerJudge, search, sliced, without_goal
 from levels.format.orders.night import MAX_LINES, Night
 
 # The arrangements of a night's open blocks: all of them, or a sample.
@@ -114,7 +114,7 @@ class EnemyResult:
 
 
 @dataclass(frozen=True)
-class Audit:
+class WinnerAudit:
     """The winners of a night.
 
     Attributes:
@@ -148,7 +148,7 @@ def is_built(night: Night) -> bool:
     return night.has_solutions and bool(night.open) and not (night.attack_wins or night.impossible)
 
 
-def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states: int = STATES) -> Audit:
+def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states: int = STATES) -> WinnerAudit:
     """Judge up to about `tries` arrangements, and attack the winners. The result is deterministic.
 
     Half of the `states` go into finding winners, and the stronger enemies share the rest.
@@ -156,7 +156,7 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     enemies = list(stronger_enemies(night, nights))
     slice_orders = partial(sliced, [night.setups[0], *(setups[0] for _, setups in enemies)])
     solved, budget = Trial(night.open, night.solution, night.verdict), Budget(states // 2)
-    tonight = Judge(night.open, night.setups, budget, solved.result.states)
+    tonight = WinnerJudge(night.open, night.setups, budget, solved.result.states)
     tonight.learn(solved)
 
     def wins(orders: Handlers) -> bool | None:
@@ -189,7 +189,7 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
             _attack_winners(night, name, setups, own, [*minimal, *distinct, *winners], wins, broken)
         )
         left -= allowed - max(0, own.states)
-    return Audit(
+    return WinnerAudit(
         night=night,
         longest=len(sizes) - 1,
         arrangements=sum(sizes),
@@ -204,7 +204,7 @@ def audit(night: Night, nights: Sequence[Night], tries: int = CANDIDATES, states
     )
 
 
-def _shortest(night: Night, tonight: Judge, orders: Handlers) -> Handlers:
+def _shortest(night: Night, tonight: WinnerJudge, orders: Handlers) -> Handlers:
     """A winner without the lines that never change anything tonight."""
     return _shrunk(night, orders, tonight.trial_of(orders).covers)
 
@@ -238,7 +238,7 @@ def _attack_winners(
         setups = without_goal(setups, failure.goal)
     else:
         return EnemyResult(name, "falls")
-    enemy = Judge(night.open, setups, budget, solved.result.states)
+    enemy = WinnerJudge(night.open, setups, budget, solved.result.states)
     enemy.learn(solved)
     results = {each: enemy.holds(each) for each in winners}
     broken.update(own := [each for each, holds in results.items() if holds is False])
@@ -260,7 +260,7 @@ def _with_readable_goals(setups: Sequence[Setup], orders: Handlers) -> Sequence[
 
 
 def _grouped(
-    night: Night, enemy: Judge, broken: Sequence[Handlers], wins: Callable[[Handlers], bool | None]
+    night: Night, enemy: WinnerJudge, broken: Sequence[Handlers], wins: Callable[[Handlers], bool | None]
 ) -> Iterator[BrokenWinner]:
     """Shrink each broken winner. Of those that differ only in the order of their lines, one is shown."""
     groups: dict[object, list[Handlers]] = {}

@@ -16,7 +16,7 @@ from levels.cards.explain.diagnosis import explain
 from levels.cards.text.file import text_of
 from levels.cards.text.program import Program, program_of
 from levels.cards.text.writing import file_text
-from levels.cards.winners.audit import Audit
+from levels.cards.winners.audit import WinnerAudit
 from levels.cards.winners.enemies import stronger_enemies
 from levels.format.io.errors import LevelErrors
 from levels.format.level import Level
@@ -40,7 +40,7 @@ class CodeEdits(NamedTuple):
     undecided: int
 
 
-def code_edits(level: Level, found: Audit, states: int) -> CodeEdits:
+def code_edits(level: Level, found: WinnerAudit, states: int) -> CodeEdits:
     """Judge each edit that compiles. They share the `states`."""
     programs, winners, undecided = list(_programs(level, found.night)), list[EditedWinner](), 0
     goals = {each.enemy: each.goals for each in found.enemies if each.solution == "holds"}

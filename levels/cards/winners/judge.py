@@ -37,7 +37,7 @@ class Budget:
     states: int
 
 
-class Judge:
+class WinnerJudge:
     """`usual` is the size of the solution's search. No other search may be much larger."""
 
     def __init__(

@@ -14,7 +14,7 @@ from levels.cards.winners.audit import audit, is_built
 from levels.cards.winners.listing import in_one_line, lines_of
 from levels.certification.audits.mutants import missed_mutants
 from levels.certification.audits.one_edit import one_edit_problems
-from levels.certification.audits.settings import NightSettings, Settings
+from levels.certification.audits.settings import AuditSettings, NightSettings
 from levels.certification.audits.two_edits import two_edit_problems
 from levels.format.level import Level
 from levels.format.orders.night import Night
@@ -41,7 +41,7 @@ class Audit:
         return f"night {self.night}, {self.kind}" if self.night else self.kind
 
 
-def audits_of(level: Level, settings: Settings) -> list[Audit]:
+def audits_of(level: Level, settings: AuditSettings) -> list[Audit]:
     """The audits of a level, with the slowest kind last. Listing them needs no search."""
     if level.is_page:
         page = page_of(level)

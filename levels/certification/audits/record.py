@@ -12,7 +12,7 @@ from levels.format.io.errors import file_error, read_file, write_file
 _MAX_BYTES: Final = 2**20
 
 
-class Record:
+class AuditRecord:
     """Raises `LevelErrors` if the file cannot be read or written."""
 
     def __init__(self, folder: Path, level: str, audits: Sequence[Audit]) -> None:

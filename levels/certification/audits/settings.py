@@ -37,7 +37,7 @@ class NightSettings(Table):
     reviewed: tuple[Review, ...] = ()
 
 
-class Settings(Table):
+class AuditSettings(Table):
     night: tuple[NightSettings, ...] = ()
 
     def of(self, level: str, number: int) -> NightSettings:
@@ -45,7 +45,7 @@ class Settings(Table):
         return next(listed, NightSettings(level=level, number=number))
 
 
-def read_settings(folder: Path) -> Settings:
+def read_settings(folder: Path) -> AuditSettings:
     """The settings in an audit folder, which need not have any. Raises `LevelErrors`."""
     file = folder / SETTINGS_FILE
-    return tables_of(Settings, read_source(file)) if file.exists() else Settings()
+    return tables_of(AuditSettings, read_source(file)) if file.exists() else AuditSettings()

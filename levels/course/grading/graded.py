@@ -24,7 +24,7 @@ class Suspicion(NamedTuple):
     text: str
 
 
-class Claim(NamedTuple):
+class RecordedResult(NamedTuple):
     """The result at a blank page that a file records, and that an earlier judge may have given.
 
     Attributes:
@@ -111,7 +111,7 @@ class Attempt:
     tested: bool = False
     has_tested_winner: bool = field(default=False, compare=False, repr=False)
     suspicion: Suspicion | None = None
-    claim: Claim | None = None
+    claim: RecordedResult | None = None
     winners: tuple[Winner, ...] = field(default=(), compare=False, repr=False)
 
     def as_claimed(self) -> Attempt:

@@ -13,7 +13,7 @@ from levels.course.oral.flaws import QUESTIONS, Protocol
 from levels.typed.rulings import without_comments
 
 
-class Step(NamedTuple):
+class DrawnStep(NamedTuple):
     """A row of a run's drawing. `process` is -1 if it concerns nobody in particular."""
 
     number: int
@@ -33,7 +33,7 @@ class Arrow(NamedTuple):
     kind: Literal["plain", "lost", "copy", "lie"] = "plain"
 
 
-class Answer(BaseModel):
+class ModelAnswer(BaseModel):
     """What the examiner is told.
 
     Attributes:
@@ -53,13 +53,13 @@ class Answer(BaseModel):
     difference: str
     words: list[str]
     names: list[str]
-    steps: list[Step]
+    steps: list[DrawnStep]
     arrows: list[Arrow]
     attack: dict[str, object]
     code: str
 
 
-class Question(BaseModel):
+class OralQuestion(BaseModel):
     """See `Removal`."""
 
     line: int
@@ -67,7 +67,7 @@ class Question(BaseModel):
     new: str
     is_check: bool
     is_own: bool
-    answer: Answer
+    answer: ModelAnswer
 
 
 class Pool(BaseModel):
@@ -82,7 +82,7 @@ class Pool(BaseModel):
     title: str
     rules: list[str]
     listing: list[tuple[int, str]]
-    questions: list[Question]
+    questions: list[OralQuestion]
 
 
 def winners_to_examine(homework: Homework, attempts: Iterable[Attempt]) -> list[tuple[str, Winner]]:
@@ -109,7 +109,7 @@ def protocol_of(homework: Homework, id: str, winner: Winner) -> Protocol:
     return Protocol(level, winner.night, winner.orders)
 
 
-def chosen(pools: Iterable[Pool], random: Random) -> Iterator[tuple[Pool, Question]]:
+def chosen(pools: Iterable[Pool], random: Random) -> Iterator[tuple[Pool, OralQuestion]]:
     """Up to `QUESTIONS`, from as few pools as possible. Short runs and removed checks are more likely."""
     asked = set[tuple[str, object]]()
     for pool in pools:
@@ -121,24 +121,24 @@ def chosen(pools: Iterable[Pool], random: Random) -> Iterator[tuple[Pool, Questi
                 yield pool, each
 
 
-def _length(question: Question) -> int:
+def _length(question: OralQuestion) -> int:
     return len(question.answer.steps) * (1 if question.is_check else 2)
 
 
-class Sheet(NamedTuple):
+class OralSheet(NamedTuple):
     """A student's questions. `pools` has every protocol of theirs that was searched."""
 
     student: str
     name: str
     pools: Sequence[Pool]
-    asked: Sequence[tuple[Pool, Question]]
+    asked: Sequence[tuple[Pool, OralQuestion]]
 
     @property
     def label(self) -> str:
         return f"{self.name} ({self.student})" if self.name else self.student
 
     @property
-    def by_pool(self) -> list[tuple[Pool, list[Question]]]:
+    def by_pool(self) -> list[tuple[Pool, list[OralQuestion]]]:
         """The questions on each protocol, from top to bottom."""
         own = ((pool, [each for source, each in self.asked if source is pool]) for pool in self.pools)
         return [(pool, sorted(questions, key=lambda each: each.line)) for pool, questions in own if questions]

@@ -6,7 +6,7 @@ from html import escape
 from itertools import count
 from typing import Final
 
-from levels.course.oral.questions import Answer, Arrow, Pool, Question, Sheet, Step
+from levels.course.oral.questions import Arrow, DrawnStep, ModelAnswer, OralQuestion, OralSheet, Pool
 from levels.format.io.sanitize import clean
 
 STUDENTS: Final = "oral-questions.html"
@@ -34,12 +34,12 @@ _TO_EXAMINER: Final = (
 )
 
 
-def students_file(title: str, sheets: Iterable[Sheet]) -> str:
+def students_file(title: str, sheets: Iterable[OralSheet]) -> str:
     """A page for each student who has questions. It has nothing of the answers."""
     return _document(f"Oral check: {title}", (_questions(title, each) for each in sheets if each.asked))
 
 
-def examiners_file(title: str, sheets: Iterable[Sheet]) -> str:
+def examiners_file(title: str, sheets: Iterable[OralSheet]) -> str:
     return _document(f"Answers: {title}", (_answers(title, each) for each in sheets), DRAWING_STYLE)
 
 
@@ -52,7 +52,7 @@ def _document(title: str, sections: Iterable[Iterable[str]], style: str = "") ->
     )
 
 
-def _questions(title: str, sheet: Sheet) -> Iterator[str]:
+def _questions(title: str, sheet: OralSheet) -> Iterator[str]:
     yield f"<h1>{_text(sheet.label)}</h1><p>Oral check: {_text(title)}. {_TO_STUDENT}</p>"
     numbers = count(1)
     for pool, questions in sheet.by_pool:
@@ -61,7 +61,7 @@ def _questions(title: str, sheet: Sheet) -> Iterator[str]:
             yield f'<div class="question">{_question(next(numbers), each)}<div class="space"></div></div>'
 
 
-def _answers(title: str, sheet: Sheet) -> Iterator[str]:
+def _answers(title: str, sheet: OralSheet) -> Iterator[str]:
     yield f"<h1>{_text(sheet.label)}: answers</h1><p>{_text(title)}. {sheet.shortage}</p>"
     if sheet.asked:
         yield f"<p><small>{_TO_EXAMINER} Write passed or failed in this student's row of the decisions file."
@@ -74,7 +74,7 @@ def _answers(title: str, sheet: Sheet) -> Iterator[str]:
             yield from _answer(each.answer)
 
 
-def _listing(pool: Pool, questions: Sequence[Question]) -> Iterator[str]:
+def _listing(pool: Pool, questions: Sequence[OralQuestion]) -> Iterator[str]:
     asked = {each.line for each in questions}
     rows = ((number, f"{number or '':>3}  {_text(line)}") for number, line in pool.listing)
     yield f"<h2>{_text(pool.title)}</h2>"
@@ -82,14 +82,14 @@ def _listing(pool: Pool, questions: Sequence[Question]) -> Iterator[str]:
     yield "<pre>" + "\n".join(f"<b>{row}</b>" if number in asked else row for number, row in rows) + "</pre>"
 
 
-def _question(number: int, question: Question) -> str:
+def _question(number: int, question: OralQuestion) -> str:
     change = f"was: {_text(question.old)}" + (f"\nnow: {_text(question.new)}" if question.new else "")
     verb = "is changed" if question.new else "is removed"
     text = f"{number}. Line {question.line} {verb}. What can go wrong, and what must the enemy do?"
     return f"<h3>{text}</h3><pre>{change}</pre>"
 
 
-def _answer(answer: Answer) -> Iterator[str]:
+def _answer(answer: ModelAnswer) -> Iterator[str]:
     yield f'<div class="summary"><p><b>Broken goal:</b> {_prose(answer.consequence)}</p>'
     yield f"<p><b>Faults:</b> {_text(answer.faults)}</p>"
     for title, text in (("The change", answer.difference), ("Why", answer.cause)):
@@ -136,7 +136,7 @@ LEGEND: Final = (
 )
 
 
-def drawing_of(answer: Answer) -> str:
+def drawing_of(answer: ModelAnswer) -> str:
     height = (len(answer.steps) + 2) * _ROW
     parts = [f'<svg viewBox="0 0 {_WIDTH} {height}" role="img" aria-label="The run">', _TIP]
     if answer.turn:
@@ -153,7 +153,7 @@ def drawing_of(answer: Answer) -> str:
     return "".join(parts) + "</svg>"
 
 
-def _x(answer: Answer, process: int) -> float:
+def _x(answer: ModelAnswer, process: int) -> float:
     return _LEFT + (_NOTES - _LEFT) * (process + 0.5) / len(answer.names)
 
 
@@ -161,7 +161,7 @@ def _y(step: int) -> float:
     return (step + 0.8) * _ROW
 
 
-def _step(answer: Answer, step: Step) -> Iterator[str]:
+def _step(answer: ModelAnswer, step: DrawnStep) -> Iterator[str]:
     x, y = _x(answer, step.process), _y(step.number)
     yield _svg_text(2, y + 4, str(step.number))
     if step.fault:
@@ -171,7 +171,7 @@ def _step(answer: Answer, step: Step) -> Iterator[str]:
     yield _svg_text(_NOTES + 6, y + 4, "; ".join(filter(None, (step.note, step.fault))))
 
 
-def _arrow(answer: Answer, arrow: Arrow) -> str:
+def _arrow(answer: ModelAnswer, arrow: Arrow) -> str:
     start, end, top = _x(answer, arrow.sender), _x(answer, arrow.receiver), _y(arrow.sent or arrow.arrived)
     if not arrow.arrived:
         x, y = end + (14 if start >= end else -14), top + _ROW / 2

@@ -15,7 +15,7 @@ from levels.explain.why.omissions import (
 )
 from levels.explain.why.parts import in_part
 from levels.explain.why.phrases import Phrase, Phrases, finding, indented, joined, step_links, steps_named
-from levels.explain.why.questions import Answer, Awaited, Finding, Never, Part, Question, Ran
+from levels.explain.why.questions import Answer, Awaited, Finding, Never, Question, Ran, SentencePart
 from levels.explain.why.record import is_idle
 
 _MAX_LETTERS: Final = 4
@@ -98,7 +98,9 @@ def _from_sender(say: Phrases, question: Awaited, never: Never) -> Iterator[Find
     sent = [each for each in letters if each.envelope.payload.kind == kind]
     deaths = [[", and stops for good in ", steps_named([each])] for each in steps if each.event == DEATH]
     action = f"send {'another ' if sent else ''}{kind} to {receiver}"
-    link = Part("no other" if sent else f"no {kind}", Never(never.process, never.sites, action, never.steps))
+    link = SentencePart(
+        "no other" if sent else f"no {kind}", Never(never.process, never.sites, action, never.steps)
+    )
     if sent:
         yield finding(f"{name} sends {receiver} {'these' if sent[1:] else 'this one'} and ", link, deaths, ":")
         yield from indented(fates(say, sent, question.until))

@@ -22,7 +22,7 @@ from levels.explain.why.phrases import (
     shown,
     steps_named,
 )
-from levels.explain.why.questions import Answer, Differ, Finding, Part, Value
+from levels.explain.why.questions import Answer, Differ, Finding, SentencePart, Value
 from levels.explain.why.record import Record, is_lie
 
 _MAX_DIFFERENCES: Final = 6
@@ -100,7 +100,7 @@ def contrast(say: Phrases, difference: Difference) -> Phrase:
     for value, held, beside in zip(difference, (one, other), (other, one), strict=True):
         when = f" in step {value.step}" if difference.one.process == difference.other.process else ""
         text = "none" if held is ABSENT else shown(held, beside)
-        sides.append([f"{say.names[value.process]} has ", Part(text, value), when])
+        sides.append([f"{say.names[value.process]} has ", SentencePart(text, value), when])
     if places[0].path != places[1].path:
         places = [
             replace(e, path=tuple("me" if k == say.names[e.process] else k for k in e.path)) for e in places
@@ -134,7 +134,7 @@ def why_differ(say: Phrases, pair: Differ) -> Answer:
     differing = differing_inputs(record, pair)
     for difference in differing[:_MAX_DIFFERENCES]:
         back = further_back(record, difference)
-        link: Phrase = [" ", Part("Follow both back", back), "."] if back else ""
+        link: Phrase = [" ", SentencePart("Follow both back", back), "."] if back else ""
         found += (
             finding("They differ in ", contrast(say, difference), ".", link),
             *indented(origins(say, difference)),

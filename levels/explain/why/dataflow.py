@@ -24,7 +24,7 @@ from engine.language.run.recording.sites import is_local
 from levels.explain.scenes import StoryStep
 from levels.explain.why.paths import Member, is_collection, paths_to
 from levels.explain.why.questions import Value
-from levels.explain.why.record import Change, Record
+from levels.explain.why.record import Record, VariableChange
 
 
 class Inputs(NamedTuple):
@@ -77,7 +77,7 @@ def operands_of(execution: Execution) -> list[Evaluation]:
     return execution.evaluations
 
 
-def written_from(change: Change) -> list[Evaluation]:
+def written_from(change: VariableChange) -> list[Evaluation]:
     """The expressions that a write was computed from; none if the change is a reset by a crash."""
     write = change.write
     return [] if write is None else [write.argument] if write.argument else operands_of(write.execution)
@@ -113,7 +113,7 @@ def _aliases(record: Record, value: Value) -> Iterator[_Alias]:
         yield _Alias(value, given[0].execution, found[1])
 
 
-def _is_binding(change: Change) -> bool:
+def _is_binding(change: VariableChange) -> bool:
     return not (change.write and change.write.is_in_place)
 
 
@@ -214,7 +214,7 @@ def all_inputs(record: Record, execution: Execution) -> list[Value]:
     return tracer.values()
 
 
-def source(record: Record, value: Value) -> Change | None:
+def source(record: Record, value: Value) -> VariableChange | None:
     """The change that gave a place its value; None if it has had that from the start, or is a field."""
     return next(
         record.writes(value) if is_local(value.name) and not value.path else record.changes(value), None
@@ -297,7 +297,7 @@ def trail(record: Record, value: Value) -> Trail:
     return Trail(list(dict.fromkeys(statements)), place)
 
 
-def _stored(change: Change, place: Value, wanted: Any) -> list[Evaluation]:
+def _stored(change: VariableChange, place: Value, wanted: Any) -> list[Evaluation]:
     """The expressions from which a write can have copied a value; none if it computes or may move it."""
     write, given = change.write, [each for each in written_from(change) if each.time < change.time]
     if not (write and given) or write.argument:

@@ -27,8 +27,8 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
-from levels.explain.why.questions import Answer, Finding, Never, Part, Ran, Trigger, Value
-from levels.explain.why.record import Change, is_lie
+from levels.explain.why.questions import Answer, Finding, Never, Ran, SentencePart, Trigger, Value
+from levels.explain.why.record import VariableChange, is_lie
 from levels.explain.why.statements import reasons, why_trigger
 
 _MAX_CHANGES: Final = 8
@@ -57,7 +57,7 @@ def why_value(say: Phrases, value: Value) -> Answer:
     return Answer(title, tuple(found), change.step if change else value.step, line)
 
 
-def _is_built_up(change: Change) -> bool:
+def _is_built_up(change: VariableChange) -> bool:
     """Whether a collection has gained or lost items, as opposed to being replaced or emptied."""
     old, new = change.old, change.new
     if not (is_collection(new) and type(old) is type(new) and new and old != new):
@@ -79,7 +79,7 @@ def _first_value(say: Phrases, value: Value) -> Finding:
     )
 
 
-def effect(value: Value, change: Change) -> str:
+def effect(value: Value, change: VariableChange) -> str:
     """The words for what a change does to a value, as in "changes term from 1 to 2"."""
     name = place_name(value)
     if is_member(value) and isinstance(member := value.path[-1], Member):
@@ -92,7 +92,7 @@ def effect(value: Value, change: Change) -> str:
     return f"changes {name} from {shown(change.old, change.new)} to {shown(change.new, change.old)}"
 
 
-def _written(say: Phrases, value: Value, change: Change) -> Iterator[Finding]:
+def _written(say: Phrases, value: Value, change: VariableChange) -> Iterator[Finding]:
     step = say.record.step(change.step)
     if change.write is None:
         crash = f", {say.names[step.process]} {say.crashes}. That {effect(value, change)}"
@@ -125,7 +125,7 @@ def _idle_restart(say: Phrases, value: Value, crash: int) -> Iterator[Finding]:
             yield finding(f"The restart leaves it so, despite line {site.line}: ", quote, ".", line=site.line)
 
 
-def _items(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[Finding]:
+def _items(say: Phrases, value: Value, changes: Sequence[VariableChange]) -> Iterator[Finding]:
     """Describe the latest changes of a collection, oldest first."""
     if len(changes) > _MAX_CHANGES:
         *changes, _ = changes
@@ -141,24 +141,24 @@ def _items(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[Fi
             yield finding("In ", steps_named([step]), ", a crash ", effects, ".", step=step.number)
 
 
-def changed_items(after: Value, change: Change) -> Phrase:
+def changed_items(after: Value, change: VariableChange) -> Phrase:
     """The words for what a change does to a value, item by item if it is a collection and few differ."""
     effects = list(_item_effects(after, change)) if type(change.old) is type(change.new) else []
-    return shortened(effects or [Part(effect(after, change), after)])
+    return shortened(effects or [SentencePart(effect(after, change), after)])
 
 
-def _item_effects(value: Value, change: Change) -> Iterator[Phrase]:
+def _item_effects(value: Value, change: VariableChange) -> Iterator[Phrase]:
     old, new = dict.fromkeys(keys_of(change.old)), dict.fromkeys(keys_of(change.new))
     keys = [e for e in old | new if not (e in old and e in new) or not isinstance(e, Member)]
-    pairs: list[tuple[Any, Change]] = [
+    pairs: list[tuple[Any, VariableChange]] = [
         (key, change._replace(old=lookup(change.old, (key,)), new=lookup(change.new, (key,)))) for key in keys
     ]
     changed = [(value.inside(key), each) for key, each in pairs if each.old != each.new]
     if len(changed) <= _MAX_CHANGES // 2:
-        yield from (Part(effect(item, each), item) for item, each in changed)
+        yield from (SentencePart(effect(item, each), item) for item, each in changed)
 
 
-def _earlier(say: Phrases, value: Value, changes: Sequence[Change]) -> Iterator[Finding]:
+def _earlier(say: Phrases, value: Value, changes: Sequence[VariableChange]) -> Iterator[Finding]:
     if changes[1:] and not is_local(value.name):
         before = replace(value, step=changes[0].step, time=changes[0].time)
         yield finding(
@@ -180,7 +180,10 @@ def _copies(say: Phrases, value: Value) -> Iterator[Finding]:
         )
         for each in reversed(earlier[:_MAX_CHANGES]):
             step = say.record.step_of(each)
-            where = Part(f"Step {step.number}", Ran(each)), f", {say.names[step.process]}, line {each.line}: "
+            where = (
+                SentencePart(f"Step {step.number}", Ran(each)),
+                f", {say.names[step.process]}, line {each.line}: ",
+            )
             yield finding(
                 where, code(say.quotes.of_statement(each.site)), step=step.number, line=each.line, depth=1
             )
@@ -191,17 +194,17 @@ def origin(say: Phrases, found: Trail) -> Phrase:
     place = found.origin
     if place is None or not (is_local(place.name) or say.record.is_variable(place.process, place.name)):
         step = say.record.step_of(last := found.statements[-1])
-        return [f"from {say.names[step.process]}'s ", Part(f"step {step.number}", Ran(last))]
+        return [f"from {say.names[step.process]}'s ", SentencePart(f"step {step.number}", Ran(last))]
     who, step, whole = say.names[place.process], say.record.step(place.step), replace(place, path=())
     is_input = place.name in level_variables(say.story.role(place.process))
     if not is_input and (reset := source(say.record, place)):
         return [
             f"from {who}'s ",
-            Part(place_name(whole), place),
+            SentencePart(place_name(whole), place),
             f", as the crash in step {reset.step} left it",
         ]
     if step.letter and is_lie(step) and is_local(place.name):
-        letter = Part(say.letter(step.letter), Trigger(step.number))
+        letter = SentencePart(say.letter(step.letter), Trigger(step.number))
         return [f"from the traitor {say.names[step.letter.envelope.sender]}, in ", letter]
     if is_local(place.name):
         return [f"from the {step.event} in ", steps_named([step])]
@@ -212,12 +215,12 @@ def origin(say: Phrases, found: Trail) -> Phrase:
     )
     return [
         f"from {who}'s {kind} ",
-        Part(place.name, place),
+        SentencePart(place.name, place),
         f", as it was in step {place.step}" if has_changed else "",
     ]
 
 
-def _unchanged(say: Phrases, value: Value, since: int, change: Change | None) -> Iterator[Finding]:
+def _unchanged(say: Phrases, value: Value, since: int, change: VariableChange | None) -> Iterator[Finding]:
     """The lines that could have changed a variable, but were skipped or left it as it was."""
     record, name = say.record, place_name(replace(value, path=()))
     sites = record.writers(value.process, value.name)

@@ -22,9 +22,9 @@ from levels.explain.why.questions import (
     Differ,
     Finding,
     Never,
-    Part,
     Question,
     Ran,
+    SentencePart,
     Trigger,
     Value,
 )
@@ -148,7 +148,7 @@ class Inquiry:
             each.line for each in self._sites(step) if each.command or not all(map(is_local, each.changes))
         }
         if lines := sorted(acting - {each.line for each in record.executions(step)}):
-            links = [Part(f"line {each}", self.line(step.number, each)) for each in lines]
+            links = [SentencePart(f"line {each}", self.line(step.number, each)) for each in lines]
             yield finding("It does not run ", joined(links, "or"), ".")
         if names := record.story.variables(step.process, step.after):
             values = [say.value(Value(step.process, name, step.number)) for name in names]

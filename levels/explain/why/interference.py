@@ -11,7 +11,7 @@ from levels.explain.scenes import DEATH, HEAL, PARTITION, Sent, StoryStep
 from levels.explain.story import Story
 from levels.explain.why.omissions import deaths, stopping_point, trigger_of, why_idle
 from levels.explain.why.phrases import Phrase, Phrases, finding, joined, step_links, steps_named
-from levels.explain.why.questions import AboutStep, Finding, Part, Question, Ran, Trigger
+from levels.explain.why.questions import AboutStep, Finding, Question, Ran, SentencePart, Trigger
 from levels.explain.why.record import is_idle, is_lie
 from levels.explain.why.statements import shared_seals
 
@@ -84,7 +84,7 @@ def lies(say: Phrases, told: Collection[Question | None] = ()) -> Iterator[Findi
 
 def _lie(say: Phrases, step: StoryStep, letter: Sent) -> Phrase:
     when = f"round {step.round}" if step.round else f"step {step.number}"
-    return [Part(say.letter(letter), Trigger(step.number)), f" to {say.names[step.process]} in {when}"]
+    return [SentencePart(say.letter(letter), Trigger(step.number)), f" to {say.names[step.process]} in {when}"]
 
 
 def ignored(say: Phrases, readers: Collection[int], told: Sequence[Finding] = ()) -> Iterator[Finding]:

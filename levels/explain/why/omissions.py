@@ -24,7 +24,7 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
-from levels.explain.why.questions import Answer, Awaited, Finding, Never, Part, Ran, Value
+from levels.explain.why.questions import Answer, Awaited, Finding, Never, Ran, SentencePart, Value
 from levels.explain.why.statements import behind, pass_of, result_of, test_of, with_values
 
 _MAX_INDIRECT = 3
@@ -272,7 +272,7 @@ def can_be_awaited(say: Phrases, event: str) -> bool:
 def _awaited(say: Phrases, question: Never, absent: Sequence[str]) -> Phrase:
     names = {START: "the start", RESTART: "a restart", TIMER: "a timeout", DAWN: "the dawn"}
     events = [
-        Part(
+        SentencePart(
             names.get(each, each),
             Awaited(question.process, each, question.steps.stop - 1) if can_be_awaited(say, each) else None,
         )
@@ -317,7 +317,7 @@ def deaths(say: Phrases, steps: Iterable[StoryStep]) -> Iterator[Finding]:
 def more_events(say: Phrases, process: int, events: Sequence[str], until: int) -> Iterator[Finding]:
     """Offer links that ask why a process got no more of these events."""
     links = [
-        Part("timeout" if each == TIMER else each, Awaited(process, each, until))
+        SentencePart("timeout" if each == TIMER else each, Awaited(process, each, until))
         for each in events
         if can_be_awaited(say, each)
     ]

@@ -20,10 +20,10 @@ from levels.explain.attack_story import WAIT
 from levels.explain.scenes import DEATH, Sent, StoryStep
 from levels.explain.why.dataflow import access, ending, reads, resolved
 from levels.explain.why.paths import Member, common_start, is_collection
-from levels.explain.why.questions import AboutStep, Finding, Part, Question, Ran, Trigger, Value
+from levels.explain.why.questions import AboutStep, Finding, Question, Ran, SentencePart, Trigger, Value
 from levels.explain.why.record import Record, is_lie
 
-Phrase = str | Part | Sequence["Phrase"]
+Phrase = str | SentencePart | Sequence["Phrase"]
 
 MAX_VALUE: Final = 60
 _MAX_LISTED: Final = 6
@@ -39,12 +39,12 @@ def finding(*phrases: Phrase, step: int = 0, line: int = 0, depth: int = 0) -> F
     return Finding(tuple(_parts(phrases)), step, line, depth)
 
 
-def _parts(phrase: Phrase) -> Iterator[Part]:
-    if isinstance(phrase, Part):
+def _parts(phrase: Phrase) -> Iterator[SentencePart]:
+    if isinstance(phrase, SentencePart):
         yield phrase
     elif isinstance(phrase, str):
         if phrase:
-            yield Part(phrase)
+            yield SentencePart(phrase)
     else:
         for each in phrase:
             yield from _parts(each)
@@ -54,8 +54,8 @@ def indented(findings: Iterable[Finding]) -> list[Finding]:
     return [each._replace(depth=each.depth + 1) for each in findings]
 
 
-def code(text: str) -> Part:
-    return Part(text, is_code=True)
+def code(text: str) -> SentencePart:
+    return SentencePart(text, is_code=True)
 
 
 def joined(phrases: Sequence[Phrase], word: str = "and") -> Phrase:
@@ -77,9 +77,12 @@ def step_links(questions: dict[int, Question], brief: bool = False) -> Phrase:
     With `brief`, a list longer than `_MAX_LISTED` is cut to half of that limit.
     """
     if len(questions) == 1:
-        return [Part(f"step {number}", each) for number, each in questions.items()]
+        return [SentencePart(f"step {number}", each) for number, each in questions.items()]
     most = _MAX_LISTED // 2 if brief and len(questions) > _MAX_LISTED else _MAX_LISTED
-    return ["steps ", shortened([Part(str(number), questions[number]) for number in sorted(questions)], most)]
+    return [
+        "steps ",
+        shortened([SentencePart(str(number), questions[number]) for number in sorted(questions)], most),
+    ]
 
 
 def steps_named(steps: Iterable[StoryStep], brief: bool = False) -> Phrase:
@@ -125,7 +128,7 @@ class Phrases:
 
     # Values.
 
-    def value(self, value: Value, beside: Any = ABSENT) -> Part:
+    def value(self, value: Value, beside: Any = ABSENT) -> SentencePart:
         """Describe a variable or item with its value, as in "term = 2", "Bruno in acks" or "no votes[1]"."""
         held = self.record.read(value)
         if is_member(value):
@@ -135,7 +138,7 @@ class Phrases:
                 f"no {place_name(value)}" if held is ABSENT else f"{place_name(value)} = {shown(held, beside)}"
             )
         can_ask = is_local(value.name) or self.record.is_variable(value.process, value.name)
-        return Part(text, value if can_ask else None)
+        return SentencePart(text, value if can_ask else None)
 
     def value_behind(self, value: Value, execution: Execution) -> Phrase:
         """Describe a value that a statement depends on.
@@ -177,7 +180,7 @@ class Phrases:
         held = self.record.read(replace(value, path=()))
         return value.name not in ("me", held) and not is_collection(held)
 
-    def operands(self, expressions: Sequence[Evaluation], without: str = "") -> list[Part]:
+    def operands(self, expressions: Sequence[Evaluation], without: str = "") -> list[SentencePart]:
         """The values that expressions read, and the results that cannot be seen from those, as of a helper."""
         parts = [part for each in expressions for part in each.walk()]
         compared = dict[Value, Any]()
@@ -190,11 +193,11 @@ class Phrases:
         values = (each for each in self.places(reads(self.record, expressions)) if each.name != without)
         return [*(self._operand(each, compared.get(each, ABSENT)) for each in values), *self._results(parts)]
 
-    def _operand(self, value: Value, beside: Any) -> Part:
+    def _operand(self, value: Value, beside: Any) -> SentencePart:
         part = self.value(value, beside)
         return part._replace(question=resolved(self.record, value)) if part.question else part
 
-    def _results(self, parts: Iterable[Evaluation]) -> Iterator[Part]:
+    def _results(self, parts: Iterable[Evaluation]) -> Iterator[SentencePart]:
         results = dict[str, list[Evaluation]]()
         for each in parts:
             match each.node:
@@ -212,7 +215,7 @@ class Phrases:
                 values = (
                     shown(tuple(each.value for each in own)) + " in turn" if own[1:] else shown(own[0].value)
                 )
-                yield Part(f"{text} = {values}", Ran(ending(own[-1])) if own[-1].body else None)
+                yield SentencePart(f"{text} = {values}", Ran(ending(own[-1])) if own[-1].body else None)
 
     # Messages and steps.
 
@@ -225,10 +228,10 @@ class Phrases:
         """What triggers a step, as in "reads Bruno's VOTE(yes=True)"."""
         if step.letter:
             sender = ("the traitor " if is_lie(step) else "") + self.names[step.letter.envelope.sender]
-            letter = Part(self.letter(step.letter), Trigger(step.number))
+            letter = SentencePart(self.letter(step.letter), Trigger(step.number))
             return [f"reads {sender}'s ", letter, " again" if step.is_repeat else ""]
         if step.event == TIMER:
-            return Part(_EVENTS[TIMER], Trigger(step.number))
+            return SentencePart(_EVENTS[TIMER], Trigger(step.number))
         if step.call:
             return f"gets {_call(*step.call)}{' again' if self.story.is_retry(step) else ''}"
         return _EVENTS[step.event]
@@ -251,7 +254,7 @@ class Phrases:
 
     def does(self, execution: Execution) -> Phrase:
         verb, what = self.action(execution)
-        return [f"{verb}s ", Part(what, Ran(execution))]
+        return [f"{verb}s ", SentencePart(what, Ran(execution))]
 
 
 def _is_abbreviated(value: Any) -> bool:

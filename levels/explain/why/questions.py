@@ -16,7 +16,7 @@ class Question:
     """Something that the player can ask. `questions` has the kinds, and `Inquiry.answer` answers them."""
 
 
-class Part(NamedTuple):
+class SentencePart(NamedTuple):
     """A piece of a sentence. With a `question` it is a link. `is_code` marks a quotation from the protocol."""
 
     text: str
@@ -33,7 +33,7 @@ class Finding(NamedTuple):
         is_prompt: whether it only offers further questions, and so is useless on paper.
     """
 
-    parts: tuple[Part, ...]
+    parts: tuple[SentencePart, ...]
     step: int = 0
     line: int = 0
     depth: int = 0
@@ -56,7 +56,7 @@ class Answer(NamedTuple):
     line: int = 0
 
     @property
-    def links(self) -> list[Part]:
+    def links(self) -> list[SentencePart]:
         """The parts that can be asked about, in reading order."""
         return [part for each in self.findings for part in each.parts if part.question]
 

@@ -26,7 +26,7 @@ from levels.explain.why.paths import Path, lookup
 from levels.explain.why.questions import END, Value
 
 
-class Change(NamedTuple):
+class VariableChange(NamedTuple):
     """One change to a variable, or to an item in it. `write` is None if a crash has reset it."""
 
     step: int
@@ -63,9 +63,9 @@ class Record:
         self.letters: dict[Execution, list[Sent]] = {}
         self.discarded: dict[StoryStep, int] = {}
         self._steps: dict[Recording, StoryStep] = {}
-        self._changes = defaultdict[tuple[int, str, int], list[Change]](list)
-        self._undone = defaultdict[tuple[int, str, int], list[Change]](list)
-        self._item_changes: dict[tuple[int, str, Path], list[Change]] = {}
+        self._changes = defaultdict[tuple[int, str, int], list[VariableChange]](list)
+        self._undone = defaultdict[tuple[int, str, int], list[VariableChange]](list)
+        self._item_changes: dict[tuple[int, str, Path], list[VariableChange]] = {}
         cards, role_ids = story.program.cards, story.machine.role_ids
         self._recorders = {block: recorder_of(cards[str(block)][0]) for block in story.program.headings}
         states = story.trace.world.variables(story.trace.states[0])
@@ -76,7 +76,7 @@ class Record:
             if step.crashed:
                 after = self._variables(step.process, step.after)
                 for name, old in story.erased(step).items():
-                    reset = Change(step.number, END - 1, unboxed(old), after[name], None)
+                    reset = VariableChange(step.number, END - 1, unboxed(old), after[name], None)
                     self._changes[step.process, name, 0].append(reset)
 
     def _variables(self, process: int, state: Variables) -> dict[str, Any]:
@@ -96,7 +96,7 @@ class Record:
         recording = known[key]
         self.recordings[step], self._steps[recording] = recording, step
         for at, write in enumerate((*recording.writes, *recording.undone)):
-            change = Change(step.number, write.time, write.old, write.value, write)
+            change = VariableChange(step.number, write.time, write.old, write.value, write)
             if is_local(write.name):
                 self._changes[step.process, write.name, step.number].append(change)
             elif step in self.discarded or at >= len(recording.writes):
@@ -189,7 +189,7 @@ class Record:
         sites = (each for each in self.sites(process) if each.branch != "turn" or not is_local(name))
         return tuple(each for each in sites if name in each.changes or each in seen)
 
-    def writes(self, value: Value) -> Iterator[Change]:
+    def writes(self, value: Value) -> Iterator[VariableChange]:
         """All assignments and resets of a value's whole variable up to its time, the latest first."""
         yield from self._undone_before(value)
         key = value.process, value.name, value.step * is_local(value.name)
@@ -198,12 +198,12 @@ class Record:
             if each.old is ABSENT:
                 return
 
-    def _undone_before(self, value: Value) -> Iterable[Change]:
+    def _undone_before(self, value: Value) -> Iterable[VariableChange]:
         """The writes that only their own step can see."""
         undone = self._undone.get((value.process, value.name, value.step))
         return _before(undone, value) if undone and value.time < END - 1 else ()
 
-    def changes(self, value: Value) -> Iterator[Change]:
+    def changes(self, value: Value) -> Iterator[VariableChange]:
         """The `writes` that change the part at the value's path."""
         if is_local(value.name):
             return self._at(value.path, self.writes(value))
@@ -212,7 +212,7 @@ class Record:
             self._item_changes[key] = list(self._at(value.path, writes))
         return chain(self._at(value.path, self._undone_before(value)), _before(self._item_changes[key], value))
 
-    def _at(self, path: Path, writes: Iterable[Change]) -> Iterator[Change]:
+    def _at(self, path: Path, writes: Iterable[VariableChange]) -> Iterator[VariableChange]:
         for each in writes:
             old, new = lookup(each.old, path), lookup(each.new, path)
             if old is not new and (
@@ -229,7 +229,7 @@ class Record:
         return lookup(self.recordings[self.step(value.step)].names.get(value.name, ABSENT), value.path)
 
 
-def _before(changes: list[Change], value: Value) -> Iterator[Change]:
+def _before(changes: list[VariableChange], value: Value) -> Iterator[VariableChange]:
     """The changes up to a value's time, the latest first."""
     end = bisect_left(changes, (value.step, value.time), key=itemgetter(0, 1))
     return map(changes.__getitem__, reversed(range(end)))

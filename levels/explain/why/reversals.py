@@ -29,14 +29,14 @@ from levels.explain.why.omissions import blocked_lines, obstacle
 from levels.explain.why.parts import events_of
 from levels.explain.why.paths import keys_of
 from levels.explain.why.phrases import Phrases, code, finding, indented, joined, place_name, shown, steps_named
-from levels.explain.why.questions import END, Finding, Never, Part, Value
-from levels.explain.why.record import Change
+from levels.explain.why.questions import END, Finding, Never, SentencePart, Value
+from levels.explain.why.record import VariableChange
 from levels.explain.why.statements import statement, with_values
 
 _MAX_SETBACKS: Final = 2
 
 
-class Loss(NamedTuple):
+class LostEntry(NamedTuple):
     """A lost log entry, and the findings that tell how it was lost.
 
     `step` is the number of the first step in which a server drops the entry, or 0 if none does.
@@ -47,7 +47,7 @@ class Loss(NamedTuple):
     step: int
 
 
-def lost_entry(say: Phrases, steps: Sequence[StoryStep]) -> Loss | None:
+def lost_entry(say: Phrases, steps: Sequence[StoryStep]) -> LostEntry | None:
     """Find an entry with a request's data that is in the log in one of these steps, but not in the last."""
     story, record = say.story, say.record
     if not (steps and story.service) or story.service.holds:  # A lock's queue is meant to lose its entries.
@@ -67,10 +67,10 @@ def lost_entry(say: Phrases, steps: Sequence[StoryStep]) -> Loss | None:
     return None
 
 
-def _loss(say: Phrases, servers: Sequence[int], entry: Any, first: Value, last: Value) -> Loss:
+def _loss(say: Phrases, servers: Sequence[int], entry: Any, first: Value, last: Value) -> LostEntry:
     record, names, held = say.record, say.names, say.record.read(first)
     copies = [replace(first, process=each) for each in servers]
-    holders = joined([Part(names[each.process], each) for each in copies if record.read(each) == held])
+    holders = joined([SentencePart(names[each.process], each) for each in copies if record.read(each) == held])
     found = [
         finding(f"In step {first.step}, {shown(entry)} is in {first.name} at ", holders, ".", step=first.step)
     ]
@@ -83,19 +83,24 @@ def _loss(say: Phrases, servers: Sequence[int], entry: Any, first: Value, last: 
     found += sorted(removals, key=lambda each: each.step)
     found.append(
         finding(
-            f"{names[last.process]} ", Part("does not have it", last), f" in step {last.step}.", step=last.step
+            f"{names[last.process]} ",
+            SentencePart("does not have it", last),
+            f" in step {last.step}.",
+            step=last.step,
         )
     )
-    return Loss(entry, found, found[1].step if removals else 0)
+    return LostEntry(entry, found, found[1].step if removals else 0)
 
 
-def _removal(say: Phrases, item: Value, change: Change) -> Finding:
+def _removal(say: Phrases, item: Value, change: VariableChange) -> Finding:
     who, when = say.names[item.process], f" in step {change.step}"
     if change.write is None:
-        return finding(f"{who} {say.crashes} and ", Part("loses it", item), when, ".", step=change.step)
+        return finding(f"{who} {say.crashes} and ", SentencePart("loses it", item), when, ".", step=change.step)
     left = say.value(replace(item, time=END - 1, path=()))
     line, verb = change.write.execution.line, "removes it" if change.new is ABSENT else "replaces it"
-    return finding(f"{who} ", Part(verb, item), when, ", and then has ", left, ".", step=change.step, line=line)
+    return finding(
+        f"{who} ", SentencePart(verb, item), when, ", and then has ", left, ".", step=change.step, line=line
+    )
 
 
 def setbacks(say: Phrases, causes: Slice) -> list[Finding]:
@@ -111,7 +116,7 @@ def setbacks(say: Phrases, causes: Slice) -> list[Finding]:
         place = copied_from(record, written_from(change), change.new)
         is_ticket = history and change.old in history.requests  # Tickets come in no order.
         if place and is_field(record, place) and not is_ticket:
-            fall = Part(f"{place_name(value)} goes back", value), f" from {change.old} to {change.new}."
+            fall = SentencePart(f"{place_name(value)} goes back", value), f" from {change.old} to {change.new}."
             found[change.step, value.name] = finding(
                 say.opening(record.step(change.step)), ", and ", fall, step=change.step
             )
@@ -136,7 +141,7 @@ def bad_recovery(say: Phrases) -> list[Finding]:
             if sites := [each for each in writers if RESTART in events_of(say.record, crash.process, [each])]:
                 value, lines = _restart(say, crash, name, sites)
                 before, after = shown(unboxed(old), unboxed(new)), shown(unboxed(new), unboxed(old))
-                who, now = say.names[crash.process], Part(f"{name} = {after}", value)
+                who, now = say.names[crash.process], SentencePart(f"{name} = {after}", value)
                 had = f"{who} has {name} = {before} when it {say.crashes} in ", steps_named([crash])
                 return [finding(had, ", but restarts with ", now, ".", step=crash.number), *indented(lines)]
     return []

@@ -10,7 +10,7 @@ from engine.language.setup import TIMER
 from levels.explain.scenes import StoryStep
 from levels.explain.why.dataflow import inputs, operands_of
 from levels.explain.why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named
-from levels.explain.why.questions import Answer, Finding, Part, Ran, Trigger
+from levels.explain.why.questions import Answer, Finding, Ran, SentencePart, Trigger
 from levels.explain.why.record import is_idle, is_lie
 
 _MAX_BEHIND: Final = 6
@@ -174,7 +174,9 @@ def copied_seals(say: Phrases, step: StoryStep) -> Iterator[Finding]:
     links = list[Phrase]()
     for each in say.record.signings(step):
         origin = say.record.step_of(each)
-        links.append([f"{say.names[origin.process]} sent in ", Part(f"step {origin.number}", Ran(each))])
+        links.append(
+            [f"{say.names[origin.process]} sent in ", SentencePart(f"step {origin.number}", Ran(each))]
+        )
     if links:
         yield finding("The letter has copies of seals that ", joined(links), ".")
 

@@ -31,7 +31,7 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
-from levels.explain.why.questions import END, Differ, Finding, Never, Part, Ran, Value
+from levels.explain.why.questions import END, Differ, Finding, Never, Ran, SentencePart, Value
 from levels.explain.why.reversals import bad_recovery, lost_entry, setbacks
 from levels.explain.why.statements import copied_seals, statement, test_of, with_values
 from levels.explain.why.waits import dead_senders, dropped_messages, missing_messages, shelved_request, stoppage
@@ -150,7 +150,9 @@ def _bad_line(say: Phrases, failed: Execution) -> Iterator[Finding]:
             first = found.statements[-1]
             quote = f", line {first.line}: ", code(say.quotes.of_statement(first.site))
             source = origin(say, found), quote if found.origin is None else ""
-            yield finding("The value of ", Part(place_name(place), place), " comes ", source, ".", depth=1)
+            yield finding(
+                "The value of ", SentencePart(place_name(place), place), " comes ", source, ".", depth=1
+            )
 
 
 def _stall(say: Phrases, says: Template) -> Summary:
@@ -167,7 +169,7 @@ def _stall(say: Phrases, says: Template) -> Summary:
     if steps:
         found.step, found.label = steps[-1], f"{who}'s last step"
     lines = indented(not_run(say, first))
-    heading = finding(f"The lines with which {who} could ", Part(first.action, first), ":")
+    heading = finding(f"The lines with which {who} could ", SentencePart(first.action, first), ":")
     own = [heading, *lines] if first.sites else list(not_run(say, first))
     found.stoppage = stoppage(say, first)
     senders = missing_messages(say, first, has_reason=bool(found.stoppage))
@@ -183,7 +185,7 @@ def _stall(say: Phrases, says: Template) -> Summary:
         shelved = shelved_request(say, first.process, missing.ticket)
         found.findings[:0] = (each for each in shelved if each.line not in {e.line for e in own})
     if calls := given_by_others(record, says, first.process):
-        callers = [Part(say.names[record.step_of(each).process], Ran(each)) for each in calls]
+        callers = [SentencePart(say.names[record.step_of(each).process], Ran(each)) for each in calls]
         fact = f"{say.action(calls[0])[1]} is called by ", joined(callers), f", but not by {who}."
         found.findings.insert(0, finding(*fact))
         arguments = calls[0].arguments or ()
@@ -192,7 +194,7 @@ def _stall(say: Phrases, says: Template) -> Summary:
         found.findings += dropped
     elif not (found.stoppage or any(isinstance(e.question, Never) for each in senders for e in each.parts)):
         found.further += more_events(say, first.process, handled_events(say, first), END - 1)
-    if links := [Part(say.names[each.process], each) for each in others]:
+    if links := [SentencePart(say.names[each.process], each) for each in others]:
         found.further.append(finding("The same can be asked of ", joined(links), "."))
     tests = (
         e
@@ -250,7 +252,7 @@ def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
         found.findings += _value_of(say, each) if pair and len(outputs) == 2 else ()
     if pair:
         steps = f"steps {record.step_of(pair.one).number} and {record.step_of(pair.other).number}"
-        prompt = finding("You can also ask ", Part(f"why {steps} differ", pair), ".")
+        prompt = finding("You can also ask ", SentencePart(f"why {steps} differ", pair), ".")
         found.further.append(prompt._replace(is_prompt=True))
     return found
 
@@ -312,7 +314,7 @@ def _disagreement(say: Phrases, pair: Differ) -> Summary | None:
     ]
     findings = [
         finding(calls[0], ", and ", calls[1], "."),
-        finding(Part("They differ", pair), count, contrast(say, first), "."),
+        finding(SentencePart("They differ", pair), count, contrast(say, first), "."),
         *origins(say, first),
     ]
     step = say.record.step(parting_step(say.record, first) or first.other.step)
@@ -328,7 +330,7 @@ def _output(say: Phrases, output: Execution, is_alone: bool) -> Iterator[Finding
     yield _described(say, output, say.does(output))
     yield from indented([*copied_seals(say, step), *_other_tallies(say, output)])
     if step.letter and (sender := say.record.cause_of(step)) and (is_alone or not _variables(say, output)):
-        yield _described(say, sender, Part(f"sends that {step.event}", Ran(sender)))._replace(depth=1)
+        yield _described(say, sender, SentencePart(f"sends that {step.event}", Ran(sender)))._replace(depth=1)
 
 
 def _other_tallies(say: Phrases, output: Execution) -> Iterator[Finding]:
@@ -354,7 +356,12 @@ def _value_of(say: Phrases, output: Execution) -> Iterator[Finding]:
             found = trail(say.record, place)
             if any(each.recording is not output.recording for each in found.statements):
                 yield finding(
-                    "That ", Part(shown(argument.value), place), " comes ", origin(say, found), ".", depth=1
+                    "That ",
+                    SentencePart(shown(argument.value), place),
+                    " comes ",
+                    origin(say, found),
+                    ".",
+                    depth=1,
                 )
 
 
@@ -372,4 +379,4 @@ def _variables(say: Phrases, execution: Execution) -> list[Phrase]:
     values = [say.value_behind(each, execution) for each in say.without_keys(places, places)]
     if len(values) <= _MAX_VALUES + 1:
         return values
-    return [*values[:_MAX_VALUES], Part(f"{len(values) - _MAX_VALUES} more", Ran(execution))]
+    return [*values[:_MAX_VALUES], SentencePart(f"{len(values) - _MAX_VALUES} more", Ran(execution))]

@@ -17,7 +17,7 @@ from levels.explain.why.omissions import Blocked, blocked_lines, obstacle, skipp
 from levels.explain.why.parts import events_of, in_part, is_answer, is_for_others, own_sends, sends_to
 from levels.explain.why.paths import keys_of, lookup
 from levels.explain.why.phrases import Phrase, Phrases, code, finding, indented, joined, steps_named
-from levels.explain.why.questions import END, Awaited, Finding, Never, Part, Ran
+from levels.explain.why.questions import END, Awaited, Finding, Never, Ran, SentencePart
 from levels.explain.why.record import is_lie
 from levels.explain.why.statements import callers
 
@@ -54,7 +54,7 @@ def _is_explained(findings: Sequence[Finding]) -> bool:
 
 def _losses(say: Phrases, letters: Sequence[Sent], is_final: bool = False) -> Finding:
     last, (sender, receiver, kind) = letters[-1], route(letters[-1])
-    again = Part("not sent again", _next_send(say, sender, kind, receiver))
+    again = SentencePart("not sent again", _next_send(say, sender, kind, receiver))
     if all(each.envelope == last.envelope for each in letters):
         letter = f"{say.names[sender]}'s {say.letter(last)} to {say.names[receiver]}, sent in "
         end: Phrase = [", and ", again] if is_final else ""
@@ -100,7 +100,7 @@ def dead_senders(say: Phrases, question: Never) -> Iterator[Finding]:
     for death in (each for each in say.story.steps if each.event == DEATH):
         sends = {kind: _next_send(say, death.process, kind, process) for kind in kinds}
         links = [
-            Part(kind, each)
+            SentencePart(kind, each)
             for kind, each in sends.items()
             if each.steps.start == 1 and not all(is_for_others(record, death.process, e) for e in each.sites)
         ]
@@ -145,11 +145,11 @@ def _silence(say: Phrases, sender: int, kind: str, receiver: int, seen: _Chain) 
         reasons = reasons or list(_other_receivers(say, question, kind))
     handled = {each.event for each in steps}
     if not reasons and (kinds := [e for e in events if e in story.program.messages and e not in handled]):
-        links = joined([Part(each, Awaited(sender, each)) for each in kinds], "or")
+        links = joined([SentencePart(each, Awaited(sender, each)) for each in kinds], "or")
         source = f" from {say.names[receiver]}" if askers == [receiver] else ""
         reasons = [finding("That needs ", links, f"{source}, and {who} gets none{after}.")]
         further = _awaited(say, question, askers, {*seen, (sender, kind)})
-    link = Part(f"no {'other ' if since else ''}{kind}", question)
+    link = SentencePart(f"no {'other ' if since else ''}{kind}", question)
     heading = finding(f"{who} sends ", link, f" to {say.names[receiver]}{after}:")
     lost = [each for each in counterfactuals(story).missed if route(each) == (sender, receiver, kind)]
     return [*([_losses(say, lost)] if lost else ()), heading, *indented(reasons), *further] if reasons else []
@@ -230,11 +230,14 @@ def stoppage(say: Phrases, missing: Never) -> list[Finding]:
         return []
     sites = tuple(each for each in retries[process] if each.may_send(kind))
     later = Never(process, sites, f"send {kind} again", range(step.number + 1, END))
-    sent = f"{say.names[process]} sends its last {kind} in ", Part(f"step {step.number}", Ran(last))
+    sent = f"{say.names[process]} sends its last {kind} in ", SentencePart(f"step {step.number}", Ran(last))
     tests = [test for line in blocked_lines(say, later) for test in line.tests]
     reasons = [*undone(say, tests), *skipped(say, later, END)]
     reasons += list(last_timer(say, process, reasons))
-    return [finding(sent, ", and ", Part("then no more", later), ".", step=step.number), *indented(reasons)]
+    return [
+        finding(sent, ", and ", SentencePart("then no more", later), ".", step=step.number),
+        *indented(reasons),
+    ]
 
 
 def _has_got_through(say: Phrases, sender: int, kind: str, waiting: int) -> bool:
@@ -298,7 +301,7 @@ def undone(say: Phrases, tests: Sequence[Execution]) -> list[Finding]:
                 items = [(after, change)]
             if change.write and items:
                 line = [change.write.execution, *callers(change.write.execution)][-1].line
-                effects = joined([Part(effect(*each), each[0]) for each in items])
+                effects = joined([SentencePart(effect(*each), each[0]) for each in items])
                 opening = say.opening(record.step(change.step))
                 found.append(finding(opening, f", and line {line} ", effects, ".", step=change.step, line=line))
     return sorted(found, key=lambda each: each.step)[-_MAX_REMOVALS:]
@@ -334,7 +337,7 @@ def dropped_messages(say: Phrases, question: Never) -> list[Finding]:
 
 def last_timer(say: Phrases, process: int, told: Sequence[Finding]) -> Iterator[Finding]:
     """Say what ended a process's timeouts, if they do end. A condition that is in `told` is not repeated."""
-    who, link = say.names[process], Part("times out no more", Awaited(process, TIMER))
+    who, link = say.names[process], SentencePart("times out no more", Awaited(process, TIMER))
     if any(each.process == process and each.event == TIMER for each in say.story.loop):
         return
     for step in reversed(say.record.steps_of(process)):

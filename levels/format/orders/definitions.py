@@ -25,7 +25,7 @@ from levels.format.orders.night import (
     Card,
     Diagnosis,
     Figure,
-    Outcome,
+    OutcomeLayout,
     OutcomeRow,
 )
 from levels.format.orders.tables import (
@@ -168,7 +168,7 @@ class Definitions:
         attributes = {*self.goal_words.attributes, *self._fields, *STEP_ATTRIBUTES}
         return Vocabulary({*self.goal_words.names, "steps", *names}, attributes=attributes)
 
-    def outcome(self, table: OutcomeTable, path: Path) -> Outcome:
+    def outcome(self, table: OutcomeTable, path: Path) -> OutcomeLayout:
         run, rows = self._run_words(), []
         cell, step = self._run_words("row", "column", "round"), self._run_words("row", "column", "step")
         mark = self._run_words("row", "column", "step", "letter")
@@ -185,7 +185,7 @@ class Definitions:
                 )
             )
         columns = parsed(parse_expression, table.columns, run, (*path, "columns"))
-        return Outcome(columns, tuple(rows), table.legend or "")
+        return OutcomeLayout(columns, tuple(rows), table.legend or "")
 
     def diagnoses(self) -> Iterator[Diagnosis]:
         words = self._run_words("step")

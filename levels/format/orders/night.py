@@ -29,7 +29,7 @@ STEP_ATTRIBUTES: Final = (
 # The world that the player's attack has to imitate.
 
 
-class FixedWorld(NamedTuple):
+class NightWorld(NamedTuple):
     """See `WorldTable`. The only goal of the `setups` is the one that picks the run."""
 
     victim: str
@@ -93,7 +93,7 @@ class OutcomeRow(NamedTuple):
     offer: Template | None
 
 
-class Outcome(NamedTuple):
+class OutcomeLayout(NamedTuple):
     """See `OutcomeTable`."""
 
     columns: Code
@@ -214,10 +214,10 @@ class Night:
     failure_labels: tuple[str, ...] = ()
     claim: bool = False
     keep: bool = False
-    table: Outcome | None = None
+    table: OutcomeLayout | None = None
     level_has_claim: bool = False
     sections: tuple[str, ...] = ()
-    world: FixedWorld | None = None
+    world: NightWorld | None = None
     _: KW_ONLY
     folded: frozenset[HandlerId] = frozenset()
     hidden: frozenset[HandlerId] = frozenset()

@@ -19,9 +19,9 @@ from levels.format.orders.mistakes import known, refuse
 from levels.format.orders.night import (
     MAX_LINES,
     Card,
-    FixedWorld,
     Lesson,
     Night,
+    NightWorld,
     Par,
     Pattern,
 )
@@ -128,7 +128,7 @@ class _Reader:
 
     def _world(
         self, night: NightTable, calm: Setup, paths: Mapping[str, Path], path: Path, cards: Mapping[str, Card]
-    ) -> FixedWorld | None:
+    ) -> NightWorld | None:
         if (table := night.world) is None:
             return None
         if not night.attack_wins or night.claim or not night.faults:
@@ -144,7 +144,7 @@ class _Reader:
             self._reads(cards),
         )
         victim = known(table.victim, calm.cast, "process", (*path, "victim"))
-        return FixedWorld(victim, situations.setups(), table.title)
+        return NightWorld(victim, situations.setups(), table.title)
 
     def nights(self) -> Iterator[Night]:
         file, defined = self._file, self._defined

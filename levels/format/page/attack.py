@@ -7,7 +7,7 @@ from typing import Annotated, Any, Final
 from pydantic import Field
 
 from engine.checker.by_hand.decisions import USAGE, Decision, DecisionError, parse_script
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import decide, follow, readers
 from engine.checker.search.rounds.forgery import situations
 from engine.language.program import Program
@@ -108,11 +108,11 @@ class Target:
     opening: tuple[Decision, ...]
     solution: tuple[Decision, ...]
 
-    def start(self, fix: Program | None = None) -> Position:
+    def start(self, fix: Program | None = None) -> AttackPosition:
         """The position after the opening. Each has a world of its own, so threads need not share one."""
         is_changed = fix and fix.text != self.starter.text
         setup = situations(fix, self.setups)[self.situation] if fix and is_changed else self.setup
-        opened = follow(Position.start(setup, (fix or self.starter).handlers), self.opening)
+        opened = follow(AttackPosition.start(setup, (fix or self.starter).handlers), self.opening)
         return replace(
             opened,
             withheld=frozenset(self.table.without),
@@ -150,16 +150,18 @@ def target_of(
         known(id_, [each.id for each in goals], "goal", ("attack", "starter_goals"))
     setup = situations(starter, tuple(replace(each, goals=goals) for each in setups))[situation]
     opening = _script(table.opening, "opening")
-    if played(Position.start(setup, starter.handlers), opening, "opening").is_over:
+    if played(AttackPosition.start(setup, starter.handlers), opening, "opening").is_over:
         refuse(("attack", "opening"), "the run is over before the player's first move: shorten the opening")
     if table.forecast:
-        _check_forecast(table, table.forecast, starter, Position.start(setup, starter.handlers))
+        _check_forecast(table, table.forecast, starter, AttackPosition.start(setup, starter.handlers))
     return Target(
         table, starter, weather, setups, situation, setup, opening, _script(table.solution, "solution")
     )
 
 
-def _check_forecast(table: AttackTable, forecast: ForecastTable, starter: Program, start: Position) -> None:
+def _check_forecast(
+    table: AttackTable, forecast: ForecastTable, starter: Program, start: AttackPosition
+) -> None:
     place = "attack", "forecast"
     if not start.setup.rounds or len(table.traitors) != 1 or table.opening or table.without:
         refuse(place, "this needs rounds and one traitor, and allows neither “opening” nor “without”")
@@ -191,7 +193,7 @@ def _script(text: str, key: str) -> tuple[Decision, ...]:
     return decisions
 
 
-def played(now: Position, decisions: Sequence[Decision], key: str) -> Position:
+def played(now: AttackPosition, decisions: Sequence[Decision], key: str) -> AttackPosition:
     """The position after the decisions under a key of the table. Raises `CodeError` if one is impossible."""
     for number, decision in enumerate(decisions, 1):
         try:

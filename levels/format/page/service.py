@@ -21,9 +21,9 @@ from engine.language.setup import (
     REQUEST,
     FaultModel,
     Handlers,
-    Model,
     Payload,
     Service,
+    ServiceModel,
     Setup,
 )
 from levels.format.io.toml_positions import Path
@@ -83,7 +83,7 @@ def service_of(table: ServiceTable, calm: Setup, public: Collection[str]) -> Ser
 
 def _model(
     text: str, setup: Setup, service: Service, public: Collection[str], old_syntax: bool = False
-) -> Model:
+) -> ServiceModel:
     """Reads the service on one machine, and tries it on a few requests."""
     try:
         program = program_of(text, setup, public, old_syntax=old_syntax)

@@ -22,7 +22,7 @@ LIEUTENANTS = (1, 2)
 
 
 @dataclass(frozen=True)
-class Attack:
+class BestAttack:
     """One traitor's best attack, and the ballot of each loyal lieutenant after it."""
 
     traitor: int
@@ -31,14 +31,14 @@ class Attack:
 
 
 @dataclass(frozen=True)
-class Night(Case):
+class DefaultsCase(Case):
     """The targets are the three generals. `defaults` has each one's decision after a tie."""
 
     order: Order
     defaults: tuple[Order, ...]
-    attacks: tuple[Attack, ...]
+    attacks: tuple[BestAttack, ...]
 
-    def evidence(self, marks: Marks) -> Attack:
+    def evidence(self, marks: Marks) -> BestAttack:
         """The attack that refutes an answer, or else one that shows why it is right."""
         return self.attacks[min(marks ^ self.answer or self.answer or {2})]
 
@@ -77,7 +77,7 @@ class Defaults(Argument):
         fits = scenario.has_commander and scenario.processes == 3 and scenario.machine.rounds == 2
         return "" if fits else "the protocol oral-messages, with three generals and one round of notes"
 
-    def case(self, series: int, number: int) -> Night:
+    def case(self, series: int, number: int) -> DefaultsCase:
         """The nights come in threes: none, one or both of the defaults match the order, which alternates.
 
         The very first one mirrors the army that retreats after a tie although the order is ATTACK.
@@ -89,7 +89,7 @@ class Defaults(Argument):
         defaults, names = (order, *ties), tuple(self.stage.scenario.machine.names)
         attacks = tuple(_attack(order, defaults, traitor) for traitor in range(3))
         answer = frozenset(attack.traitor for attack in attacks if attack.works)
-        return Night(
+        return DefaultsCase(
             story=f"Check the defaults. The order is {shown(order)}. Who is worth bribing tonight, if anyone?",
             targets=names,
             answer=answer,
@@ -100,7 +100,7 @@ class Defaults(Argument):
         )
 
 
-def _attack(order: Order, defaults: tuple[Order, ...], traitor: int) -> Attack:
+def _attack(order: Order, defaults: tuple[Order, ...], traitor: int) -> BestAttack:
     """The oracle's attack. If there is none, the traitor reverses one letter, which causes a tie."""
     machine = OralMessages(3, 1, defaults)
     model = Rounds(machine, (order, None, None), Faults((traitor,)))
@@ -109,7 +109,7 @@ def _attack(order: Order, defaults: tuple[Order, ...], traitor: int) -> Attack:
     says = best.says or (Says(traitor, (0,), 3 - traitor, lie) if traitor else Says(0, (), 2, lie),)
     states = play(model, {"traitor": Script.of(says)}).now.states
     ballots = {p: machine.ballots(p, states[p])[0] for p in LIEUTENANTS if p != traitor}
-    return Attack(traitor, best.verdict == "winnable", ballots)
+    return BestAttack(traitor, best.verdict == "winnable", ballots)
 
 
 def _lesson(names: tuple[str, ...], answer: Marks, order: Order) -> str:

@@ -75,7 +75,7 @@ class FlightRecord(Case):
         return f"It cannot be {name}: the rest would be healthy, so {join_names(others)} would {self.order}."
 
 
-class Diagnosis(Argument):
+class DiagnosisArgument(Argument):
     name = "diagnosis"
     role = "the mechanic"
     goal = "Mark every part that could be the broken one"

@@ -11,7 +11,7 @@ from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
-from levels.generals.judges.letters import MARCH, STAY, Letters
+from levels.generals.judges.letters import MARCH, STAY, LettersJudge
 
 DEPTHS: Final = range(2, 7)
 """The numbers of letters whose evenings fit in the picture."""
@@ -28,7 +28,7 @@ def changed(rule: tuple[str, ...], marks: Marks) -> tuple[str, ...]:
 class WrongEvening(Case):
     """A rule that is wrong on one evening. The targets are its boxes, in the judge's order."""
 
-    judge: Letters
+    judge: LettersJudge
     names: tuple[str, ...]
     rule: tuple[str, ...]
     evening: int
@@ -64,7 +64,9 @@ class Evenings(Argument):
         depth = stage.scenario.machine.rounds
         self.length = min(depth, self.length)
         self._chains = [
-            Letters(stage.model_copy(update={"scenario": stage.scenario.with_keys({"depth": each})}), _PLAN)
+            LettersJudge(
+                stage.model_copy(update={"scenario": stage.scenario.with_keys({"depth": each})}), _PLAN
+            )
             for each in dict.fromkeys((depth, *_OTHER_DEPTHS))
         ]
         self._names = tuple(stage.names.get(name, name) for name in stage.scenario.machine.names)

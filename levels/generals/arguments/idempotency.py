@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from engine.model.configuration import NETWORK
 from engine.model.run import Run
-from engine.protocols.middleware.remote_call import SERVER, Server
+from engine.protocols.middleware.remote_call import SERVER, CallServer
 from levels.format.build_model import build
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
@@ -122,7 +122,7 @@ class Idempotency(Argument):
             captured = choice.owner == NETWORK and next(letters, "") == lost
             run.extend([each.label for each in choice.options].index("capture") if captured else choice.honest)
         server = run.now.states[SERVER]
-        assert isinstance(server, Server)
+        assert isinstance(server, CallServer)
         return server.debits[0]
 
 

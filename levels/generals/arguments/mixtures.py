@@ -38,14 +38,14 @@ _SITUATIONS: Final = (
 """For each case of a series, the forms of each army. The first needs the update and the second the camp."""
 
 
-class Army(NamedTuple):
+class MixedArmy(NamedTuple):
     """The version in each of the player's camps, and in each allied camp."""
 
     name: str
     own: tuple[str, ...]
     allied: tuple[str, ...]
 
-    def attacked(self) -> tuple[Army, tuple[Ballot, ...]]:
+    def attacked(self) -> tuple[MixedArmy, tuple[Ballot, ...]]:
         """The army with the worst versions in its unknown camps, and each camp's ballot after the attack."""
         guesses = product(*(TIES if version == UNKNOWN else (version,) for version in self.allied))
         worst = max(guesses, key=lambda allied: splits(_ballots(self.own + allied)))
@@ -71,9 +71,9 @@ def splits(ballots: tuple[Ballot, ...]) -> bool:
 class Armies(Case):
     """Armies that vote separately. The targets are `FIXES` for each of them."""
 
-    armies: tuple[Army, ...]
+    armies: tuple[MixedArmy, ...]
 
-    def fixed(self, marks: Marks) -> list[Army]:
+    def fixed(self, marks: Marks) -> list[MixedArmy]:
         armies = []
         for at, army in enumerate(self.armies):
             own = (NEW,) * len(army.own) if 2 * at in marks else army.own
@@ -127,7 +127,7 @@ class Mixtures(Argument):
         armies = []
         for name, kind in zip(_NAMES, kinds, strict=False):
             own, allied = random.choice(forms[kind]).split("|")
-            armies.append(Army(name, tuple(own.split()), tuple(allied.split())))
+            armies.append(MixedArmy(name, tuple(own.split()), tuple(allied.split())))
         enlarged = kinds.index(1)
         secret = any(UNKNOWN in army.allied for army in armies)
         news = "Some allies will not say which version they have." if secret else "Allies have joined you."

@@ -40,7 +40,7 @@ _FAKES: Final[dict[Report, str]] = {
 
 
 @dataclass(frozen=True)
-class Story:
+class SuspectStory:
     """A run that explains your letters: its traitor, C's order to the other lieutenant, and your duty."""
 
     traitor: int
@@ -49,7 +49,7 @@ class Story:
 
 
 @dataclass(frozen=True)
-class Night(Case):
+class SuspectsCase(Case):
     """Your letters, and the stories that fit them.
 
     Attributes:
@@ -64,7 +64,7 @@ class Night(Case):
     order: Order
     claim: Order
     report: Report
-    stories: tuple[Story, ...]
+    stories: tuple[SuspectStory, ...]
     alibi: str
 
     def objection(self, marks: Marks) -> str:
@@ -81,7 +81,7 @@ class Night(Case):
             return f"Whoever the traitor is, you must {story.duty}, so {shown(story.duty)} is safe."
         return f"If {other if story.traitor else c} is the traitor, {self._mistake(story)}."
 
-    def _mistake(self, story: Story) -> str:
+    def _mistake(self, story: SuspectStory) -> str:
         c, _, other = self.names
         if story.traitor:
             return f"you disobey the loyal {c}"
@@ -123,7 +123,7 @@ class Nights(Argument):
         )
         return "" if fits else "oral-messages or signed-messages with three generals, depth = 1 and no options"
 
-    def case(self, series: int, number: int) -> Night:
+    def case(self, series: int, number: int) -> SuspectsCase:
         """Any three nights include two with conflicting orders and different answers."""
         random, nights = Random(f"{series} {number // 3}"), self._nights
         conflicts = [night for night in nights if night.order != night.claim and night.report != "silence"]
@@ -139,7 +139,7 @@ class Nights(Argument):
         return dealt[number % 3]
 
     @cached_property
-    def _nights(self) -> list[Night]:
+    def _nights(self) -> list[SuspectsCase]:
         honest: Report = "sealed" if self._signed else "note"
         fakes: tuple[Report, ...] = ("hearsay", "own seal", "old") if self._signed else ("silence",)
         pairs = list(product(ORDERS, repeat=2))
@@ -148,7 +148,7 @@ class Nights(Argument):
             *(self._night(order, claim, fake) for order, claim in pairs if order != claim for fake in fakes),
         ]
 
-    def _night(self, order: Order, claim: Order, report: Report) -> Night:
+    def _night(self, order: Order, claim: Order, report: Report) -> SuspectsCase:
         c, you, other = self._names
         if report in _GIVEAWAYS:
             # No loyal general sends this, and the protocol treats it as silence.
@@ -172,7 +172,7 @@ class Nights(Argument):
         news = (
             "no note comes" if report == "silence" else f"your letters {'dis' if order != claim else ''}agree"
         )
-        return Night(
+        return SuspectsCase(
             story=f"Tonight {news}. {c} or {other} is a traitor. Is one decision right, whoever it is?",
             targets=tuple(each if each == NEITHER else each.upper() for each in ANSWERS),
             answer=frozenset({ANSWERS.index(answer)}),
@@ -187,7 +187,7 @@ class Nights(Argument):
             alibi=alibi,
         )
 
-    def _stories(self, suspects: tuple[int, ...], letters: list[Order]) -> Iterator[Story]:
+    def _stories(self, suspects: tuple[int, ...], letters: list[Order]) -> Iterator[SuspectStory]:
         """A story for each suspect who can make you receive just these orders, from C and then the other."""
         for traitor in suspects:
             for run in behaviours(self._machine, letters[0], (traitor,)):
@@ -195,5 +195,5 @@ class Nights(Argument):
                 yours = [(e.process, order_of(e.payload)) for e in delivered if e.peer == self._you]
                 told = [order_of(e.payload) for e in delivered if (e.process, e.peer) == (0, self._other)]
                 if told and yours == list(zip((0, self._other), letters, strict=False)):
-                    yield Story(traitor, told[0], duty(run, self._you).order)
+                    yield SuspectStory(traitor, told[0], duty(run, self._you).order)
                     break

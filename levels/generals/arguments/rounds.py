@@ -35,7 +35,7 @@ _TRIES: Final = 60
 
 
 @dataclass(frozen=True)
-class Step:
+class AttackStep:
     """A round of flooding, or a king's reign. The tuples have an item for each general.
 
     Attributes:
@@ -62,13 +62,13 @@ class Step:
 
 
 @dataclass(frozen=True)
-class Attack(Case):
+class AttackCase(Case):
     """A run, with a target for each step. `splits` says who still differs after each step before the answer."""
 
     names: tuple[str, ...]
     plans: tuple[Order, ...]
     traitors: tuple[int, ...]
-    steps: tuple[Step, ...]
+    steps: tuple[AttackStep, ...]
     splits: tuple[str, ...]
 
     def objection(self, marks: Marks) -> str:
@@ -114,7 +114,7 @@ class RoundsArgument(Argument):
             return "more rounds than crashes, or more than four generals for each traitor"
         return ""
 
-    def case(self, series: int, number: int) -> Attack:
+    def case(self, series: int, number: int) -> AttackCase:
         """A series has a decoy if it can: the attack fails in a step that has a fault.
 
         It is every third case, or the shorter attack of two. Cases in which somebody acts early are preferred.
@@ -181,7 +181,7 @@ class _Crashes:
         self._crashes = min(stage.scenario.value("crashes"), machine.rounds - 1)
         self.targets = tuple(f"round {number + 1}" for number in range(machine.rounds))
 
-    def attack(self, random: Random) -> Attack:
+    def attack(self, random: Random) -> AttackCase:
         machine, names = self._machine, self._machine.names
         keeper = random.randrange(machine.processes)
         plans = tuple(RETREAT if p == keeper else ATTACK for p in range(machine.processes))
@@ -191,7 +191,7 @@ class _Crashes:
         steps = tuple(self._step(number, crashes.get(number), now) for number, now in enumerate(states, 1))
         answer = next(at for at, step in enumerate(steps) if step.united)
         knowing = [[names[keeper]], *(_who(names, step.after, RETREAT) for step in steps)]
-        return Attack(
+        return AttackCase(
             story=f"Only {names[keeper]} plans RETREAT. "
             "After which round do all survivors first know the same?",
             targets=self.targets,
@@ -215,20 +215,20 @@ class _Crashes:
             keeper = random.choice(alive)
             yield Crashes(victim, number, (keeper,))
 
-    def _step(self, number: int, crash: Crashes | None, states: tuple[Any, ...]) -> Step:
+    def _step(self, number: int, crash: Crashes | None, states: tuple[Any, ...]) -> AttackStep:
         names = self._machine.names
         after = tuple(state.orders if state else () for state in states)
         early = number < self._machine.rounds
         acting = tuple(p for p, state in enumerate(states) if early and state and state.decided == number)
         if crash is None:
-            return Step("every letter arrives", False, None, (), after, acting=acting)
+            return AttackStep("every letter arrives", False, None, (), after, acting=acting)
         letters = tuple(
             ("letter" if p in crash.reaches else "") if state else None for p, state in enumerate(states)
         )
         event = f"{names[crash.general]} crashes, and only {names[crash.reaches[0]]} gets his letter"
-        return Step(event, True, crash.general, letters, after, acting=acting)
+        return AttackStep(event, True, crash.general, letters, after, acting=acting)
 
-    def _lesson(self, steps: Sequence[Step], answer: int, keepers: Sequence[str]) -> str:
+    def _lesson(self, steps: Sequence[AttackStep], answer: int, keepers: Sequence[str]) -> str:
         names, sender = self._machine.names, steps[answer].sender
         hasty = [p for step in steps[:answer] for p in step.acting]
         if hasty and steps[answer].after[hasty[0]]:
@@ -258,7 +258,7 @@ class _Kings:
         self.rule += "The others obey the king."
         self.targets = tuple(f"reign {number + 1}" for number in range(machine.faults + 1))
 
-    def attack(self, random: Random) -> Attack | None:
+    def attack(self, random: Random) -> AttackCase | None:
         """A random attack; None if the loyal generals agree from the start, or agree and then differ."""
         machine, names, everybody = self._machine, self._machine.names, range(self._machine.processes)
         seats = range(len(self.targets) + (random.random() < 0.3) * (machine.processes - len(self.targets)))
@@ -278,7 +278,7 @@ class _Kings:
         lesson = f"King {names[answer]} is loyal and unites them. From then on, they ignore every king."
         if steps[answer].faulty:
             lesson = f"King {names[answer]} is a traitor, but his lies left them united. That cannot be undone."
-        return Attack(
+        return AttackCase(
             story="Suppose the army starts divided. "
             "After which reign do all loyal generals first hold the same order?",
             targets=self.targets,
@@ -296,11 +296,13 @@ class _Kings:
             ),
         )
 
-    def _step(self, run: Run[Configuration], king: int, counted: Sequence[Any], ruled: Sequence[Any]) -> Step:
+    def _step(
+        self, run: Run[Configuration], king: int, counted: Sequence[Any], ruled: Sequence[Any]
+    ) -> AttackStep:
         traitors, everybody = run.now.traitors, range(self._machine.processes)
         delivered = (e for e in run.journal if (e.kind, e.round) == ("delivered", 2 * king + 2))
         said = {entry.peer: entry.payload.order for entry in delivered if entry.peer not in traitors}
-        return Step(
+        return AttackStep(
             f"{self._machine.names[king]} is king",
             king in traitors,
             king,

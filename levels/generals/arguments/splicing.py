@@ -45,7 +45,7 @@ class Strip(NamedTuple):
     cipher: str
 
 
-class Letter(NamedTuple):
+class CopiedLetter(NamedTuple):
     """A letter, and what the army did when it arrived; "" for today's."""
 
     day: str
@@ -54,10 +54,10 @@ class Letter(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Letters(Case):
+class SplicingCase(Case):
     """The spy's copies. The targets are their strips, letter by letter, and `wanted` is the order to forge."""
 
-    letters: tuple[Letter, ...]
+    letters: tuple[CopiedLetter, ...]
     wanted: str
 
     def marked(self, marks: Marks) -> list[Strip]:
@@ -104,7 +104,7 @@ class Splicing(Argument):
     def mismatch(cls, stage: StageTables) -> str:
         return "" if stage.scenario.protocol == "signed-messages" else "the protocol signed-messages"
 
-    def case(self, series: int, number: int) -> Letters:
+    def case(self, series: int, number: int) -> SplicingCase:
         random = Random(f"{series} {number}")
         actions, places = Random(series).sample(_ACTIONS, len(_ACTIONS)), random.sample(_PLACES, 3)
         actions = [actions[(number + at) % len(actions)] for at in range(3)]
@@ -119,11 +119,11 @@ class Splicing(Argument):
             words = dict(zip(PARTS, (day, actions[action], places[place]), strict=True))
             strips = tuple(Strip(part, words[part], cipher[words[part]]) for part in layout)
             letters.append(
-                Letter(day, strips, "" if day == TODAY else f"{actions[action]} the {places[place]}")
+                CopiedLetter(day, strips, "" if day == TODAY else f"{actions[action]} the {places[place]}")
             )
         found = [strip.word for letter in letters for strip in letter.strips]
         wanted = f"{actions[1]} the {places[1]}"
-        return Letters(
+        return SplicingCase(
             story=f"Today is {TODAY}, and you intercepted Caesar's letter. Make the army {wanted} instead.",
             targets=tuple(f"{day} strip {column}" for day in days for column in range(1, len(PARTS) + 1)),
             answer=frozenset(map(found.index, (TODAY, actions[1], places[1]))),

@@ -30,7 +30,7 @@ class Moment(NamedTuple):
         return f"{self.weekday} {self.day} May, {self.hour}"
 
 
-class Letter(NamedTuple):
+class StampedLetter(NamedTuple):
     moment: Moment
     order: Order
     stamp: str
@@ -60,9 +60,9 @@ _SCHEMES: Final[tuple[tuple[str, Callable[[Moment], str], str], ...]] = (
 class Diary(Case):
     """The commander's letters, earliest first. Each is a target."""
 
-    letters: tuple[Letter, ...]
+    letters: tuple[StampedLetter, ...]
 
-    def pair(self, marks: Marks) -> tuple[Letter | None, Letter | None]:
+    def pair(self, marks: Marks) -> tuple[StampedLetter | None, StampedLetter | None]:
         """The marked RETREAT and the marked ATTACK; None unless there is exactly one."""
         kept, spoiled = (
             [self.letters[at] for at in marks if self.letters[at].order == order] for order in (RETREAT, ATTACK)
@@ -108,7 +108,7 @@ class Stamps(Argument):
         while True:
             chosen = sorted(random.sample(times, _LETTERS), key=times.index)
             moments = [Moment(place, *day, hour) for place, (day, hour) in enumerate(chosen)]
-            letters = tuple(Letter(at, random.choice((ATTACK, RETREAT)), stamp(at)) for at in moments)
+            letters = tuple(StampedLetter(at, random.choice((ATTACK, RETREAT)), stamp(at)) for at in moments)
             replays = _pairs(letters, stamp, RETREAT)
             if len(replays) != 1 or 0 in replays[0] or not _pairs(letters, stamp, ATTACK):
                 continue
@@ -117,7 +117,7 @@ class Stamps(Argument):
                 return Diary(story, tuple(map(str, moments)), replays[0], lesson, letters)
 
 
-def _pairs(letters: tuple[Letter, ...], stamp: Callable[[Moment], str], first: Order) -> list[Marks]:
+def _pairs(letters: tuple[StampedLetter, ...], stamp: Callable[[Moment], str], first: Order) -> list[Marks]:
     """The pairs of opposite orders that would get the same stamp, and start with `first`."""
     return [
         frozenset({early.moment.place, late.moment.place})

@@ -39,7 +39,7 @@ Seating = tuple[tuple[int, ...], Path]
 
 
 @dataclass(frozen=True)
-class Plan(Case):
+class VotesCase(Case):
     """What the loyal tents would count if the plan worked. The targets are their letters, tent by tent.
 
     Attributes:
@@ -110,10 +110,10 @@ class Votes(Argument):
             "" if any(_seatings(stage)) else "a vote with at least two loyal lieutenants, who are its majority"
         )
 
-    def case(self, series: int, number: int) -> Plan:
+    def case(self, series: int, number: int) -> VotesCase:
         return self._plan(series, number)
 
-    def _find(self, series: int, number: int) -> Plan:
+    def _find(self, series: int, number: int) -> VotesCase:
         """The first case has a loyal source, if there is one. A lying source is harder, and fills the rest.
 
         A claim with a single case starts with the harder one.
@@ -145,7 +145,7 @@ class Votes(Argument):
         orders: Sequence[str],
         skew: int,
         random: Random,
-    ) -> Plan | None:
+    ) -> VotesCase | None:
         """A plan against one tent; None if the traitors' own letters are enough, or nothing is."""
         player = self.stage.player
         free = [p for p in traitors if cast is None or p in (*player.seats, *player.choose)]
@@ -221,7 +221,7 @@ def _letters(tent: int, ballot: Ballot) -> list[tuple[int, str]]:
 
 def _plan(
     names: tuple[str, ...], traitors: tuple[int, ...], real: dict[int, Ballot], victim: int, turned: Ballot
-) -> Plan:
+) -> VotesCase:
     about, planned = turned.about, real | {victim: turned}
     letters = [(tent, *letter) for tent, ballot in planned.items() for letter in _letters(tent, ballot)]
     truth = _letters(victim, real[victim])
@@ -247,7 +247,7 @@ def _plan(
     flaw = (
         f"{number_word(len(forged))} of its letters would never be sent. Find {'one' if forged[1:] else 'it'}"
     )
-    return Plan(
+    return VotesCase(
         story=f"{story} But {flaw}.",
         targets=tuple(f"{names[writer]} to {names[tent]}" for tent, writer, _ in letters),
         answer=frozenset(forged[:1]),

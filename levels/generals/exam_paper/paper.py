@@ -5,7 +5,7 @@ from functools import lru_cache
 from typing import Final
 
 from levels.format.exam_file import PATH_EXAMS
-from levels.generals.exam_paper.question import Question, SeededRandom, rotated
+from levels.generals.exam_paper.question import ExamQuestion, SeededRandom, rotated
 from levels.generals.exam_paper.questions import (
     path,
     the_account,
@@ -28,7 +28,7 @@ GROUPS: Final = (
     (4, ("the_account", "the_office", "the_readers", "the_address")),
 )
 """(questions per exam, generators) for three topics: unreliable networks, Byzantine generals, middleware."""
-_GENERATORS: Final[Mapping[str, Callable[[SeededRandom], Question]]] = {
+_GENERATORS: Final[Mapping[str, Callable[[SeededRandom], ExamQuestion]]] = {
     **path.GENERATORS,
     "the_account": the_account.question,
     "the_address": the_address.question,
@@ -52,12 +52,12 @@ def generators(seed: int) -> tuple[str, ...]:
     return tuple(name for count, group in GROUPS for name in sorted(draw.sample(group, count), key=group.index))
 
 
-def make_question(generator: str, seed: int) -> Question:
+def make_question(generator: str, seed: int) -> ExamQuestion:
     question = _GENERATORS[generator](SeededRandom(f"{generator}/{seed}"))
     return rotated(question, SeededRandom(f"{generator}/{seed}/options"))
 
 
 @lru_cache(maxsize=200)
-def questions(seed: int) -> tuple[Question, ...]:
+def questions(seed: int) -> tuple[ExamQuestion, ...]:
     """The questions of an exam: the same for the same seed on every machine."""
     return tuple(make_question(generator, seed) for generator in generators(seed))

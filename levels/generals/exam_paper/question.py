@@ -91,7 +91,7 @@ class DataTable:
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class ExamQuestion:
     """An exam question.
 
     Attributes:
@@ -120,7 +120,7 @@ class Question:
             assert len(set(ask.options)) == len(ask.options) > 1, f"{self.title}: {ask.options}"
 
 
-def rotated(question: Question, draw: SeededRandom) -> Question:
+def rotated(question: ExamQuestion, draw: SeededRandom) -> ExamQuestion:
     """Rotate the options by a random offset.
 
     Every position is then equally likely to be correct, and a list such as "letter 1, letter 2, ..." stays easy

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class PlanSetting:
     """The combined effect of a plan's knobs.
 
     Attributes:
@@ -90,21 +90,21 @@ class Judge(ABC):
         yield from ()
 
     @abstractmethod
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         """Judge a plan. This is called once for each setting.
 
         Raises:
             ValueError: the plan is not possible. The text is a sentence without a full stop.
         """
 
-    def goods(self, setting: Setting) -> Mapping[str, int]:
+    def goods(self, setting: PlanSetting) -> Mapping[str, int]:
         """The quantity of each good to pay for; by default, whatever the knobs buy."""
         return setting.goods
 
     def knobs(self) -> tuple[Knob, ...]:
         return self.task.knob
 
-    def named(self, setting: Setting) -> str:
+    def named(self, setting: PlanSetting) -> str:
         """A plan's name in the list of attempts, as in "Generals 7, rounds of notes 2"."""
         parts = [
             knob.title if knob.tick else f"{knob.title} {label}"
@@ -113,15 +113,15 @@ class Judge(ABC):
         ]
         return upper(", ".join(parts)) or "Nothing"
 
-    def baseline_run(self, setting: Setting) -> Run[Any] | None:
+    def baseline_run(self, setting: PlanSetting) -> Run[Any] | None:
         """A plan's fault-free run, if this judge has runs. Raises `ValueError` if the plan is not possible."""
         return None
 
-    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+    def failed_attack(self, setting: PlanSetting) -> Run[Any] | None:
         """A run in which the enemy attacks in vain, to show why no attack works; None if there is none."""
         return None
 
-    def is_closest(self, setting: Setting) -> bool:
+    def is_closest(self, setting: PlanSetting) -> bool:
         """Whether a plan comes as close to an impossible goal as any can, and so shows why it is impossible."""
         return False
 

@@ -8,7 +8,7 @@ from engine.oracle.plans.assessment import assess, describe_attack, near_miss
 from engine.oracle.plans.narrow_roads import describe_congestion
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import quantity
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.judges.oracle import enemy_of, fault_free_run, plan_of
 from levels.generals.support.display_names import with_display_names
 
@@ -18,20 +18,20 @@ class Bribes(Judge):
 
     verdicts = {True: "the army breaks", False: "not enough", None: "not known"}
 
-    def baseline_run(self, setting: Setting) -> Run[Any] | None:
+    def baseline_run(self, setting: PlanSetting) -> Run[Any] | None:
         seats = tuple(sorted(setting.enemy.get("seats") or ()))
         return with_display_names(
             self.stage, fault_free_run(plan_of(setting), seats, setting.scenario["order"])
         )
 
-    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+    def failed_attack(self, setting: PlanSetting) -> Run[Any] | None:
         run = near_miss(plan_of(setting), enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)}))
         return run and with_display_names(self.stage, run)
 
     def sentence(self) -> str:
         return "the generals you bribe can break this army"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         enemy = enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)})
         found = assess(plan_of(setting), enemy, limits)
         if found.verdict == "unknown":

@@ -10,7 +10,7 @@ from engine.oracle.plans.assessment import Assessment, assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import join_names, with_verb
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 
 EVENINGS = range(1, 11)
 OLD, NEW = "retreat", "attack"
@@ -36,7 +36,7 @@ class Changeover(Judge):
     def sentence(self) -> str:
         return f"{self.task.enemy['traitors']} traitors can never split the army"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         mine = {knob.title: int(label) for knob, label in zip(self.knobs(), setting.labels, strict=True)}
         others: dict[str, int] = self.task.enemy["others"]
         names = self.stage.scenario.machine.names

@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from engine.oracle.plans.gates import Odds, RouteGates, minimum_cut, odds
+from engine.oracle.plans.gates import GateOdds, RouteGates, minimum_cut, odds
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import join_names, with_verb
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 
 EVENINGS = 100
 
@@ -36,7 +36,7 @@ class ResidualRisk(NamedTuple):
 class Forecast(NamedTuple):
     """The odds of a plan that is judged by its risk."""
 
-    odds: Odds
+    odds: GateOdds
 
 
 class Gates(Judge):
@@ -48,12 +48,12 @@ class Gates(Judge):
         risk = probability(self.task.enemy, "risk")
         return f"a lone march on fewer than {risk.numerator} in {risk.denominator} evenings"
 
-    def named(self, setting: Setting) -> str:
+    def named(self, setting: PlanSetting) -> str:
         if not all(label.isdecimal() for label in setting.labels):
             return super().named(setting)
         return f"By road: {join_names(setting.labels)}"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         riders: list[RouteGates] = [frozenset(gates) for gates in setting.other.get("riders", ())]
         if not riders:
             raise ValueError("send at least one messenger")

@@ -17,13 +17,13 @@ from engine.oracle.two_generals.world_chain import Link, chain
 from engine.util.grammar import join_names, upper
 from levels.format.build_model import build
 from levels.format.plan_tables import Knob, KnobChoice
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 
 MARCH, STAY = "march", "stay"
 ACTIONS = {ATTACK: MARCH, RETREAT: STAY}
 
 
-class Trial(NamedTuple):
+class RuleTrial(NamedTuple):
     """A rule applied to every evening: what the two generals do, and why that is wrong, by index."""
 
     model: Model
@@ -32,7 +32,7 @@ class Trial(NamedTuple):
     wrong: dict[int, str]
 
 
-class Letters(Judge):
+class LettersJudge(Judge):
     """There is one knob for each general and each set of letters that he can have at the end."""
 
     fixed = True
@@ -67,7 +67,7 @@ class Letters(Judge):
         choices = (KnobChoice(label=MARCH), KnobChoice(label=STAY))
         return tuple(Knob(title=text, choices=choices, start=deed) for text, deed in self.boxes.values())
 
-    def named(self, setting: Setting) -> str:
+    def named(self, setting: PlanSetting) -> str:
         march = setting.labels.count(MARCH)
         return f"“{upper(MARCH)}” in {march} of {len(setting.labels)} cases"
 
@@ -92,9 +92,9 @@ class Letters(Judge):
                 found[number] = "both march for no reason"
         return found
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         wrong = self.wrong(setting.labels)
-        details = Trial(self._model, self.worlds, self.does(setting.labels), wrong)
+        details = RuleTrial(self._model, self.worlds, self.does(setting.labels), wrong)
         right = f"{len(self.worlds) - len(wrong)} of {len(self.worlds)} evenings are right"
         if not wrong:
             return Outcome(True, f"{right}.", details=details)

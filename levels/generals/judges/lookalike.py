@@ -21,7 +21,7 @@ from levels.format.plan_tables import FixedWorld, Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
 from levels.format.stage_fields import StageTables
 from levels.format.validate import problems_of
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.stories import Link
 from levels.phrases import difference, order_of, shown
 
@@ -82,19 +82,19 @@ class LookalikeJudge(Judge):
     def fixed_run(self) -> Run[Any]:
         return _played(_scenario_of(self.stage.scenario, self.world), dict.fromkeys(self.world.lies, LIE))
 
-    def baseline_run(self, setting: Setting) -> Run[Any]:
+    def baseline_run(self, setting: PlanSetting) -> Run[Any]:
         """The player's world."""
         told = dict(zip(self.links, setting.labels[len(setting.labels) - len(self.links) :], strict=True))
         return _played(self.stage.scenario.with_keys(setting.scenario), told)
 
-    def is_closest(self, setting: Setting) -> bool:
+    def is_closest(self, setting: PlanSetting) -> bool:
         """Whether only a forged seal tells the worlds apart."""
         own = self.baseline_run(setting)
         fixed, received = (_received(each, self.world.victim) for each in (self.fixed_run, own))
         is_same = [(who, order_of(e)) for who, e in fixed] == [(who, order_of(e)) for who, e in received]
         return is_same and any(is_forged(own, each) for _, each in received)
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         fixed, own, victim = self.fixed_run, self.baseline_run(setting), self.world.victim
         name = own.protocol.name(victim)
         if indistinguishable(victim, fixed, own):

@@ -10,7 +10,7 @@ from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.naming import Naming
-from levels.generals.judges import Outcome, Setting
+from levels.generals.judges import Outcome, PlanSetting
 from levels.generals.judges.oracle import Oracle, enemy_of, plan_of
 from levels.generals.support.display_names import with_display_names
 from levels.phrases import plural
@@ -66,7 +66,7 @@ class Lookups(Oracle):
     def sentence(self) -> str:
         return f"at most {self.stage.scenario.value('spare')} letters go to the empty camp"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         plan = plan_of(setting)
         verdict = assess(plan, enemy_of(dict(setting.enemy)), limits).verdict
         if verdict == "unknown":

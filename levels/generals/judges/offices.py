@@ -17,7 +17,7 @@ from levels.format.build_model import build
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
 from levels.format.scenario import Scenario
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 
 PROMISE: Final = "promise"
 """The key in a world that names the property its service guarantees."""
@@ -59,7 +59,7 @@ class Offices(Judge):
     def sentence(self) -> str:
         return f"{self.task.enemy['ruined']} of {len(self.task.worlds)} services break their promise"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         services, survived = [], []
         for place, knob in enumerate(self.knobs()):
             bought = next(choice.buy for choice in knob.choices if choice.label == setting.labels[place])

@@ -20,7 +20,7 @@ from engine.protocols import PROTOCOLS
 from engine.protocols.graph import neighbours, path_between
 from engine.util.grammar import join_names, upper
 from levels.format.network import parse_network
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.display_names import with_display_names
 from levels.phrases import amount, plural
 
@@ -44,7 +44,7 @@ def enemy_of(keys: dict[str, Any]) -> Adversary:
     return Adversary(**read)
 
 
-def plan_of(setting: Setting) -> Plan:
+def plan_of(setting: PlanSetting) -> Plan:
     """The engine's plan for a setting, ignoring parameters that the protocol lacks. May raise `ValueError`."""
     protocol = PROTOCOLS[setting.scenario["protocol"]]
     parameters = {name: setting.scenario[name] for name in protocol.built if name in setting.scenario}
@@ -57,13 +57,13 @@ class Oracle(Judge):
 
     slow = True
 
-    def goods(self, setting: Setting) -> dict[str, int]:
+    def goods(self, setting: PlanSetting) -> dict[str, int]:
         bought = {name for knob in self.knobs() for name in knob.bought}
         limited = self.task.purse if isinstance(self.task.purse, dict) else ()
         counted = bought.issuperset((*self.task.price, *limited))
         return dict(setting.goods) if counted else bill(plan_of(setting))
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         plan = plan_of(setting)
         found = assess(plan, enemy_of(dict(setting.enemy)), limits)
         holds = {"holds": True, "broken": False, "unknown": None}[found.verdict]
@@ -84,12 +84,12 @@ class Oracle(Judge):
             why = f"{why} {bottleneck(setting, run.protocol.machine)}".rstrip()
         return Outcome(holds, upper(why), run=run)
 
-    def baseline_run(self, setting: Setting) -> Run[Any] | None:
+    def baseline_run(self, setting: PlanSetting) -> Run[Any] | None:
         return with_display_names(
             self.stage, fault_free_run(plan_of(setting), inputs=setting.scenario.get("inputs"))
         )
 
-    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+    def failed_attack(self, setting: PlanSetting) -> Run[Any] | None:
         run = near_miss(plan_of(setting), enemy_of(dict(setting.enemy)))
         return run and with_display_names(self.stage, run)
 
@@ -123,7 +123,7 @@ def fault_free_run(
     return Run(plan.model(values, Faults(seats, roads=plan.roads))).finish_honestly()
 
 
-def bottleneck(setting: Setting, machine: Machine, to: int | None = None) -> str:
+def bottleneck(setting: PlanSetting, machine: Machine, to: int | None = None) -> str:
     """Describe a vertex cut of one or two camps, at which a liar cannot be outvoted; "" if there is none.
 
     With `to`, describe only routes that end in that camp.

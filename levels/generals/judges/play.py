@@ -13,7 +13,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.paxos.messages import Acceptor
 from engine.util.grammar import upper
 from levels.format.build_model import build
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.stage.agents import agents
 
 
@@ -34,12 +34,12 @@ class Play(Judge):
     def sentence(self) -> str:
         return "your answer is safe, whatever the others have accepted"
 
-    def run(self, setting: Setting) -> Run[Any]:
+    def run(self, setting: PlanSetting) -> Run[Any]:
         keys = {name: value for name, value in setting.scenario.items() if name != "protocol"}
         scenario = self.stage.scenario.with_keys(keys)
         return play(build(scenario, None, self.stage.cast), agents(self.stage.cast, scenario.seed))
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         run = self.run(setting)
         model = run.protocol
         verdicts = [find_property(model, name).judge(model, run.now) for name in setting.enemy["conditions"]]

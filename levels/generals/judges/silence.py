@@ -9,7 +9,7 @@ from typing import NamedTuple
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.plan_tables import Knob, KnobChoice
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.phrases import NOTHING, initial, shown
 
 HEARD = (*ORDERS, NOTHING)
@@ -83,7 +83,7 @@ class SilenceJudge(Judge):
             for told, other in VIEWS
         )
 
-    def named(self, setting: Setting) -> str:
+    def named(self, setting: PlanSetting) -> str:
         changed = [f"told {initial(told)}, hears {initial(other)}" for told, other in _changed(setting)]
         if len(changed) > 2:
             return f"{len(changed)} cases changed"
@@ -92,10 +92,10 @@ class SilenceJudge(Judge):
     def sentence(self) -> str:
         return "a rule that no silence can break, with the fewest changes"
 
-    def goods(self, setting: Setting) -> dict[str, int]:
+    def goods(self, setting: PlanSetting) -> dict[str, int]:
         return {"boxes": len(_changed(setting))}
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         law = dict(zip(VIEWS, setting.labels, strict=True))
         for silence in self.silences:
             actions = [law[view] for view in silence.seen]
@@ -107,7 +107,7 @@ class SilenceJudge(Judge):
         return Outcome(True, f"Your rule holds in all {len(self.silences)} cases, whoever runs away.")
 
 
-def _changed(setting: Setting) -> list[tuple[str, ...]]:
+def _changed(setting: PlanSetting) -> list[tuple[str, ...]]:
     return [view for view, label in zip(VIEWS, setting.labels, strict=True) if label != INITIAL_RULE[view]]
 
 

@@ -13,7 +13,7 @@ from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.landing_slots import LandingSlots, circling
 from engine.util.grammar import join_names
-from levels.generals.judges import Outcome, Setting
+from levels.generals.judges import Outcome, PlanSetting
 from levels.generals.judges.oracle import Oracle, plan_of
 from levels.phrases import count
 
@@ -49,10 +49,10 @@ class Slots(Oracle):
     def sentence(self) -> str:
         return "no two planes share a slot, and at most one circles, even if the radio is dead"
 
-    def baseline_run(self, setting: Setting) -> Run[Any] | None:
+    def baseline_run(self, setting: PlanSetting) -> Run[Any] | None:
         return None
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         variants = [
             replace(setting, scenario={**setting.scenario, **world}) for world in self.task.worlds or ({},)
         ]
@@ -66,7 +66,7 @@ class Slots(Oracle):
         return Outcome(True, "No two planes share a slot, and at most one circles.", details=details)
 
 
-def _cause(hour: Hour, setting: Setting) -> str:
+def _cause(hour: Hour, setting: PlanSetting) -> str:
     machine = plan_of(setting).machine
     assert isinstance(machine, LandingSlots)
     reasons = [
@@ -81,7 +81,7 @@ def _cause(hour: Hour, setting: Setting) -> str:
     return f"{hour.problem.removesuffix('.')}: {join_names(reasons)}." if reasons else hour.problem
 
 
-def without_radio(setting: Setting) -> Hour:
+def without_radio(setting: PlanSetting) -> Hour:
     """Play an hour in which every message is lost."""
     plan = plan_of(setting)
     machine = plan.machine

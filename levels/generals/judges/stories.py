@@ -21,7 +21,7 @@ from levels.format.io.problems import Problem
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.format.scenario import Scenario
 from levels.format.stage_fields import StageTables
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.stories import loyal_lieutenants, run_with_stories, story_links
 from levels.phrases import number_word, shown
 
@@ -63,7 +63,7 @@ class StoryJudge(Judge):
             return f"all the loyal {self.task.steer}, although most are ordered not to"
         return "break the largest army that can be broken"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         scenario, home = self.stage.scenario, int(setting.labels[0])
         if scenario.protocol != "oral-messages" or not 0 < len(story_links(scenario)) <= _MAX_LINKS:
             raise ValueError(f"it needs oral-messages, with 1 to {_MAX_LINKS} links from traitors to the loyal")
@@ -78,7 +78,7 @@ class StoryJudge(Judge):
             return Outcome(False, why, run=run, deed="sent too many home")
         return Outcome(True, f"The {army} breaks.", run=run, deed="did it")
 
-    def _steered(self, setting: Setting, order: str) -> Outcome:
+    def _steered(self, setting: PlanSetting, order: str) -> Outcome:
         scenario = self.stage.scenario
         names, loyal = scenario.machine.names, loyal_lieutenants(scenario)
         told = zip(story_links(scenario), setting.labels[1:], strict=True)
@@ -95,13 +95,13 @@ class StoryJudge(Judge):
         why = f"All {number_word(len(loyal))} {deed}."
         return Outcome(deed == order, why, run=run, deed="did it" if deed == order else "failed")
 
-    def is_closest(self, setting: Setting) -> bool:
+    def is_closest(self, setting: PlanSetting) -> bool:
         """Whether some lieutenant hears nothing but lies from the traitors."""
         scenario = self.stage.scenario
         told = zip(story_links(scenario), setting.labels[1:], strict=True)
         return bool({*loyal_lieutenants(scenario)} - {to for (_, to), order in told if order == scenario.order})
 
-    def baseline_run(self, setting: Setting) -> Run[Any]:
+    def baseline_run(self, setting: PlanSetting) -> Run[Any]:
         """The run of the smaller army, with the traitors' stories."""
         home = int(setting.labels[0])
         seats = {old: new for new, old in enumerate(self._present(home))}

@@ -11,7 +11,7 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.io.problems import Problem
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.format.stage_fields import StageTables
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.three_worlds import TENTS, Tents, TentWorld, ThreeWorlds, three_worlds
 from levels.phrases import number_word
 
@@ -62,14 +62,14 @@ class TentJudge(Judge):
             return f"the {TENTS[self.built.victim]} tent sees the same in both worlds"
         return "the army is three tents, any of which could be the traitors"
 
-    def tents(self, setting: Setting) -> Tents:
+    def tents(self, setting: PlanSetting) -> Tents:
         firsts = (man for man, label in enumerate((APART, *setting.labels, APART)) if label == APART)
         return tuple(tuple(range(*each)) for each in pairwise(firsts))
 
-    def worlds(self, setting: Setting) -> ThreeWorlds:
+    def worlds(self, setting: PlanSetting) -> ThreeWorlds:
         return three_worlds(self.stage.scenario, self.tents(setting), self.traitors)
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         if self.built:
             clue = self.built.difference(setting.labels)
             return Outcome(not clue, clue or self.built.conclusion(), deed="failed" if clue else "fooled them")

@@ -11,7 +11,7 @@ from engine.protocols.asynchronous.longest_chain import Theft, best_theft
 from engine.util.grammar import join_names
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.tasks.race import REWARD
 
 
@@ -37,7 +37,7 @@ class Thefts(Judge):
     def sentence(self) -> str:
         return "no theft pays, no matter when the thief gives up"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         share = self.stage.scenario.value("share") / 100
         thefts = {
             shop: self._best(share, setting.other[shop], setting.enemy["goods"][shop] / REWARD)

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from engine.oracle.plans.plan import Plan, bill
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 
 
 class Bill(NamedTuple):
@@ -22,7 +22,7 @@ class Bill(NamedTuple):
         return self.due <= self.purse
 
 
-class Ledger(NamedTuple):
+class TollLedger(NamedTuple):
     bills: tuple[Bill, ...]
 
 
@@ -39,7 +39,7 @@ class Tolls(Judge):
     def sentence(self) -> str:
         return "no army can pay its bill"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         bills = []
         for place, (world, knob) in enumerate(zip(self.task.worlds, self.knobs(), strict=True)):
             terms = next(choice.set for choice in knob.choices if choice.label == setting.labels[place])
@@ -48,7 +48,7 @@ class Tolls(Judge):
             )
         solvent = [each.army for each in bills if each.payable]
         why = f"{solvent[0]} can pay." if solvent else "No army can pay."
-        return Outcome(not solvent, why, details=Ledger(tuple(bills)))
+        return Outcome(not solvent, why, details=TollLedger(tuple(bills)))
 
 
 def bill_for(scenario: Mapping[str, Any], world: Mapping[str, Any], price: Mapping[str, int]) -> int:

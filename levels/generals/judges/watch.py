@@ -12,14 +12,14 @@ from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.build_model import build
 from levels.format.scenario import Scenario
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.phrases import amount
 
 HOURS = 8
 """The hours of a night. Waiting for all of them means never giving up."""
 
 
-class Watch(Judge):
+class WatchJudge(Judge):
     """There is one knob: the number of silent hours after which the tower is declared lost."""
 
     verdicts = {True: "right", False: "wrong", None: "not known"}
@@ -27,7 +27,7 @@ class Watch(Judge):
     def sentence(self) -> str:
         return "a wait that is never wrong"
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         timeout = int(setting.labels[0])
         latest = latest_hour(setting)
         if timeout >= HOURS:
@@ -58,13 +58,13 @@ def _letters(scenario: Scenario, crashed: bool) -> Counter[Any]:
     return Counter(event for event in run.view(watcher) if isinstance(event, Receive))
 
 
-def latest_hour(setting: Setting) -> int | None:
+def latest_hour(setting: PlanSetting) -> int | None:
     """The latest hour at which the tower's reply can arrive; None if delays are unbounded."""
     enemy = setting.enemy
     return 2 * enemy["ride"] + enemy["write"] if "ride" in enemy else None
 
 
-def rider_hour(setting: Setting) -> int:
+def rider_hour(setting: PlanSetting) -> int:
     """The hour at which a late reply proves the timeout wrong; 0 if the tower has crashed."""
     timeout, latest = int(setting.labels[0]), latest_hour(setting)
     safe = latest is not None and latest <= timeout

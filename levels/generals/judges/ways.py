@@ -7,7 +7,7 @@ from engine.oracle.plans.adversary import behaviour_counts
 from engine.oracle.plans.assessment import assess, near_miss
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import join_names, upper
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.judges.oracle import enemy_of, plan_of
 from levels.phrases import shown
 
@@ -17,16 +17,16 @@ class RoutesJudge(Judge):
 
     slow = True
 
-    def failed_attack(self, setting: Setting) -> Run[Any] | None:
+    def failed_attack(self, setting: PlanSetting) -> Run[Any] | None:
         return near_miss(plan_of(setting), enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)}))
 
     def sentence(self) -> str:
         return "no lie can split the loyal generals"
 
-    def named(self, setting: Setting) -> str:
+    def named(self, setting: PlanSetting) -> str:
         return upper(", ".join(setting.labels))
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         plan = plan_of(setting)
         enemy = enemy_of({**setting.enemy, "orders": (setting.scenario["order"],)})
         count = behaviour_counts(plan, enemy, limits)

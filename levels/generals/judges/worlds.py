@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.format.io.problems import Problem
 from levels.format.stage_fields import StageTables
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.three_worlds import ThreeWorlds, evenly, three_worlds
 
 
@@ -22,14 +22,14 @@ class WorldsJudge(Judge):
     def sentence(self) -> str:
         return "the rule survives all three worlds"
 
-    def worlds(self, setting: Setting) -> ThreeWorlds:
+    def worlds(self, setting: PlanSetting) -> ThreeWorlds:
         return three_worlds(self.stage.scenario.with_keys(setting.scenario), evenly(3), 1)
 
-    def is_closest(self, setting: Setting) -> bool:
+    def is_closest(self, setting: PlanSetting) -> bool:
         """Whether the rule obeys a loyal commander in both worlds that have one."""
         return self.worlds(setting).broken() == [1]
 
-    def outcome(self, setting: Setting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+    def outcome(self, setting: PlanSetting, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
         worlds = self.worlds(setting)
         broken, why = worlds.broken(), " ".join(worlds.failures()) or "The rule survives all three worlds."
         if self.is_closest(setting):

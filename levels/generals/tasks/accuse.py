@@ -33,7 +33,7 @@ from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import plural
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 MARKS: tuple[Mark, ...] = ("traitor", "loyal", "cannot tell")
@@ -196,17 +196,17 @@ class Accuse(Task[AccuseState]):
         because = Explanation("every set of traitors", text)
         return Solution("winnable", "none", None, because, len(self.sets), end, told=lambda: line)
 
-    def hint(self, run: Run[AccuseState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[AccuseState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         name = self.protocol.name
         if tier == 1:
             first = self.contradictions[0].suspects if self.contradictions else frozenset[int]()
             who = join_names([name(p) for p in sorted(first)])
-            return Hint(
+            return OracleHint(
                 1, f"Look at {who}. If one is loyal, who must be lying?" if who else "All the letters agree."
             )
         if tier == 2:
             sets = plural(len(self.sets), "set")
-            return Hint(2, f"Your letters fit {sets} of traitors. Who is in every set?")
+            return OracleHint(2, f"Your letters fit {sets} of traitors. Who is in every set?")
         changes = [
             Change(place, MARKS[pick], f"{name(self.others[place])}: {MARKS[pick]}.")
             for place, pick in enumerate(self.right)
@@ -214,6 +214,6 @@ class Accuse(Task[AccuseState]):
         ]
         return move_hint(changes, "Your verdicts are right. Submit them.")
 
-    def hint_error(self, turns: Turns, run: Run[AccuseState], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[AccuseState], hint: OracleHint) -> str:
         right = hint.place < 0 or MARKS[self.right[hint.place]] == hint.label
         return "" if hint.text and right else "contradicts the letters"

@@ -23,7 +23,7 @@ from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
-from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 
 _PLAYER: Final = Owner("scheduler")
 _NAMES: Final = ("Anna", "Bruno", "Carla")
@@ -200,11 +200,11 @@ class Ballots(Task[Picks]):
             return bool(reached)
         return any(self._can_win(now + picks, phases - 1) for picks in _SCHEDULES)
 
-    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier == 1:
-            return Hint(1, "Count how many generals will be sure.")
+            return OracleHint(1, "Count how many generals will be sure.")
         if tier == 2:
-            return Hint(2, "Count how many generals will have each plan in the next ballot.")
+            return OracleHint(2, "Count how many generals will have each plan in the next ballot.")
         now, drafted = run.now, self.drafted(run.now, drafts)
         for phases in range(_HORIZON):
             ways = [
@@ -218,4 +218,4 @@ class Ballots(Task[Picks]):
                     label = self.batch(now)[p].labels[1 - drafted[p]]
                     changes.append(Change(p, label, f"The late note to {self.names[p]}: {label}."))
                 return move_hint(changes, "These notes are right, so send them.")
-        return Hint(3, "The goal cannot be reached from here.")
+        return OracleHint(3, "The goal cannot be reached from here.")

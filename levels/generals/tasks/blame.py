@@ -31,7 +31,7 @@ from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import number_word, shown
 from levels.stage.solution import Solution, line_of
-from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 Picks = tuple[int, ...]
@@ -194,19 +194,19 @@ class Blame(Task[Picks]):
         par = lies_told(end) - lies_told(start)
         return Solution("winnable", "lies", par, because, 1, end, told=lambda: line_of(turns, start, end))
 
-    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         several = len(self.seats) > 1
         if tier == 1:
             if several:
-                return Hint(1, "Pick a lieutenant you lie to. How many of his letters contradict you?")
-            return Hint(1, "Read his letters from his point of view. Who else could be lying?")
+                return OracleHint(1, "Pick a lieutenant you lie to. How many of his letters contradict you?")
+            return OracleHint(1, "Read his letters from his point of view. Who else could be lying?")
         if tier == 2:
             if several:
                 most = number_word(len(self.seats))
-                return Hint(2, f"At most {most} lie. So each lieutenant needs {most} others to blame.")
-            return Hint(2, "You can blame a false order on somebody else, but not a missing letter.")
+                return OracleHint(2, f"At most {most} lie. So each lieutenant needs {most} others to blame.")
+            return OracleHint(2, "You can blame a false order on somebody else, but not a missing letter.")
         if self.best(run.picks) is None:
-            return Hint(3, "Your letters have already given you away. Undo the last round.")
+            return OracleHint(3, "Your letters have already given you away. Undo the last round.")
         batch = self.batch(run.now)
         drafted = [choice.option(drafts.get(place)).label for place, choice in enumerate(batch)]
         best = self._nearest(run.picks, batch, drafted)

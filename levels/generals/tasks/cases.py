@@ -27,7 +27,7 @@ from levels.generals.arguments import Argument, Case, Marks, argument_class, arg
 from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
-from levels.stage.task import AudienceResult, ClaimTask, Hint, Judgement, Task, Tier
+from levels.stage.task import AudienceResult, ClaimTask, Judgement, OracleHint, Task, Tier
 from levels.stage.turns import Turns
 
 PLAYER: Final = Owner("student")
@@ -218,16 +218,16 @@ class Cases(Task[CasesState]):
         because = Explanation("every case", "Every case has a right answer.")
         return Solution("winnable", "none", None, because, self.length, end)
 
-    def hint(self, run: Run[CasesState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[CasesState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if run.now.solved:
-            return Hint(tier, "That was right. Go on to the next case.", free=True)
+            return OracleHint(tier, "That was right. Go on to the next case.", free=True)
         if tier < 3:
-            return Hint(tier, self.argument.hints[tier - 1])
+            return OracleHint(tier, self.argument.hints[tier - 1])
         case = self.case(run.now)
         text = f"The answer here: {join_names([case.targets[at] for at in sorted(case.answer)]) or 'none'}."
         changes = (move for move in self._right(run.now).items() if drafts.get(move[0], TICKS[0]) != move[1])
         place, label = next(changes, (-1, ""))
-        return Hint(3, text, place=place, label=label)
+        return OracleHint(3, text, place=place, label=label)
 
     def reference_answers(self, reference: Reference, done: int, run: Run[CasesState]) -> Mapping[int, str]:
         """The cases know their answers, so the reference is empty."""

@@ -28,7 +28,7 @@ from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import decision_text, shown
-from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
+from levels.stage.task import AudienceResult, Judgement, OracleHint, Task, Tier
 from levels.stage.turns import Turns
 
 _MAJORITY = "one for the majority of the reports on each note"
@@ -266,18 +266,18 @@ class Dawn(Task[DawnState]):
             did, (world.title(), world.verdict(self.general, decision).why), not self.safe, False
         )
 
-    def hint(self, run: Run[DawnState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[DawnState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if self.question(run.now):
             count = str(self._vote_count(run.now))
             if tier == 3:
-                return Hint(3, f"The answer is {count}.", place=0, label=count)
-            return Hint(tier, _COUNT_HINTS[tier - 1])
+                return OracleHint(3, f"The answer is {count}.", place=0, label=count)
+            return OracleHint(tier, _COUNT_HINTS[tier - 1])
         if self.safe:
             return _safe_hint(self, tier)
         text, label = dawn_hint(self, run, tier)
-        return Hint(tier, text, place=0 if label else -1, label=label)
+        return OracleHint(tier, text, place=0 if label else -1, label=label)
 
-    def hint_error(self, turns: Turns, run: Run[DawnState], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[DawnState], hint: OracleHint) -> str:
         if self.question(run.now):
             return "" if hint.tier < 3 or turns.dispatch(run, {0: hint.label}).over else "names a wrong count"
         if self.safe:
@@ -294,17 +294,17 @@ class Dawn(Task[DawnState]):
         return {0: decides[done]}
 
 
-def _safe_hint(dawn: Dawn, tier: Tier) -> Hint:
+def _safe_hint(dawn: Dawn, tier: Tier) -> OracleHint:
     """A hint towards the decision that is right in every world."""
     right = next((order for order in ORDERS if dawn.against(order) is None), None)
     wrong = next((world for order in ORDERS if (world := dawn.against(order)) is not None), None)
     if right is None or wrong is None:
-        return Hint(tier, "Both decisions are safe." if wrong is None else "No decision is safe.")
+        return OracleHint(tier, "Both decisions are safe." if wrong is None else "No decision is safe.")
     if tier == 1:
-        return Hint(1, "Never mind whom you trust. What will the other loyal generals do?")
+        return OracleHint(1, "Never mind whom you trust. What will the other loyal generals do?")
     if tier == 2:
-        return Hint(2, f"Suppose that {wrong.title()}: then {wrong.duty(dawn.general).why}.")
-    return Hint(3, f"{shown(right)} is right no matter who lied.", place=0, label=right)
+        return OracleHint(2, f"Suppose that {wrong.title()}: then {wrong.duty(dawn.general).why}.")
+    return OracleHint(3, f"{shown(right)} is right no matter who lied.", place=0, label=right)
 
 
 def dawn_hint(dawn: Dawn, run: Run[DawnState], tier: int) -> tuple[str, str]:

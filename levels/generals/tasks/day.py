@@ -16,10 +16,10 @@ from pydantic import Field
 from engine.model.actions import Choose, Pass
 from engine.model.configuration import SCHEDULER, Choice, Option, Subject
 from engine.model.day import (
+    DayMessage,
     Fault,
     FaultSchedule,
     Kind,
-    Line,
     agreement_probability,
     day,
     map_faults,
@@ -51,7 +51,7 @@ from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.stage.playable import stage_agents
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Hint, Judgement, Repaired, Task, Tier
+from levels.stage.task import Judgement, OracleHint, Repaired, Task, Tier
 from levels.stage.turns import Turns
 
 # Finds the fewest faults that reach the goal of a day, or a proof that none do.
@@ -440,7 +440,7 @@ class FaultInjectionTask(Task[DayState]):
     def claim_answer(self, asks: str) -> int:
         return guaranteed_count(self.protocol)
 
-    def hint(self, run: Run[DayState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[DayState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         return day_hint(self._solver, run.now, tier)
 
     # The reference solution.
@@ -462,33 +462,35 @@ class FaultInjectionTask(Task[DayState]):
 # The hints of a day, which lead to the next fault of its smallest solution.
 
 
-def day_hint(solver: DaySolver, now: "DayState", tier: Tier) -> Hint:
+def day_hint(solver: DaySolver, now: "DayState", tier: Tier) -> OracleHint:
     try:
         best, proof = solver.smallest_solution(now, DEFAULT_LIMITS)
     except SearchLimitExceeded as stopped:
-        return Hint(tier, DEFAULT_LIMITS.reason(*stopped.args).text, free=True)
+        return OracleHint(tier, DEFAULT_LIMITS.reason(*stopped.args).text, free=True)
     if proof:
-        return Hint(tier, proof[min(tier, len(proof)) - 1] if tier < 3 else "Claim that it is impossible.")
+        return OracleHint(
+            tier, proof[min(tier, len(proof)) - 1] if tier < 3 else "Claim that it is impossible."
+        )
     if best is None:
-        return Hint(tier, "You cannot win from here. Undo your last move.")
+        return OracleHint(tier, "You cannot win from here. Undo your last move.")
     rest = next(solver.orders(now, best - frozenset(now.mishaps)))
     if not rest:
-        return Hint(tier, "That is enough: end the day.")
+        return OracleHint(tier, "That is enough: end the day.")
     fault, model, done = rest[0], solver.task.protocol, solver.task.day(frozenset(now.mishaps))
     if fault.deed:
         return _crash_hint(model, done, fault, tier)
     line = next(each for each in done.lines if each.number == fault.line)
     if tier == 1:
-        return Hint(1, f"Look at the letters from {model.name(line.message.sender)}.")
+        return OracleHint(1, f"Look at the letters from {model.name(line.message.sender)}.")
     if tier == 2:
-        return Hint(2, f"Which letter should not reach {model.name(line.message.receiver)} on time?")
-    return Hint(3, f"{_line_text(model, done, line)}: {WORDS[fault.kind]}.", place=0, label=label(fault))
+        return OracleHint(2, f"Which letter should not reach {model.name(line.message.receiver)} on time?")
+    return OracleHint(3, f"{_line_text(model, done, line)}: {WORDS[fault.kind]}.", place=0, label=label(fault))
 
 
-def _line_text(model: Model, done: FaultSchedule, line: Line) -> str:
+def _line_text(model: Model, done: FaultSchedule, line: DayMessage) -> str:
     """Identify a message by what the board shows: who sends it to whom, and how many such come before."""
 
-    def ends(each: Line) -> tuple[str, ...]:
+    def ends(each: DayMessage) -> tuple[str, ...]:
         messages = (each.message, *each.more)
         sides = {m.sender for m in messages}, {m.receiver for m in messages}
         return tuple("all" if len(side) > 1 else model.name(*side) for side in sides)
@@ -502,13 +504,15 @@ def _line_text(model: Model, done: FaultSchedule, line: Line) -> str:
     return f"The {ordinal(count)} step that {sender} takes alone"
 
 
-def _crash_hint(model: Model, done: FaultSchedule, crash: Fault, tier: Tier) -> Hint:
+def _crash_hint(model: Model, done: FaultSchedule, crash: Fault, tier: Tier) -> OracleHint:
     """A hint about a crash just before a process's internal action."""
     name, deed = model.name(crash.process), done.deeds[crash.deed - 1]
     if tier == 1:
-        return Hint(1, f"Look at what {name} does between letters.")
+        return OracleHint(1, f"Look at what {name} does between letters.")
     if tier == 2:
-        return Hint(2, f"What must you stop {name} from doing?")
+        return OracleHint(2, f"What must you stop {name} from doing?")
     same = [each for each in done.deeds if (each.process, each.text) == (deed.process, deed.text)]
     when = f", the {ordinal(same.index(deed) + 1)} time" if same[1:] else ""
-    return Hint(3, f"Crash {name} just before this step{when}: “{deed.text}”.", place=0, label=label(crash))
+    return OracleHint(
+        3, f"Crash {name} just before this step{when}: “{deed.text}”.", place=0, label=label(crash)
+    )

@@ -20,12 +20,12 @@ from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.exam_paper.paper import questions
-from levels.generals.exam_paper.question import Question
+from levels.generals.exam_paper.question import ExamQuestion
 from levels.key_text import KeyText
 from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
-from levels.stage.task import Answered, Hint, Judgement, Task, Tier
+from levels.stage.task import Answered, Judgement, OracleHint, Task, Tier
 from levels.stage.turns import Turns
 
 STUDENT = Owner("student")
@@ -70,7 +70,7 @@ class Exam(Task[ExamState]):
 
     def __init__(self, seed: int) -> None:
         self.seed = seed
-        self.questions: tuple[Question, ...] = questions(seed)
+        self.questions: tuple[ExamQuestion, ...] = questions(seed)
 
     @classmethod
     def table_problems(cls, stage: StageTables) -> Iterator[Problem]:
@@ -114,7 +114,7 @@ class Exam(Task[ExamState]):
     def answered(self, now: ExamState) -> tuple[Answered, ...]:
         return tuple(map(self._answered, self.questions, now.handed, strict=False))
 
-    def _answered(self, question: Question, picked: tuple[int, ...]) -> Answered:
+    def _answered(self, question: ExamQuestion, picked: tuple[int, ...]) -> Answered:
         given, right = [], []
         for ask, pick in zip(question.asks, picked, strict=True):
             about = f"{ask.about}: " if ask.about else ""
@@ -156,8 +156,8 @@ class Exam(Task[ExamState]):
         because = Explanation("computed", "The engine has computed each answer.")
         return Solution("winnable", "none", None, because, len(self.questions), start.finish_honestly())
 
-    def hint(self, run: Run[ExamState], drafts: Mapping[int, str], tier: Tier) -> Hint:
-        return Hint(tier, self.refuses["hint"])
+    def hint(self, run: Run[ExamState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
+        return OracleHint(tier, self.refuses["hint"])
 
     def reference_answers(self, reference: Reference, done: int, run: Run[ExamState]) -> Mapping[int, str]:
         """The correct answers. An exam needs no reference solution."""

@@ -26,7 +26,7 @@ from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import number_word
-from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 
 OLD, NEW = "SELL", "KEEP"
 """What the first leader proposes, and what the next one proposes if he is free to choose."""
@@ -48,7 +48,7 @@ class HandoverTables(TaskTables):
 
 
 @dataclass(frozen=True)
-class Outcome:
+class HandoverOutcome:
     """What the delays lead to.
 
     Attributes:
@@ -125,7 +125,7 @@ class Handover(Task[Picks]):
     def drafted(self, drafts: Mapping[int, str]) -> Picks:
         return tuple(FATES.index(drafts.get(place, FATES[0])) for place in range(len(self.delayable)))
 
-    def _outcome(self, picks: Picks) -> Outcome:
+    def _outcome(self, picks: Picks) -> HandoverOutcome:
         machine, everyone = self.machine, range(self.machine.processes)
         late = {letter for letter, pick in zip(self.delayable, picks, strict=True) if pick}
         states, wire = [machine.begin(p) for p in everyone], list[Message]()
@@ -148,7 +148,7 @@ class Handover(Task[Picks]):
             step(p, Timeout("view 0"))
         reports = {m.sender: m.payload.prepared for m in wire if isinstance(m.payload, ViewChange)}
         proposal = "" if len(heard) < machine.quorum else OLD if proposals(reports.items()) else NEW
-        return Outcome(prepared, writers, heard, tuple(p for p in heard if reports.get(p)), proposal)
+        return HandoverOutcome(prepared, writers, heard, tuple(p for p in heard if reports.get(p)), proposal)
 
     # The transition relation.
 
@@ -172,7 +172,7 @@ class Handover(Task[Picks]):
             return Judgement(None, "the leader has not changed yet")
         return Judgement(self.outcome(now).overruled, self._why(self.outcome(now)))
 
-    def _why(self, end: Outcome) -> str:
+    def _why(self, end: HandoverOutcome) -> str:
         leader = self.machine.names[LEADER]
         if not end.proposal:
             quorum = number_word(self.machine.quorum)
@@ -189,18 +189,18 @@ class Handover(Task[Picks]):
         senders = with_verb(self.named(end.prepared), "has", "have")
         return f"only {senders} sent a commit, and it takes {number_word(self.commits)} to write {OLD}"
 
-    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier == 1:
-            return Hint(1, f"How few clerks can have proof when somebody writes {OLD}?")
+            return OracleHint(1, f"How few clerks can have proof when somebody writes {OLD}?")
         if tier == 2:
-            return Hint(2, "How many reports can the new leader do without?")
+            return OracleHint(2, "How many reports can the new leader do without?")
         now = self.drafted(drafts)
         wins = (picks for picks in product((0, 1), repeat=len(now)) if self.outcome(picks).overruled)
         changes = min(
             ([at for at, pick in enumerate(w) if pick != now[at]] for w in wins), key=len, default=None
         )
         if changes is None:
-            return Hint(3, "Claim that it is impossible.")
+            return OracleHint(3, "Claim that it is impossible.")
         fates = {place: FATES[1 - now[place]] for place in changes}
         return move_hint(
             [Change(place, fate, f"Let {self.title(place)} arrive {fate}.") for place, fate in fates.items()],

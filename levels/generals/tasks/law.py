@@ -28,7 +28,7 @@ from levels.format.task_tables import TaskTables
 from levels.phrases import shown
 from levels.stage.amounts import amount
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 Law = tuple[Order, ...]
@@ -236,11 +236,11 @@ class LawDesign(Task[LawState]):
         because = Explanation("every set of worlds", text)
         return Solution("winnable", "worlds", len(worlds), because, 12, run, told=lambda: tuple(picks))
 
-    def hint(self, run: Run[LawState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[LawState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         text, world = law_hint(run, tier)
         laws = [law for law in surviving_laws(frozenset(run.now.struck)) if world and world.breaks(law)]
         if tier < 3 or world is None or not laws:
-            return Hint(tier, text)
+            return OracleHint(tier, text)
         batch = self.agenda(run.now)
         drafted = [choice.option(drafts.get(place)).label for place, choice in enumerate(batch)]
         nearest = min(laws, key=lambda law: sum(map(ne, law, drafted, strict=False)))
@@ -257,7 +257,7 @@ class LawDesign(Task[LawState]):
         ]
         return move_hint(changes, "This world breaks this law: strike.")
 
-    def hint_error(self, turns: Turns, run: Run[LawState], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[LawState], hint: OracleHint) -> str:
         _, world = law_hint(run, hint.tier)
         if world is None:
             return "names no world, but some laws still stand"

@@ -31,15 +31,15 @@ from levels.format.plan_tables import TICK, Knob, PlanTask
 from levels.format.scenario import Scenario
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
-from levels.generals.judges import Judge, Outcome, Setting, judge_class, judges
+from levels.generals.judges import Judge, Outcome, PlanSetting, judge_class, judges
 from levels.phrases import amount, shown
 from levels.stage.agents import agents
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import (
     AudienceResult,
     Change,
-    Hint,
     Judgement,
+    OracleHint,
     PendingJudgement,
     Rejection,
     Repaired,
@@ -132,7 +132,7 @@ class Plan(Task[PlanState]):
 
     # The knobs.
 
-    def setting(self, picks: tuple[int, ...]) -> Setting:
+    def setting(self, picks: tuple[int, ...]) -> PlanSetting:
         """Combine the selected options into one setting."""
         return setting_of(self, picks)
 
@@ -242,7 +242,7 @@ class Plan(Task[PlanState]):
         except ValueError as reason:
             return Outcome(False, f"This plan is not possible: {reason}.", verdict="not possible")
 
-    def _over_budget(self, picks: tuple[int, ...], setting: Setting) -> str:
+    def _over_budget(self, picks: tuple[int, ...], setting: PlanSetting) -> str:
         purse = self.terms.purse
         if isinstance(purse, dict):
             goods = self.judge_.goods(setting)
@@ -392,14 +392,14 @@ class Plan(Task[PlanState]):
     def claim_answer(self, asks: str) -> int:
         return self.judge_.claim_answer(asks)
 
-    def hint(self, run: Run[PlanState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[PlanState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         current = self.picks_of(drafts, run.now)
         must_show = self.stage.claim is not None and self.stage.claim.shown and not self.may_claim(run.now)
         if tier > 1 and must_show and self.best()[0] is None and (hint := closest_hint(self, current, tier)):
             return hint
         return plan_hint(self, current, tier, judged=current in run.now.handed or self.previews(False))
 
-    def hint_error(self, turns: Turns, run: Run[PlanState], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[PlanState], hint: OracleHint) -> str:
         if not hint.text:
             return "is empty"
         best = self.best()[0]
@@ -421,7 +421,7 @@ class Plan(Task[PlanState]):
         return super().reference_lines(chosen[:-1])
 
 
-# Where the knobs of a plan start, and how their options combine into a `Setting`.
+# Where the knobs of a plan start, and how their options combine into a `PlanSetting`.
 
 _ENEMY: Final = frozenset(Adversary.__dataclass_fields__)
 _NETWORK: Final = frozenset(knob.name for knob in KNOBS)
@@ -440,7 +440,7 @@ def initial_option(task: "Plan", knob: Knob) -> int:
     return 0
 
 
-def setting_of(task: "Plan", picks: tuple[int, ...]) -> Setting:
+def setting_of(task: "Plan", picks: tuple[int, ...]) -> PlanSetting:
     scenario = {"protocol": task.stage.scenario.protocol, **task.stage.scenario.given}
     network = keys_of(task.stage.scenario.network)
     enemy = dict(task.terms.enemy)
@@ -475,7 +475,7 @@ def setting_of(task: "Plan", picks: tuple[int, ...]) -> Setting:
         for key, count in chosen.buy.items():
             goods[key] = goods.get(key, 0) + count * times
     scenario = current_parameters(scenario, task.stage.scenario.rules)
-    return Setting(scenario, network, enemy, other, goods, labels)
+    return PlanSetting(scenario, network, enemy, other, goods, labels)
 
 
 # Finds the cheapest plan that works by trying each in turn, and gives it as a solution or a hint.
@@ -535,7 +535,7 @@ def _changes(task: "Plan", current: tuple[int, ...], wanted: tuple[int, ...]) ->
     ]
 
 
-def closest_hint(task: "Plan", current: tuple[int, ...], tier: Tier) -> Hint | None:
+def closest_hint(task: "Plan", current: tuple[int, ...], tier: Tier) -> OracleHint | None:
     """The way to the nearest plan that shows why none works; None if there is no such plan."""
     plans = sorted(
         (picks for _, picks in task.settings), key=lambda each: sum(map(ne, each, current, strict=False))
@@ -544,27 +544,27 @@ def closest_hint(task: "Plan", current: tuple[int, ...], tier: Tier) -> Hint | N
         return None
     changes = _changes(task, current, wanted)
     if tier == 2 and changes:
-        return Hint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
+        return OracleHint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
     return replace(
         move_hint(changes, "Nothing comes closer than this. Run it, and see why it fails."), tier=tier
     )
 
 
-def plan_hint(task: "Plan", current: tuple[int, ...], tier: Tier, *, judged: bool = False) -> Hint:
+def plan_hint(task: "Plan", current: tuple[int, ...], tier: Tier, *, judged: bool = False) -> OracleHint:
     """`judged` means that the player has seen the verdict on the `current` plan."""
     best = task.best()[0]
     if tier == 1:
         found = task.outcome(current)
         works = "This plan works." + (" Is there a cheaper one?" if task.terms.price else "")
-        return Hint(1, works if found.holds else found.why, free=judged)
+        return OracleHint(1, works if found.holds else found.why, free=judged)
     if best is None:
         ways = "Every combination fails." if tier == 2 else "No plan works: it is impossible."
-        return Hint(tier, f"{ways} Claim it." if tier == 3 and task.stage.claim else ways)
+        return OracleHint(tier, f"{ways} Claim it." if tier == 3 and task.stage.claim else ways)
     if not (task.terms.price or task.judge_.slow):
         best = _nearest(task, best, current)
     changes = _changes(task, current, best)
     if tier == 2 and changes:
-        return Hint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
+        return OracleHint(2, f"Try changing “{task.knobs[changes[0].place].title}”.")
     # The cursor may have left the answer to a single question.
     plan = f"“{shown(task.labels[0][best[0]])}”" if tier == 3 and len(best) == 1 else "This plan"
     return replace(move_hint(changes, f"{plan} is right. Submit it."), tier=tier)

@@ -27,7 +27,7 @@ from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 TICKS = ("no", "yes")
@@ -181,11 +181,11 @@ class Prove(Task[ProveState]):
         because = Explanation("every pair", "The proof is two different orders with the same seal and date.")
         return Solution("winnable", "none", None, because, len(self.cards), end, told=lambda: line)
 
-    def hint(self, run: Run[ProveState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[ProveState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier == 1:
-            return Hint(1, "Which pair of letters would an honest commander never write?")
+            return OracleHint(1, "Which pair of letters would an honest commander never write?")
         if tier == 2:
-            return Hint(2, "The proof is two different orders with the same seal and date.")
+            return OracleHint(2, "The proof is two different orders with the same seal and date.")
         actions = ("Take this letter back", "Put this letter on the table")
         changes = [
             Change(place, TICKS[pick], f"{actions[pick]}: {self.words(self.cards[place])}.")
@@ -194,6 +194,6 @@ class Prove(Task[ProveState]):
         ]
         return move_hint(changes, "These two are the proof: show them.")
 
-    def hint_error(self, turns: Turns, run: Run[ProveState], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[ProveState], hint: OracleHint) -> str:
         right = hint.place < 0 or TICKS[self.right[hint.place]] == hint.label
         return "" if hint.text and right else "names the wrong letter"

@@ -36,7 +36,7 @@ from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Judgement, OracleHint, Task, Tier
 
 Picks = tuple[int, ...]
 
@@ -221,22 +221,22 @@ class MiningRace(Task[RaceState]):
         why = "the payment stands" if verdict.holds else verdict.why
         return Judgement(reached if now.home else None, why)
 
-    def hint(self, run: Run[RaceState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[RaceState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier == 1:
             waits = self.machine.confirmations
-            return Hint(
+            return OracleHint(
                 1, f"The goods are handed over after block {waits}. Then your chain must be the longer one."
             )
         if tier == 2:
             cost = " But every block of a losing chain costs you." if self.nights[1:] else ""
-            return Hint(2, f"If you give up, you can never catch up.{cost}")
+            return OracleHint(2, f"If you give up, you can never catch up.{cost}")
         pending = self.choice(run.now)
         for label, text in ((LEAVE, "Go home."), (PUBLISH, "Publish your chain.")):
             if pending is not None and pending.index(label) is not None:
-                return Hint(3, text, place=0, label=label)
+                return OracleHint(3, text, place=0, label=label)
         if self.nights[1:] and not self._will_win(run.now):
-            return Hint(3, "Give up.", place=0, label=GIVE_UP)
-        return Hint(3, "Go on.", place=0, label=KEEP_MINING)
+            return OracleHint(3, "Give up.", place=0, label=GIVE_UP)
+        return OracleHint(3, "Go on.", place=0, label=KEEP_MINING)
 
     def _will_win(self, now: RaceState) -> bool:
         """Whether tonight's remaining blocks win the race. The first option is to publish, or else to go on."""

@@ -19,7 +19,7 @@ from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
-from levels.stage.task import AudienceResult, Hint, Judgement, Task, Tier
+from levels.stage.task import AudienceResult, Judgement, OracleHint, Task, Tier
 
 _PLAYER: Final = Owner("lawgiver")
 _MAX_LETTERS: Final = 5
@@ -170,8 +170,8 @@ class Receipts(Task[ChainState]):
     def ends_try(self, now: ChainState) -> bool:
         return now.mistake is not None
 
-    def hint(self, run: Run[ChainState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[ChainState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier < 3:
-            return Hint(tier, "A general knows only what he wants, and which letters have reached him.")
+            return OracleHint(tier, "A general knows only what he wants, and which letters have reached him.")
         label = self.batch(run.now)[0].labels[self._right(run.now)]
-        return Hint(3, f"Your answer: {label}.", place=0, label=label)
+        return OracleHint(3, f"Your answer: {label}.", place=0, label=label)

@@ -23,7 +23,7 @@ from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.support.stories import loyal_lieutenants, run_with_stories
 from levels.phrases import number_word, shown
-from levels.stage.task import AudienceResult, Change, Hint, Judgement, Task, Tier, move_hint
+from levels.stage.task import AudienceResult, Change, Judgement, OracleHint, Task, Tier, move_hint
 
 Phase = Literal["send", "column", "accuse", "decide", "count", "done"]
 DECISION, ORDER, ROW = LETTERS = ("my decision", "my order, again", "my row of notes")
@@ -281,9 +281,9 @@ class RowExchange(Task[RowsState]):
         why = "Now everybody learns what everybody else was told."
         return AudienceResult("found the cure", (why,), now.phase == "done", right=True)
 
-    def hint(self, run: Run[RowsState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[RowsState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         if tier < 3:
-            return Hint(tier, _HINTS[run.now.phase])
+            return OracleHint(tier, _HINTS[run.now.phase])
         if run.now.phase == "count":
             wrong = self._miscounted((self.prefill(run.now) | dict(drafts)).values())
             votes = ((about, self.ballot(self.general, about).result) for about in wrong)
@@ -293,7 +293,7 @@ class RowExchange(Task[RowsState]):
             return move_hint(changes, "Your count is right. Run it.")
         label = self._right_answers(run.now.phase)[0]
         answer = self.name(self.exposed[0]) if run.now.phase == "accuse" else label
-        return Hint(tier, f"The answer here: {answer}.", place=0, label=label)
+        return OracleHint(tier, f"The answer here: {answer}.", place=0, label=label)
 
     def reference_answers(self, reference: Reference, done: int, run: Run[RowsState]) -> Mapping[int, str]:
         if run.now.phase == "count" and not run.now.counted:

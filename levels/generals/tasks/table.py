@@ -24,7 +24,7 @@ from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import TIE, shown
 from levels.stage.solution import Pick, Solution
-from levels.stage.task import Change, Hint, Judgement, Rejection, Task, Tier, move_hint
+from levels.stage.task import Change, Judgement, OracleHint, Rejection, Task, Tier, move_hint
 from levels.stage.turns import Turns
 
 TRAITOR_ROW_VALUES = ("x", ATTACK, RETREAT, "silence")
@@ -76,7 +76,7 @@ class TableTask(TaskTables):
     crosses: Process | None = Field(None, description="The traitor whose row the player can change.")
 
 
-class Table(Task[TableState]):
+class VoteTableTask(Task[TableState]):
     """A vote table from `dealt`, a finished run of oral messages or interactive consistency.
 
     The general's decision is blank, and so are the votes of his final ballot or the majority of each column
@@ -252,11 +252,11 @@ class Table(Task[TableState]):
         because = Explanation("the protocol's own count", "The engine counted the same letters.")
         return Solution("winnable", "none", None, because, 1, turns.dispatch(start, {}), told=lambda: line)
 
-    def hint(self, run: Run[TableState], drafts: Mapping[int, str], tier: Tier) -> Hint:
+    def hint(self, run: Run[TableState], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
         text, place, label = table_hint(self, run, drafts, tier)
-        return Hint(tier, text, place=place, label=label)
+        return OracleHint(tier, text, place=place, label=label)
 
-    def hint_error(self, turns: Turns, run: Run[TableState], hint: Hint) -> str:
+    def hint_error(self, turns: Turns, run: Run[TableState], hint: OracleHint) -> str:
         # A dispatch fills in all other cells correctly.
         after = turns.dispatch(run, {hint.place: hint.label} if hint.label else {})
         return "" if after.now.right else "names a wrong value"
@@ -290,7 +290,7 @@ class Table(Task[TableState]):
 
 
 def table_hint(
-    table: Table, run: Run[TableState], drafts: Mapping[int, str], tier: int
+    table: VoteTableTask, run: Run[TableState], drafts: Mapping[int, str], tier: int
 ) -> tuple[str, int, str]:
     """A hint about the first empty or wrong cell, with its index in the batch and its correct label."""
     batch = table.batch(run.now)
@@ -307,7 +307,7 @@ def table_hint(
     return _where_to_look(table, table.blanks[last.place - (table.crosses is not None)]), last.place, ""
 
 
-def _where_to_look(table: Table, blank: Blank) -> str:
+def _where_to_look(table: VoteTableTask, blank: Blank) -> str:
     """A sentence that says where to find the answer for a blank cell."""
     name = table.protocol.name
     if blank.kind == "vote" and blank.voter == table.of:

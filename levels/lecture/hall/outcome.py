@@ -21,7 +21,7 @@ from levels.stage.turns import Stopped
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class GroupOutcome:
     """What a group did.
 
     Attributes:
@@ -37,7 +37,7 @@ class Outcome:
     right: bool | None = None
 
 
-def outcome(playing: PlayableStage, option: Option, limits: SearchLimits = DEFAULT_LIMITS) -> Outcome:
+def outcome(playing: PlayableStage, option: Option, limits: SearchLimits = DEFAULT_LIMITS) -> GroupOutcome:
     """Play an option from the start of its stage. Raises `Stopped` if cancelled.
 
     An option with variants gets the outcome of the first one that does not lose, if there is one.
@@ -46,7 +46,7 @@ def outcome(playing: PlayableStage, option: Option, limits: SearchLimits = DEFAU
         result, start = _play(playing, option, limits), playing.beginning
         why = possible_forgeries(playing.model, start.now, playing.batch(start)).get(option.says)
         return replace(result, why=(format_sentence(why), *result.why)) if why else result
-    lost: list[Outcome] = []
+    lost: list[GroupOutcome] = []
     for variant in option.variants:
         result = _play(playing, variant, limits)
         if result.reached is not False:
@@ -55,39 +55,41 @@ def outcome(playing: PlayableStage, option: Option, limits: SearchLimits = DEFAU
     return lost[0] if len(set(lost)) == 1 else _as_example(lost[0], option.variants[0])
 
 
-def _as_example(result: Outcome, variant: Option) -> Outcome:
+def _as_example(result: GroupOutcome, variant: Option) -> GroupOutcome:
     return replace(result, why=(*result.why, f"In this example, {variant.says}."))
 
 
-def _play(playing: PlayableStage, option: Option, limits: SearchLimits) -> Outcome:
+def _play(playing: PlayableStage, option: Option, limits: SearchLimits) -> GroupOutcome:
     run = playing.begin()
     for drafts in option.picks:
         run = playing.dispatch(run, dict(drafts))
     result = _result(playing, run, limits)
     if result.reached and run.over and (why := excess(playing.stage, playing.spent(run))):
-        return Outcome("did it, but above par", (*result.why, format_sentence(why)), True)
+        return GroupOutcome("did it, but above par", (*result.why, format_sentence(why)), True)
     return result
 
 
-def _result(playing: PlayableStage, run: Run[Any], limits: SearchLimits) -> Outcome:
+def _result(playing: PlayableStage, run: Run[Any], limits: SearchLimits) -> GroupOutcome:
     model, judged = playing.model, playing.judge(run)
     if isinstance(model, Task):
         summary = model.audience_result(run.now)
         if summary is not None:
-            return Outcome(
+            return GroupOutcome(
                 summary.deed, tuple(map(format_sentence, summary.why)), summary.reached, summary.right
             )
     if not run.over:
         return _unfinished(playing, run, limits)
     if not isinstance(model, Model):
-        return Outcome(_REACHED[bool(judged.reached)], (format_sentence(judged.why),), bool(judged.reached))
+        return GroupOutcome(
+            _REACHED[bool(judged.reached)], (format_sentence(judged.why),), bool(judged.reached)
+        )
     text = _REACHED[bool(judged.reached)]
     if judged.reached and playing.stage.goal.name == "agreement" and playing.stage.goal.verb == "break":
         text = "made them disagree"
     if playing.stage.player.role == "general":
         mine = playing.stage.player.seats[0]
         text = decision_text(model, run.now, mine, run.now.decisions[mine])
-    return Outcome(text, _sentences(playing, run, judged.why), bool(judged.reached))
+    return GroupOutcome(text, _sentences(playing, run, judged.why), bool(judged.reached))
 
 
 _ORDERS = {"A": "ATTACK", "R": "RETREAT"}
@@ -108,29 +110,29 @@ def _sentences(playing: PlayableStage, run: Run[Any], why: str) -> tuple[str, ..
     return tuple(format_sentence(_TALLY.sub(lambda tally: f" {_ORDERS[tally[1]]}", text)) for text in found[:2])
 
 
-def _unfinished(playing: PlayableStage, run: Run[Any], limits: SearchLimits) -> Outcome:
+def _unfinished(playing: PlayableStage, run: Run[Any], limits: SearchLimits) -> GroupOutcome:
     """The oracle's verdict on an unfinished run."""
     solution = solve(playing, run, limits)
     if limits.stopped:
         raise Stopped
     match solution.verdict:
         case "winnable":
-            return Outcome("can still do it", (), None)
+            return GroupOutcome("can still do it", (), None)
         case "impossible":
-            return Outcome("cannot do it", (format_sentence(solution.because.text),), False)
+            return GroupOutcome("cannot do it", (format_sentence(solution.because.text),), False)
         case _:
-            return Outcome("may still do it", ("The oracle does not know.",), None)
+            return GroupOutcome("may still do it", ("The oracle does not know.",), None)
 
 
 # Tells a losing group which one of its choices was wrong, by comparing it with a winning option.
 
 
-def compared(playing: PlayableStage, ballot: Ballot, outcomes: Sequence[Outcome]) -> list[Outcome]:
+def compared(playing: PlayableStage, ballot: Ballot, outcomes: Sequence[GroupOutcome]) -> list[GroupOutcome]:
     """The outcomes of a vote on a plan. Two plans can fail in the same run, and yet for different reasons."""
     results = list(zip(ballot.options, outcomes, strict=True))
     winners = [option for option, each in results if each.reached]
 
-    def with_cause(option: Option, result: Outcome) -> Outcome:
+    def with_cause(option: Option, result: GroupOutcome) -> GroupOutcome:
         causes = (_only_difference(playing, option, each) for each in winners if result.reached is False)
         cause = next(filter(None, causes), "")
         return replace(result, why=(*result.why, cause)) if cause else result

@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from levels.format.io.files import Unreadable, read_bytes, reason, replace_text
 from levels.lecture.room.army import PHASES, Army
-from levels.lecture.room.room import CODE_LENGTH, Player, Question, Result, Room, new_code
+from levels.lecture.room.room import CODE_LENGTH, Participant, PollQuestion, Room, RoomResult, new_code
 
 GAMES = {(3, False): "armies of three", (4, False): "armies of four", (3, True): "signed messages"}
 """The games in order, by army size and whether messages are signed."""
@@ -201,9 +201,9 @@ def _room(data: dict[str, Any]) -> Room:
     for name in _PLAIN_FIELDS:
         setattr(room, name, data[name])
     text, options = data["poll"]
-    room.poll = Question(text, tuple(options))
-    room.results = [Result(*result) for result in data["results"]]
+    room.poll = PollQuestion(text, tuple(options))
+    room.results = [RoomResult(*result) for result in data["results"]]
     room.armies = [Army(number, room.size, room.signed, *army) for number, army in enumerate(data["armies"], 1)]
     for token, place, dealt, answers in data["players"]:
-        room.players[token] = Player(tuple(place) if place else None, dealt, answers)
+        room.players[token] = Participant(tuple(place) if place else None, dealt, answers)
     return room

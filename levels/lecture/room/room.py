@@ -22,7 +22,7 @@ def new_code() -> str:
     return "".join(secrets.choice(_CODE_CHARACTERS) for _ in range(CODE_LENGTH))
 
 
-class Refused(Exception):
+class RequestRefused(Exception):
     """A phone's request changed nothing. The text is for the student."""
 
     def __init__(self, reason: Literal["code", "full", "stale", "invalid"], text: str) -> None:
@@ -31,7 +31,7 @@ class Refused(Exception):
 
 
 @dataclass
-class Player:
+class Participant:
     """A phone, and its part in the current game or poll.
 
     Attributes:
@@ -48,7 +48,7 @@ class Player:
 
 
 @dataclass(frozen=True)
-class Result:
+class RoomResult:
     """The result of one game across all armies."""
 
     size: int
@@ -93,23 +93,23 @@ class Room:
         self.phase = "lobby"
         self.step = self.revision = 0
         self.size, self.signed = 3, False
-        self.players: dict[str, Player] = {}
+        self.players: dict[str, Participant] = {}
         self.armies: list[Army] = []
-        self.results: list[Result] = []
-        self.poll = Question("", ())
+        self.results: list[RoomResult] = []
+        self.poll = PollQuestion("", ())
         self._random = Random(seed)
 
     # The phones.
 
     def join(self, code: str, token: str = "") -> str:
-        """Connect a phone and return its token, or raise `Refused`. A known token gets its seat back."""
+        """Connect a phone and return its token, or raise `RequestRefused`. A known token gets its seat back."""
         if token not in self.players:
             if "".join(code.split()).upper() != self.code:
-                raise Refused("code", "Wrong room code. Enter the code shown on the projector.")
+                raise RequestRefused("code", "Wrong room code. Enter the code shown on the projector.")
             if len(self.players) >= MAX_PLAYERS:
                 self._drop_absent_player()
             token = secrets.token_urlsafe(16)
-            self.players[token] = Player()
+            self.players[token] = Participant()
         player = self.players[token]
         player.connections += 1
         if self.phase in PHASES and not player.dealt:
@@ -124,13 +124,13 @@ class Room:
             self.revision += 1
 
     def answer(self, token: str, step: object, picks: object) -> None:
-        """Set a player's answer, one option index per question. Raises `Refused` if it is stale or invalid."""
-        invalid = Refused("invalid", "That answer does not fit the question. Reload the page.")
+        """Set a player's option for each question. Raises `RequestRefused` if that is stale or invalid."""
+        invalid = RequestRefused("invalid", "That answer does not fit the question. Reload the page.")
         player = self.players.get(token)
         if player is None or type(step) is not int or not isinstance(picks, list):
             raise invalid
         if step != self.step:
-            raise Refused("stale", "That question has closed.")
+            raise RequestRefused("stale", "That question has closed.")
         counts = [len(question.options) for question in questions(self, player, self.phase)]
         if not counts or len(picks) != len(counts):
             raise invalid
@@ -148,7 +148,7 @@ class Room:
             if not (player.connections or player.place or player.answers):
                 del self.players[token]
                 return
-        raise Refused("full", "The room is full. Share a phone with a neighbour.")
+        raise RequestRefused("full", "The room is full. Share a phone with a neighbour.")
 
     def _late_place(self) -> tuple[int, int] | None:
         """An empty seat; else a new army in the first phase, and later the seat of someone who never played."""
@@ -193,7 +193,7 @@ class Room:
 
     def ask(self, question: str, options: Sequence[str]) -> None:
         self._reset("poll")
-        self.poll = Question(question, tuple(options))
+        self.poll = PollQuestion(question, tuple(options))
 
     def lobby(self) -> None:
         """Leave the current game or poll."""
@@ -214,11 +214,11 @@ class Room:
         if self.phase == "result":
             fell = sum(army.fell_apart for army in self.armies)
             by_protocol = sum(army.fell_by_protocol for army in self.armies)
-            self.results.append(Result(self.size, self.signed, len(self.armies), fell, by_protocol))
+            self.results.append(RoomResult(self.size, self.signed, len(self.armies), fell, by_protocol))
 
     def _reset(self, phase: str) -> None:
-        self.players = {token: Player(connections=old.connections) for token, old in self.players.items()}
-        self.armies, self.poll = [], Question("", ())
+        self.players = {token: Participant(connections=old.connections) for token, old in self.players.items()}
+        self.armies, self.poll = [], PollQuestion("", ())
         self._enter(phase)
 
     def _enter(self, phase: str) -> None:
@@ -265,7 +265,7 @@ class Room:
 # a traitor and a loyal general.
 
 
-class Question(NamedTuple):
+class PollQuestion(NamedTuple):
     text: str
     options: tuple[str, ...]
 
@@ -273,14 +273,14 @@ class Question(NamedTuple):
 _BUTTONS: Final = {ATTACK: "Attack", RETREAT: "Retreat", BOTH: "Both", SILENCE: "Nothing"}
 _WORDS: Final = {ATTACK: "ATTACK", RETREAT: "RETREAT", BOTH: "both orders", SILENCE: "nothing"}
 _TITLES: Final = {"order": "The order", "relay": "Passing it on", "decide": "The decision"}
-_DECISION: Final = Question("What do you do at dawn?", tuple(_BUTTONS[order] for order in ORDERS))
-_ARMY_GUESS: Final = Question("Will your army hold?", ("It will hold", "It will fall apart"))
-_HALL_GUESS: Final = Question(
+_DECISION: Final = PollQuestion("What do you do at dawn?", tuple(_BUTTONS[order] for order in ORDERS))
+_ARMY_GUESS: Final = PollQuestion("Will your army hold?", ("It will hold", "It will fall apart"))
+_HALL_GUESS: Final = PollQuestion(
     "How many of the armies will fall apart?", ("None", "Up to half", "More than half")
 )
 
 
-def questions(room: "Room", player: "Player", phase: str) -> list[Question]:
+def questions(room: "Room", player: "Participant", phase: str) -> list[PollQuestion]:
     """What a player is asked in a phase. Those with nothing to send or decide make a prediction."""
     if phase not in PHASES:
         return [room.poll] if phase == "poll" else []
@@ -290,11 +290,11 @@ def questions(room: "Room", player: "Player", phase: str) -> list[Question]:
     if phase == "decide":
         return [_HALL_GUESS if seat == COMMANDER else _DECISION]
     options = tuple(_BUTTONS[label] for label in army.messages)
-    sends = [Question(f"What do you tell {_name(to)}?", options) for to in army.receivers(seat, phase)]
+    sends = [PollQuestion(f"What do you tell {_name(to)}?", options) for to in army.receivers(seat, phase)]
     return sends or [_ARMY_GUESS]
 
 
-def phone_view(room: "Room", player: "Player") -> dict[str, Any]:
+def phone_view(room: "Room", player: "Participant") -> dict[str, Any]:
     """A player's screen, as JSON data."""
     title, texts, secret = _content(room, player)
     picks = player.answers.get(room.phase)
@@ -324,7 +324,7 @@ def protocol_picks(room: "Room", token: str) -> list[int]:
     return [0] * len(asked)
 
 
-def _content(room: "Room", player: "Player") -> tuple[str, list[str], list[str]]:
+def _content(room: "Room", player: "Participant") -> tuple[str, list[str], list[str]]:
     """The title, the texts and the secret card."""
     phase = room.phase
     if phase == "lobby":
@@ -408,7 +408,7 @@ def _final_card(army: Army, seat: int) -> Iterator[str]:
         yield f"{who(general)} {'attacked' if decision == ATTACK else 'retreated'}{note}."
 
 
-def _guesses(room: "Room", player: "Player") -> Iterator[str]:
+def _guesses(room: "Room", player: "Participant") -> Iterator[str]:
     """Whether the player's latest predictions came true."""
     guesses = {questions(room, player, p)[0]: player.answers[p][0] for p in PHASES if p in player.answers}
     result = room.results[-1]

@@ -22,7 +22,7 @@ from levels.option_text import option_text
 from levels.phrases import round_text
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution, batch_along
-from levels.stage.task import TIERS, Change, Hint, Task, Tier, move_hint
+from levels.stage.task import TIERS, Change, OracleHint, Task, Tier, move_hint
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +61,7 @@ def hint_count(authored: int) -> int:
     return max(len(TIERS), authored + 1)
 
 
-def hint(asked: HintContext, tier: Tier) -> Hint:
+def hint(asked: HintContext, tier: Tier) -> OracleHint:
     if isinstance(task := asked.playing.model, Task):
         if is_lost(asked.playing, asked.run, asked.now, asked.first):
             return _lost(asked, tier)
@@ -75,11 +75,11 @@ def hint(asked: HintContext, tier: Tier) -> Hint:
             return _impossible(asked, tier)
         case "impossible" if asked.first.verdict != "winnable":
             text = "You can no longer win from here. The game could not work out whether you ever could."
-            return Hint(tier, text, free=asked.run.over)
+            return OracleHint(tier, text, free=asked.run.over)
         case "impossible":
             return _lost(asked, tier)
         case _:
-            return Hint(tier, f"The game could not work out a hint: {asked.now.because.text}", free=True)
+            return OracleHint(tier, f"The game could not work out a hint: {asked.now.because.text}", free=True)
 
 
 # The goal can still be reached.
@@ -106,14 +106,14 @@ def changed_generals(playing: PlayableStage, run: Run[Any], end: Run[Any]) -> tu
     )
 
 
-def _winning(asked: HintContext, tier: Tier) -> Hint:
+def _winning(asked: HintContext, tier: Tier) -> OracleHint:
     turn = _first_key_choice(asked)
     if asked.run.over:
-        return Hint(tier, "You are done.", free=True)
+        return OracleHint(tier, "You are done.", free=True)
     if tier == 3:
         return _move_hint(asked, turn)
     if turn is None:
-        return Hint(tier, HONESTY_WINS)
+        return OracleHint(tier, HONESTY_WINS)
     return _general_hint(asked, turn) if tier == 1 else _round_hint(asked, turn)
 
 
@@ -153,23 +153,23 @@ def _first_key_choice(asked: HintContext) -> _KeyChoice | None:
     return _KeyChoice(choice.subject, choice.owner, place if place < len(batch) else -1)
 
 
-def _general_hint(asked: HintContext, turn: _KeyChoice) -> Hint:
+def _general_hint(asked: HintContext, turn: _KeyChoice) -> OracleHint:
     playing, on = asked.playing, turn.subject
     model = playing.protocol
     if on.kind == "seat":
-        return Hint(1, "Compare the tents: who would you write to from each one?")
+        return OracleHint(1, "Compare the tents: who would you write to from each one?")
     if on.kind == "decision":
-        return Hint(1, "Look at what you were told, and who could have lied to you.")
+        return OracleHint(1, "Look at what you were told, and who could have lied to you.")
     for process in _affected(asked):
         if f"general:{process}" not in playing.owners:
             what = "what must he hear, or not hear, to decide differently?"
             if type(model.machine).ballots is not Machine.ballots:
                 what = "which of his votes can you change?"
-            return Hint(1, f"Look at {model.name(process)}: {what}", process)
+            return OracleHint(1, f"Look at {model.name(process)}: {what}", process)
     process = on.receiver if on.receiver >= 0 else on.process
     if process < 0:
-        return Hint(1, "Look at the letters on the road.", free=True)
-    return Hint(1, f"Look at {model.name(process)}.", process)
+        return OracleHint(1, "Look at the letters on the road.", free=True)
+    return OracleHint(1, f"Look at {model.name(process)}.", process)
 
 
 def _affected(asked: HintContext) -> Sequence[int]:
@@ -180,25 +180,27 @@ def _affected(asked: HintContext) -> Sequence[int]:
     return changed_generals(asked.playing, asked.run, asked.now.run)
 
 
-def _round_hint(asked: HintContext, turn: _KeyChoice) -> Hint:
+def _round_hint(asked: HintContext, turn: _KeyChoice) -> OracleHint:
     here, on = turn.place >= 0, turn.subject
     if on.kind == "seat":
-        return Hint(2, "What matters is which tent you choose at the start.", round=0)
+        return OracleHint(2, "What matters is which tent you choose at the start.", round=0)
     if on.kind == "delivery":
-        return Hint(2, "The key move is now: do not deliver the oldest letter.")
+        return OracleHint(2, "The key move is now: do not deliver the oldest letter.")
     if on.kind == "decision":
-        return Hint(2, "The key move is now: you decide.")
+        return OracleHint(2, "The key move is now: you decide.")
     model = asked.playing.model
     when = round_text(model, on.round) if on.round and isinstance(model, Model) else ""
     if on.round and here:
-        return Hint(2, "The key move is in this round.", round=on.round)
+        return OracleHint(2, "The key move is in this round.", round=on.round)
     if on.round:
         until = "let all letters pass" if turn.owner == "network" else "be honest"
-        return Hint(2, f"The key move comes later: {when}. Until then, {until}.", round=on.round)
-    return Hint(2, f"The key move is now: {on.text}." if here else f"The key move comes later: {on.text}.")
+        return OracleHint(2, f"The key move comes later: {when}. Until then, {until}.", round=on.round)
+    return OracleHint(
+        2, f"The key move is now: {on.text}." if here else f"The key move comes later: {on.text}."
+    )
 
 
-def _move_hint(asked: HintContext, turn: _KeyChoice | None) -> Hint:
+def _move_hint(asked: HintContext, turn: _KeyChoice | None) -> OracleHint:
     """The next draft that differs from the winning line, or else what to do with the batch."""
     playing, batch = asked.playing, asked.playing.batch(asked.run)
     assert asked.now.run is not None
@@ -235,22 +237,22 @@ def _send(reminder: str) -> str:
 # The goal cannot be reached.
 
 
-def _impossible(asked: HintContext, tier: Tier) -> Hint:
+def _impossible(asked: HintContext, tier: Tier) -> OracleHint:
     proof: Sequence[str] = asked.now.proof or (asked.now.because.text,)
     match tier:
         case 1:
             found = _votes_hint(asked)
-            return found or Hint(1, "Look at what stays the same, whatever you choose.")
+            return found or OracleHint(1, "Look at what stays the same, whatever you choose.")
         case 2:
             # The first line only says that everything was searched, which does not help the player.
             covered = asked.now.because.rule == EXHAUSTIVE_SEARCH and len(proof) > 1
-            return Hint(2, proof[1] if covered else proof[0])
+            return OracleHint(2, proof[1] if covered else proof[0])
         case _:
             press = " Claim that it is impossible." if asked.claimable else ""
-            return Hint(3, f"Nobody can reach this goal.{press}")
+            return OracleHint(3, f"Nobody can reach this goal.{press}")
 
 
-def _votes_hint(asked: HintContext) -> Hint | None:
+def _votes_hint(asked: HintContext) -> OracleHint | None:
     """A hint to count the votes of the first loyal general who counts votes; None if nobody votes."""
     model = asked.playing.model
     if not isinstance(model, Model) or type(model.machine).ballots is Machine.ballots:
@@ -258,13 +260,13 @@ def _votes_hint(asked: HintContext) -> Hint | None:
     for process in model.loyal(asked.run.now):
         if model.inputs[process] is None or all(model.inputs):
             text = f"Look at {model.name(process)}: which of his votes can you change?"
-            return Hint(1, text, process)
+            return OracleHint(1, text, process)
     return None
 
 
-def _lost(asked: HintContext, tier: Tier) -> Hint:
+def _lost(asked: HintContext, tier: Tier) -> OracleHint:
     # A finished run shows its loss. That the stage could be won is news only if it might have been impossible.
-    return Hint(tier, _lost_text(asked, tier), free=asked.run.over and not asked.claimable)
+    return OracleHint(tier, _lost_text(asked, tier), free=asked.run.over and not asked.claimable)
 
 
 def _lost_text(asked: HintContext, tier: Tier) -> str:
@@ -284,7 +286,7 @@ def _lost_text(asked: HintContext, tier: Tier) -> str:
 HONESTY_WINS: Final = "From here, you win just by playing honestly."
 
 
-def gives_move(hint: Hint) -> bool:
+def gives_move(hint: OracleHint) -> bool:
     """Whether a hint names a move other than a free run of the player's own orders.
 
     A second hint often leaves only one option, so it must be a question, or repeat what the board shows.

@@ -11,7 +11,7 @@ from typing import Any, Final
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.stage.solution import Solution
-from levels.stage.tree import Entry, Tree
+from levels.stage.tree import Tree, TreeNode
 from levels.stage.turns import Stopped, Turns
 
 MAX_CACHED: Final = 500
@@ -73,8 +73,8 @@ class SolverCache[W: Turns, A]:
 
 
 def last_winnable(
-    tree: Tree, is_armed: Callable[[Entry], bool], solution: Callable[[Run[Any]], Solution]
-) -> Entry | None:
+    tree: Tree, is_armed: Callable[[TreeNode], bool], solution: Callable[[Run[Any]], Solution]
+) -> TreeNode | None:
     """The last position before a dispatch from which the goal could still be reached.
 
     `tree` ends in a lost position. If the oracle finds no winnable one, return the last that undo can reach, or
@@ -102,7 +102,7 @@ def losing_step(runs: Sequence[Run[Any]], solution: Callable[[Run[Any]], Solutio
     return None
 
 
-def _unanswered(node: Entry, is_armed: Callable[[Entry], bool]) -> Entry:
+def _unanswered(node: TreeNode, is_armed: Callable[[TreeNode], bool]) -> TreeNode:
     """The position before any letter was answered, so that one key press does not dispatch all of them."""
     while is_armed(node) and node.parent is not None:
         node = node.parent

@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
 from engine.checker.by_hand.lines import MAX_MOVES, win_like
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.search.edge_cases import EdgeSetup, edge_setups
 from engine.checker.search.fault_models import is_fault_free
 from engine.language.parse.syntax import CodeError
@@ -86,7 +86,7 @@ def dare_of(ruling: Ruling) -> Dare:
     weather, situation = _place_of(ruling, attack.world.setup)
     setup = program.within(setups_in(page, weather)[situation])
     try:
-        win = win_like(Position.start(setup, program.handlers), attack)
+        win = win_like(AttackPosition.start(setup, program.handlers), attack)
     except CodeError as error:
         raise NoPuzzleError(f"this protocol {level_mistake(error)}") from None
     if win is None and len(attack.moves) > MAX_MOVES:

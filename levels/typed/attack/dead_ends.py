@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from engine.checker.by_hand.decisions import Decision
 from engine.checker.by_hand.lines import can_crash, is_enumerable, safe_states, win_within
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import follow, verbs
 from engine.checker.replay.run import Budget, OutOfStepsError
 from engine.checker.world.state import State
@@ -24,7 +24,7 @@ from levels.typed.attack.progress import position_after
 Attack = tuple[Decision, ...]
 
 
-class Advice(NamedTuple):
+class AttackHint(NamedTuple):
     """A hint: take back `undo` decisions, and then make the `rest`, which is empty if no attack was found."""
 
     undo: int
@@ -40,13 +40,13 @@ class Adviser:
     def __init__(self, target: Target) -> None:
         self._target, self.found = target, list[Attack]()
 
-    def advice(self, made: Attack, is_cancelled: Callable[[], bool] = bool) -> Advice:
+    def advice(self, made: Attack, is_cancelled: Callable[[], bool] = bool) -> AttackHint:
         """Find a way to win after the moves `made`, undoing some if necessary.
 
         Raises `SimulatorUnavailableError`, unless the page's own solution can stand in.
         """
         if following := [each for each in self.found if each[: len(made)] == made]:
-            return Advice(0, min(following, key=len)[len(made) :])
+            return AttackHint(0, min(following, key=len)[len(made) :])
         known = list(filter(None, (self._target.solution, *self.found[-2:])))
         for undo, now in enumerate(reversed(position_after(self._target, made).path)):
             wins = [] if is_cancelled() else known_wins(now, known)
@@ -55,10 +55,10 @@ class Adviser:
                     wins += searched_wins(now, is_cancelled)
             if best := self._shortest(wins):
                 self.found.append(best)
-                return Advice(undo, best[len(made) - undo :])
-        return Advice(0, ())
+                return AttackHint(undo, best[len(made) - undo :])
+        return AttackHint(0, ())
 
-    def _shortest(self, wins: Sequence[Position]) -> Attack:
+    def _shortest(self, wins: Sequence[AttackPosition]) -> Attack:
         attacks = (each.decisions for each in wins)
         return min((each for each in attacks if len(each) <= self._target.table.limit), key=len, default=())
 
@@ -116,7 +116,7 @@ class Lookout:
     simulates: bool = True
     _cache: dict[tuple[Attack, ...], _Outlook] = field(default_factory=dict)
 
-    def needs_search(self, now: Position, known: Sequence[Attack] = ()) -> bool:
+    def needs_search(self, now: AttackPosition, known: Sequence[Attack] = ()) -> bool:
         """Whether an attack has begun, can go on, and has left the solution and the `known` wins."""
         goes_on = not now.is_over and 0 < len(now.decisions) < self.target.table.limit
         return goes_on and not _follows(now.decisions, (self.target.solution, *known))
@@ -158,7 +158,7 @@ class Lookout:
             for each in (now, *now.interruptible.values()):
                 each.run.budget = Budget(steps, now.world, is_cancelled)
 
-        def wins(end: Position) -> bool:
+        def wins(end: AttackPosition) -> bool:
             return end.is_broken and len(end.decisions) <= limit
 
         with suppress(OutOfStepsError):
@@ -186,7 +186,7 @@ def _follows(made: Attack, lines: Sequence[Attack]) -> bool:
     return any(each[: len(made)] == made for each in lines)
 
 
-def _reason(now: Position, states: Collection[State]) -> str:
+def _reason(now: AttackPosition, states: Collection[State]) -> str:
     """Say why a win is impossible: the powers that are spent, and what holds in all reachable `states`."""
     spent = []
     if "crash" in verbs(now) and not can_crash(now):
@@ -196,7 +196,7 @@ def _reason(now: Position, states: Collection[State]) -> str:
     return ", and ".join([*spent, f"whatever you do, {_invariant(now, states)}"])
 
 
-def _invariant(now: Position, states: Collection[State]) -> str:
+def _invariant(now: AttackPosition, states: Collection[State]) -> str:
     if all(each.locals == now.state.locals for each in states):
         return "no variable changes any more"
     so_far = set(_calls(now, now.state))
@@ -209,7 +209,7 @@ def _invariant(now: Position, states: Collection[State]) -> str:
     return "every promise holds"
 
 
-def _calls(now: Position, state: State) -> Iterator[tuple[int, str]]:
+def _calls(now: AttackPosition, state: State) -> Iterator[tuple[int, str]]:
     """Each deed that a state records, with its process."""
     for process, values in enumerate(now.world.variables(state)):
         role = now.setup.roles[now.world.machine.role_ids[process]]

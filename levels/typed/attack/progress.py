@@ -6,7 +6,7 @@ from typing import Final
 
 from engine.checker.by_hand import naming
 from engine.checker.by_hand.decisions import Decision, DecisionError, parse_script, script_of
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import decide, follow
 from engine.language.setup import Payload
 from levels.format.page.attack import Target
@@ -16,7 +16,7 @@ _MARKS: Final = _UNAIDED, _HINTED
 
 
 @dataclass(frozen=True)
-class Progress:
+class AttackProgress:
     """The player's current attack, and their best so far.
 
     Attributes:
@@ -45,14 +45,14 @@ def attack_text(decisions: Sequence[Decision], is_hinted: bool = False) -> str:
     return _MARKS[is_hinted] + script_of(decisions)
 
 
-def advanced(target: Target, now: Position, decision: Decision) -> Position:
+def advanced(target: Target, now: AttackPosition, decision: Decision) -> AttackPosition:
     """The position after one more decision. Raises `DecisionError` if it is illegal or over the move limit."""
     if not now.is_over and len(now.decisions) >= target.table.limit:
         raise DecisionError(f"an attack may have {target.table.limit} moves, so undo some")
     return decide(now, decision)
 
 
-def position_after(target: Target, decisions: Sequence[Decision]) -> Position:
+def position_after(target: Target, decisions: Sequence[Decision]) -> AttackPosition:
     """Replay decisions from the start, and return the position that they reach. Raises `DecisionError`."""
     now = target.start()
     for each in decisions:
@@ -65,18 +65,18 @@ class AttackReplay:
 
     def __init__(self, target: Target) -> None:
         self._target = target
-        self._cache: dict[str, Position] = {}
+        self._cache: dict[str, AttackPosition] = {}
         """The last position. It is taken out while in use, since threads cannot share its world."""
 
-    def progress(self, before: Progress, written: str) -> Progress:
+    def progress(self, before: AttackProgress, written: str) -> AttackProgress:
         """The progress after a `write` move. Raises `DecisionError`."""
         decisions, best = parse_script(written.partition("\n")[2]), before.best
         if self._position(decisions).is_broken:
             best = min(decisions, best or decisions, key=len)
         is_hinted = before.is_hinted or written.startswith(_HINTED)
-        return Progress(decisions, best, is_hinted, before.unaided if is_hinted else len(best))
+        return AttackProgress(decisions, best, is_hinted, before.unaided if is_hinted else len(best))
 
-    def _position(self, decisions: tuple[Decision, ...]) -> Position:
+    def _position(self, decisions: tuple[Decision, ...]) -> AttackPosition:
         path = (self._cache.pop("last", None) or self._target.start()).path
         for at, decision in enumerate(decisions, 1):
             if at == len(path) or path[at].decision != decision:
@@ -88,7 +88,7 @@ class AttackReplay:
 # Plays out an attack in which the traitor only sends each receiver one number, in the first round.
 
 
-def lies_in(now: Position, kind: str) -> dict[int, int]:
+def lies_in(now: AttackPosition, kind: str) -> dict[int, int]:
     """Map each receiver to the last number that the traitor has sent it in the first round."""
     events = (each.act.event for each in now.steps if each.before.round == 1)
     return {
@@ -98,13 +98,13 @@ def lies_in(now: Position, kind: str) -> dict[int, int]:
     }
 
 
-def with_lies(now: Position, kind: str, lies: Mapping[int, int]) -> Position:
+def with_lies(now: AttackPosition, kind: str, lies: Mapping[int, int]) -> AttackPosition:
     """The position after only these lies."""
     start, (traitor,) = now.path[0], now.world.traitors
     return follow(start, (naming.lie(start, traitor, [to], Payload(kind, (n,))) for to, n in lies.items()))
 
 
-def played_out(now: Position, kind: str) -> Position:
+def played_out(now: AttackPosition, kind: str) -> AttackPosition:
     """The end of the run, if the traitor sends nothing but the numbers chosen so far."""
     if now.is_over:
         return now

@@ -6,7 +6,7 @@ from typing import Final
 
 from engine.checker.by_hand import naming
 from engine.checker.by_hand.decisions import Decision
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import attempt, follow, verbs
 from engine.language.parse.syntax import CodeError
 from levels.format.io.problems import Problem
@@ -27,7 +27,7 @@ _SAMPLES: Final = 3
 _SAMPLE_LENGTH: Final = 8
 
 
-def samples(page: Page, start: Position) -> list[Position]:
+def samples(page: Page, start: AttackPosition) -> list[AttackPosition]:
     """The ends of a few typical runs, from which a board can learn what the variables hold."""
     assert page.target is not None
     rng, onward = Random(0), [Decision("talk"), *[Decision("round")] * start.setup.rounds]
@@ -35,7 +35,7 @@ def samples(page: Page, start: Position) -> list[Position]:
     return [follow(start, page.target.solution), *runs]
 
 
-def random_attack(page: Page, now: Position, length: int, rng: Random) -> Position:
+def random_attack(page: Page, now: AttackPosition, length: int, rng: Random) -> AttackPosition:
     for _ in range(_TRIES_PER_DECISION * length):
         if now.is_over or len(now.decisions) == length:
             break
@@ -43,7 +43,7 @@ def random_attack(page: Page, now: Position, length: int, rng: Random) -> Positi
     return now
 
 
-def random_decision(page: Page, now: Position, rng: Random) -> Decision:
+def random_decision(page: Page, now: AttackPosition, rng: Random) -> Decision:
     """Choose a random decision of a random kind. It need not be possible."""
     kinds = sorted(verbs(now))
     [verb] = rng.choices(kinds, [_RARELY if each in _OBSTRUCTIVE else 1 for each in kinds])

@@ -6,14 +6,14 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import attempt, calmed, follow
 from engine.checker.live.script import Cue
 from engine.checker.search.verdicts import Verdict
 from engine.checker.world.acts import BELL, HEAL, PARTITION
 from engine.language.program import Program
 from engine.language.setup import TIMER
-from levels.explain.edits import Difference, difference
+from levels.explain.edits import VersionDifference, difference
 from levels.explain.versions import SideBySide, Version
 from levels.format.page.attack import Target
 from levels.typed.rulings import Ruling
@@ -23,7 +23,7 @@ class Rematch(NamedTuple):
     """The result of replaying an attack on a `fix`. The decisions that are no longer possible are `skipped`."""
 
     fix: Program
-    end: Position
+    end: AttackPosition
     skipped: tuple[Decision, ...]
 
 
@@ -70,7 +70,7 @@ def with_own_attack(ruling: Ruling, attack: Sequence[Decision]) -> Ruling:
     )
 
 
-def what_changed(target: Target, attack: Sequence[Decision], played: Rematch) -> Difference | None:
+def what_changed(target: Target, attack: Sequence[Decision], played: Rematch) -> VersionDifference | None:
     """Where a fix first acts differently from the starter. `at` is an index of the rematch's path, if any."""
     if played.fix.text == target.starter.text:
         return None
@@ -85,7 +85,7 @@ def what_changed(target: Target, attack: Sequence[Decision], played: Rematch) ->
     return found._replace(at=move if played.end.decisions[:move] == original.decisions[:move] else None)
 
 
-def _cues(end: Position) -> Iterator[Cue]:
+def _cues(end: AttackPosition) -> Iterator[Cue]:
     """The steps of an attack. Each has the number of its move, which is 0 in the opening."""
     moves = {id(step): move for move, each in reversed(list(enumerate(end.path))) for step in each.steps}
     for step in end.steps:

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 from engine.checker.by_hand import naming
 from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.by_hand.naming import parse_message
-from engine.checker.by_hand.position import Position, Transition
+from engine.checker.by_hand.position import AttackPosition, Transition
 from engine.checker.by_hand.rules import attempt, verbs
 from engine.checker.world.acts import BELL, DEATH, HEAL, PARTITION
 from engine.language.program import Program, calls_in
@@ -21,8 +21,8 @@ from levels.explain.story import Story, as_call
 from levels.format.level import Level
 from levels.format.nudges import is_nudge
 from levels.format.page.page import Page, page_of
-from levels.typed.attack.dead_ends import Advice
-from levels.typed.attack.options import Form, Item, is_idle, is_new_request, items, options
+from levels.typed.attack.dead_ends import AttackHint
+from levels.typed.attack.options import ForgeryForm, Item, is_idle, is_new_request, items, options
 from levels.typed.attack.rematch import Rematch
 
 NO_ADVICE: Final = "In this homework, the enemy gives no hints."
@@ -52,7 +52,7 @@ def message_words(message: Payload, fields: Sequence[str] = ()) -> str:
     return f"{message.kind}({', '.join(named)})" if texts else message.kind
 
 
-def label(now: Position, decision: Decision) -> str:
+def label(now: AttackPosition, decision: Decision) -> str:
     """The words for a decision, as in "Cut off Anna". `now` is the position before it."""
     verb, words, text = decision
     if verb in ("deliver", "hold", "lose", "repeat"):
@@ -74,7 +74,7 @@ def label(now: Position, decision: Decision) -> str:
     return " ".join(_LABELS[verb].format(who=who, rest=rest, all=every, round=now.state.round).split())
 
 
-def item_title(now: Position, item: Item) -> str:
+def item_title(now: AttackPosition, item: Item) -> str:
     """The heading of an item's moves."""
     if item.envelope and item.kind != "received":
         return f"{item.envelope.payload.kind} to {now.names[item.envelope.receiver]}"
@@ -85,7 +85,7 @@ def refusal(error: DecisionError) -> str:
     return full_stop(upper(str(error)))
 
 
-def _effects(now: Position, step: Transition) -> tuple[Sequence[Effect], Sequence[Effect]]:
+def _effects(now: AttackPosition, step: Transition) -> tuple[Sequence[Effect], Sequence[Effect]]:
     """The effects of all the statements of a step's handler, and of only those that change something."""
     (process, event, _), machine = step.act, now.world.machine
     assert isinstance(machine, TypedMachine)
@@ -96,7 +96,7 @@ def _effects(now: Position, step: Transition) -> tuple[Sequence[Effect], Sequenc
     return machine.effects(process, now.world.variables(step.before)[process], event, given)
 
 
-def _trigger(now: Position, event: int | str, words: Callable[[Payload], str]) -> str:
+def _trigger(now: AttackPosition, event: int | str, words: Callable[[Payload], str]) -> str:
     if isinstance(event, str):
         return _EVENTS[event]
     sender, receiver, message = now.world.envelope(event)
@@ -108,7 +108,7 @@ def _trigger(now: Position, event: int | str, words: Callable[[Payload], str]) -
     return f"gets {as_call(message)}" if sender == CLIENT else f"reads {whose} {words(message)}"
 
 
-def _removals(now: Position, step: Transition, verb: str) -> Iterator[str]:
+def _removals(now: AttackPosition, step: Transition, verb: str) -> Iterator[str]:
     """The entries that a step takes out of its process's lists, as in "removes owl from log"."""
     process = step.act.process
     role = now.setup.roles[now.world.machine.role_ids[process]]
@@ -127,7 +127,9 @@ def _assignments(effects: Sequence[Effect]) -> list[str]:
     return texts or [f"changes {name}" for name in values]
 
 
-def step_words(now: Position, step: Transition, has_values: bool = False, quiet: Collection[str] = ()) -> str:
+def step_words(
+    now: AttackPosition, step: Transition, has_values: bool = False, quiet: Collection[str] = ()
+) -> str:
     """What a step does, apart from `quiet` messages. New values are told only if it does nothing else."""
 
     def words(message: Payload) -> str:
@@ -157,7 +159,7 @@ def step_words(now: Position, step: Transition, has_values: bool = False, quiet:
     return f"{who} {join_names([_trigger(now, event, words), *done])}{effect}."
 
 
-def news(now: Position, quiet: Collection[str] = ()) -> list[str]:
+def news(now: AttackPosition, quiet: Collection[str] = ()) -> list[str]:
     """What has come of the last decision."""
     if not (now.previous and now.decision):
         return []
@@ -179,7 +181,7 @@ def news(now: Position, quiet: Collection[str] = ()) -> list[str]:
     return [str(each) for each in texts if each]
 
 
-def calm_preview(after: Position, quiet: Collection[str] = ()) -> list[str]:
+def calm_preview(after: AttackPosition, quiet: Collection[str] = ()) -> list[str]:
     """What would happen if the player stopped interfering. A long run loses its middle."""
     assert after.previous is not None
     steps = news(after, quiet)[1:]
@@ -192,13 +194,13 @@ def calm_preview(after: Position, quiet: Collection[str] = ()) -> list[str]:
     return steps or ["Nothing is waiting to happen."]
 
 
-def log(now: Position) -> Iterator[str]:
+def log(now: AttackPosition) -> Iterator[str]:
     for number, each in enumerate(now.path):
         if each.previous and each.decision:
             yield f"{number}. {label(each.previous, each.decision)}. {' '.join(news(each))}"
 
 
-def clients(now: Position) -> list[str]:
+def clients(now: AttackPosition) -> list[str]:
     """What each client of a service has asked, and has been told."""
     texts, history = list[str](), now.state.history
     for at, (ticket, request) in enumerate(history.requests.items() if history else ()):
@@ -211,7 +213,7 @@ def clients(now: Position) -> list[str]:
     return texts
 
 
-def _why_not_stale(now: Position, ticket: object) -> str:
+def _why_not_stale(now: AttackPosition, ticket: object) -> str:
     """A sentence for the latest read that was answered, as long as the service keeps its promise."""
     history, service = now.state.history, now.world.service
     assert history is not None
@@ -224,12 +226,12 @@ def _why_not_stale(now: Position, ticket: object) -> str:
     return " That is not stale: it misses no confirmed write from before."
 
 
-def _reply_words(now: Position, values: Sequence[object]) -> str:
+def _reply_words(now: AttackPosition, values: Sequence[object]) -> str:
     pairs = zip(now.world.service.reply[1:], values, strict=True)
     return f"“{', '.join(f'{name} = {readable(value)}' for name, value in pairs) or 'done'}”"
 
 
-def item_words(now: Position, item: Item) -> str:
+def item_words(now: AttackPosition, item: Item) -> str:
     if item.envelope:
         sender, receiver, message = item.envelope
         text = message_words(message, now.setup.messages[message.kind])
@@ -254,7 +256,7 @@ def item_words(now: Position, item: Item) -> str:
     return f"{quantity(waiting, 'letter') if waiting else 'No letters'} in flight to {who}.{timer}"
 
 
-def surroundings(now: Position) -> Iterator[str]:
+def surroundings(now: AttackPosition) -> Iterator[str]:
     """Describe the current round, the messages in flight or received by a traitor, and the clients."""
     if now.setup.rounds and not now.is_over:
         yield f"It is round {now.state.round} of {now.setup.rounds}."
@@ -265,11 +267,11 @@ def surroundings(now: Position) -> Iterator[str]:
     yield from clients(now)
 
 
-def consequence(page: Page, program: Program, broken: Position) -> str:
+def consequence(page: Page, program: Program, broken: AttackPosition) -> str:
     return upper(Narrator(page, Story(program, broken.trace)).consequence)
 
 
-def defeat(page: Page, now: Position) -> str:
+def defeat(page: Page, now: AttackPosition) -> str:
     """Why an attack has ended without success, and what each process has done; "" if it can go on."""
     assert page.target is not None
     if now.is_broken or not (now.is_over or len(now.decisions) == page.target.table.limit):
@@ -288,7 +290,7 @@ def defeat(page: Page, now: Position) -> str:
     return f"{end}, and the protocol has survived.{f' {done}.' if done else ''}"
 
 
-def score(page: Page, now: Position) -> str:
+def score(page: Page, now: AttackPosition) -> str:
     assert page.target is not None
     table = page.target.table
     own, best = (table.length(each, now.setup.rounds) for each in (len(now.decisions), table.par))
@@ -338,7 +340,7 @@ def advice_warning(level: Level, has_broken: bool) -> str:
     return f"The enemy can search on from here, and name each next move. That costs {price}."
 
 
-def advice_words(now: Position, advice: Advice) -> str:
+def advice_words(now: AttackPosition, advice: AttackHint) -> str:
     if not advice.rest:
         return "The enemy has found no attack within the limit. That does not prove that there is none."
     first, left = label(now.path[-1 - advice.undo], advice.rest[0]), quantity(len(advice.rest), "move")
@@ -371,11 +373,11 @@ class Slot(NamedTuple):
     """A numbered line. It has no `moves` while it is impossible. If `is_list`, the player picks one of them."""
 
     text: str
-    moves: Sequence[Decision | Form]
+    moves: Sequence[Decision | ForgeryForm]
     is_list: bool = False
 
 
-def slots(now: Position, item: Item) -> list[Slot]:
+def slots(now: AttackPosition, item: Item) -> list[Slot]:
     """A process's last slot lists the moves that come and go, such as a client's retry."""
     own = options(now, item)
     if item.kind != "process":

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.challenge.catalog import CHALLENGES, Answers, IllegalAnswerError, Question, validate_answer
+from engine.challenge.catalog import CHALLENGES, Answers, CallArguments, IllegalAnswerError, validate_answer
 from engine.challenge.search import CancelledError, UserProtocol, search
 from engine.model.orders import ORDERS
 from engine.model.properties import find_property
@@ -150,7 +150,7 @@ def test_each_question_is_asked_once_even_if_the_failure_is_replayed():
     assert asked == list(verdict.answers)
 
 
-RELAY = Question(1, 2, None, (((("attack", 0),), None, None),))
+RELAY = CallArguments(1, 2, None, (((("attack", 0),), None, None),))
 
 
 @pytest.mark.parametrize(
@@ -164,7 +164,10 @@ def test_forged_and_malformed_chains_are_rejected(answer):
 
 def test_chains_are_a_set():
     challenge, chains = CHALLENGES["three-seals"], [["retreat", 0], ["attack", 0], ["retreat", 0]]
-    assert validate_answer(challenge, Question(0, 1, "attack", ()), chains) == (("attack", 0), ("retreat", 0))
+    assert validate_answer(challenge, CallArguments(0, 1, "attack", ()), chains) == (
+        ("attack", 0),
+        ("retreat", 0),
+    )
     assert validate_answer(challenge, RELAY, []) is None
 
 
@@ -188,7 +191,7 @@ def test_no_file_can_name_the_protocol():
 
 def test_a_relay_to_a_signer_is_dropped_but_a_forgery_is_not():
     heard = ((None,) * 4, (None, None, (("attack", 0, 2),), (("retreat", 0, 3),)))
-    challenge, question = CHALLENGES["four-seals"], Question(1, 2, None, heard)
+    challenge, question = CHALLENGES["four-seals"], CallArguments(1, 2, None, heard)
     signed, new = ["attack", 0, 2, 1], ["retreat", 0, 3, 1]
     assert validate_answer(challenge, question, [signed, new]) == (tuple(new),)
     assert validate_answer(challenge, question, [signed]) is None

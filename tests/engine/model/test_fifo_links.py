@@ -10,7 +10,7 @@ from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.play_out import play
 from engine.model.run import Run
-from engine.model.scripted_agents import Script, ScriptError, Step
+from engine.model.scripted_agents import Script, ScriptError, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
 from tests.engine.machines import Patience
 from tests.engine.worlds import entries, merged_ends, runs
@@ -68,7 +68,7 @@ class TestOrder:
         assert pending is not None
         assert [option.label for option in pending.options] == ["deliver 1", "deliver 2"]
         with pytest.raises(ScriptError, match="deliver 3"):
-            play(model, {"scheduler": Script.of(steps=[Step("deliver", 3)])})
+            play(model, {"scheduler": Script.of(steps=[ScriptStep("deliver", 3)])})
 
     def test_essence_keeps_only_the_order_within_each_link(self) -> None:
         model = Asynchronous(Counting(), (None,) * 3, Faults(fifo=True))

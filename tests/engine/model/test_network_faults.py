@@ -13,7 +13,7 @@ import pytest
 from engine.model.agents import Agent, Split
 from engine.model.configuration import Choice, Configuration
 from engine.model.faults import Faults
-from engine.model.network_faults import Cut, NetworkFaults, Paid, round_duration
+from engine.model.network_faults import LinkCut, NetworkFaults, Paid, round_duration
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
@@ -210,18 +210,18 @@ def test_an_inverted_encoding_is_as_bad_as_a_traitor() -> None:
 
 def test_a_link_that_fails_mid_run_loses_its_messages() -> None:
     for since, arrived in ((1, 0), (2, 1), (3, 2)):
-        roads = NetworkFaults(cuts=(Cut(1, 2, since),))
+        roads = NetworkFaults(cuts=(LinkCut(1, 2, since),))
         run = play(army(4, 1, roads), {})
         crossing = [e for e in run.journal if e.kind == "lost"]
         assert len(crossing) == (2 if since < 3 else 0), arrived
         assert all({e.process, e.peer} == {1, 2} for e in crossing)
-    back = NetworkFaults(cuts=(Cut(0, 3, 1, 1),))
+    back = NetworkFaults(cuts=(LinkCut(0, 3, 1, 1),))
     run = play(army(4, 1, back), {})
     assert [e.round for e in run.journal if e.kind == "lost"] == [1]
 
 
 def test_no_link_reaches_a_general_that_has_left() -> None:
-    roads = NetworkFaults(cuts=(Cut(3, -1, since=2),))
+    roads = NetworkFaults(cuts=(LinkCut(3, -1, since=2),))
     run = play(army(4, 1, roads), {})
     lost = {(e.process, e.peer) for e in run.journal if e.kind == "lost"}
     assert lost == {(3, 1), (3, 2), (1, 3), (2, 3)}

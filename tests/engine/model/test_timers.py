@@ -15,7 +15,7 @@ from engine.model.faults import Faults
 from engine.model.machine import Machine, Timing
 from engine.model.play_out import play
 from engine.model.run import Run
-from engine.model.scripted_agents import Script, ScriptError, Step
+from engine.model.scripted_agents import Script, ScriptError, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.transitions import Model
 from engine.protocols import PROTOCOLS, machine
@@ -183,10 +183,15 @@ class TestRaft:
 
     def test_a_script_that_names_a_cancelled_timer_still_plays(self) -> None:
         model: Any = raft().model
-        steps = (Step("timeout", 0), Step("deliver", 1), Step("deliver", 3), *[Step("timeout", 0)] * 2)
+        steps = (
+            ScriptStep("timeout", 0),
+            ScriptStep("deliver", 1),
+            ScriptStep("deliver", 3),
+            *[ScriptStep("timeout", 0)] * 2,
+        )
         assert play(model, {"scheduler": Script(steps=steps)}).over
         with pytest.raises(ScriptError):
-            play(model, {"scheduler": Script(steps=(*steps, Step("timeout", 0)))})
+            play(model, {"scheduler": Script(steps=(*steps, ScriptStep("timeout", 0)))})
 
     @pytest.mark.parametrize(
         ("message", "words", "text"),

@@ -16,11 +16,11 @@ from engine.model.machine import Machine, Timing
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.scripted_agents import Says, Script, Step
+from engine.model.scripted_agents import Says, Script, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
 from engine.model.timing.synchronous import Rounds
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.oracle.explore import explore
 from engine.oracle.oral.solver import fewest_lies
 from engine.oracle.question import Answer, Question, SearchLimits
@@ -248,7 +248,7 @@ class TestScriptsWithSerialNumbers:
 
     def test_a_scheduler_scripted_by_step(self) -> None:
         model = model_of("remote-call", (), Faults(captures=1), style="at-least-once")
-        cast: dict[str, Agent] = {"scheduler": Script.of(steps=[Step("deliver", 1)])}
+        cast: dict[str, Agent] = {"scheduler": Script.of(steps=[ScriptStep("deliver", 1)])}
         question = ask(model, "at-most-once", {"network"}, "captures", cast)
         assert uses_serial_numbers(question)
         assert checked(question).cost == 1
@@ -301,14 +301,14 @@ class Clock(Machine):
         return state, ()
 
     def properties(self) -> tuple[Property, ...]:
-        def decided(model: Model, now: Configuration) -> Verdict:
-            return Verdict(now.decisions[1] is not None, "it is as it is")
+        def decided(model: Model, now: Configuration) -> PropertyVerdict:
+            return PropertyVerdict(now.decisions[1] is not None, "it is as it is")
 
-        def quiet(model: Model, now: Configuration) -> Verdict:
-            return Verdict(now.decisions[1] is None, "it is as it is")
+        def quiet(model: Model, now: Configuration) -> PropertyVerdict:
+            return PropertyVerdict(now.decisions[1] is None, "it is as it is")
 
-        def never(model: Model, now: Configuration) -> Verdict:
-            return Verdict(True, "it is as it is")
+        def never(model: Model, now: Configuration) -> PropertyVerdict:
+            return PropertyVerdict(True, "it is as it is")
 
         return (
             Property("decided", "eventually", decided),

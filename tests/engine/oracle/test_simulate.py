@@ -6,8 +6,8 @@ from json import loads
 
 import pytest
 
-from engine.model.cluster.clock import Clock
-from engine.model.cluster.simulation import Simulation
+from engine.model.cluster.clock import ClusterClock
+from engine.model.cluster.simulation import ClusterSimulation
 from engine.model.faults import Faults
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
@@ -75,8 +75,8 @@ def test_explicit_limits_and_foreign_schedulers_get_no_simulation():
 
 def test_it_reports_progress_and_stops_when_told():
     seen = list[int]()
-    simulation = Simulation(
-        Clock(raft("none")), SearchLimits(stop=lambda: len(seen) == 3, on_progress=seen.append)
+    simulation = ClusterSimulation(
+        ClusterClock(raft("none")), SearchLimits(stop=lambda: len(seen) == 3, on_progress=seen.append)
     )
     assert simulation.find() is None
     assert seen == [16, 32, 48]

@@ -13,13 +13,13 @@ from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.scripted_agents import Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.protocols import machine
 from engine.protocols.two_generals.messengers import Bundle, BundleMessage, Messengers
 from tests.engine.worlds import two
 
 
-def judged(run: Run[Any], promise: str) -> Verdict:
+def judged(run: Run[Any], promise: str) -> PropertyVerdict:
     assert isinstance(run.model, Rounds)
     return find_property(run.model, promise).judge(run.model, run.now)
 
@@ -99,38 +99,40 @@ class TestRefusals:
 class TestExplanations:
     def test_all_properties_hold(self) -> None:
         run = lost(depth=3)
-        assert judged(run, "validity") == Verdict(True, "every message arrived and both march")
+        assert judged(run, "validity") == PropertyVerdict(True, "every message arrived and both march")
         assert judged(run, "agreement").why == "Belisarius and Narses march"
-        assert judged(run, "termination") == Verdict(True, "everybody decided by round 3")
+        assert judged(run, "termination") == PropertyVerdict(True, "everybody decided by round 3")
 
     def test_one_marches_alone(self) -> None:
         run = lost(1, protocol="flooding-messengers", copies=1)
-        assert judged(run, "agreement") == Verdict(False, "Belisarius marches, Narses stays")
+        assert judged(run, "agreement") == PropertyVerdict(False, "Belisarius marches, Narses stays")
         taken = judged(run, "validity")
-        assert taken == Verdict(True, "a message was captured, so nothing is promised", stated=False)
+        assert taken == PropertyVerdict(True, "a message was captured, so nothing is promised", stated=False)
 
     def test_no_attack_was_planned(self) -> None:
         run = lost(wish=RETREAT, depth=2)
-        assert judged(run, "validity") == Verdict(True, "the order was RETREAT, and nobody marches")
+        assert judged(run, "validity") == PropertyVerdict(True, "the order was RETREAT, and nobody marches")
 
     @pytest.mark.parametrize(("marches", "who"), [((1, 0), "Narses"), ((9, 0), "Narses")])
     def test_a_general_attacks_without_an_order(self, marches: tuple[int, int], who: str) -> None:
         run = lost(protocol="messenger-plan", wish=RETREAT, messages=((0, 0),), marches=marches)
-        assert judged(run, "validity") == Verdict(False, f"{who} marches though the order was RETREAT")
+        assert judged(run, "validity") == PropertyVerdict(False, f"{who} marches though the order was RETREAT")
 
     def test_a_general_that_attacks_without_an_order_is_named(self) -> None:
         """This includes Belisarius, although it never attacks against its own order."""
         run = lost(wish=RETREAT, depth=2)
         for decisions, who in (((ATTACK, RETREAT), "Belisarius"), ((RETREAT, ATTACK), "Narses")):
             run.now = replace(run.now, decisions=decisions)
-            assert judged(run, "validity") == Verdict(False, f"{who} marches though the order was RETREAT")
+            assert judged(run, "validity") == PropertyVerdict(
+                False, f"{who} marches though the order was RETREAT"
+            )
 
     @pytest.mark.parametrize(
         ("marches", "who"), [((0, 2), "Narses"), ((1, 1), "Belisarius"), ((1, 2), "Belisarius")]
     )
     def test_a_general_stays_although_every_message_arrived(self, marches: tuple[int, int], who: str) -> None:
         run = lost(protocol="messenger-plan", messages=((0, 0),), marches=marches)
-        assert judged(run, "validity") == Verdict(False, f"{who} stays though every message arrived")
+        assert judged(run, "validity") == PropertyVerdict(False, f"{who} stays though every message arrived")
 
     def test_the_goals(self) -> None:
         agreement = find_property(two("acknowledgements", depth=1), "agreement")
@@ -140,4 +142,4 @@ class TestExplanations:
     def test_before_the_end_nobody_has_decided(self) -> None:
         model = Rounds(machine("acknowledgements", depth=2), (ATTACK, None), Faults(captures=None))
         verdict = find_property(model, "termination").judge(model, model.initial())
-        assert verdict == Verdict(False, "Belisarius and Narses have not decided")
+        assert verdict == PropertyVerdict(False, "Belisarius and Narses have not decided")

@@ -20,7 +20,7 @@ from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.paxos.machine import MUTANTS, RETRY_TIMER, Paxos
 from engine.protocols.paxos.messages import (
@@ -611,7 +611,7 @@ class TestDisplay:
         assert why_of(model, two, "agreement") == "P2 attacks, P1 retreats"
         assert built.reported()[:3] == ("agreement", "validity", "termination")
         sound = find_property(paxos((ATTACK, RETREAT))[0], "validity").judge(paxos((ATTACK, RETREAT))[0], bad)
-        assert sound == Verdict(True, "a proposer started with ATTACK")
+        assert sound == PropertyVerdict(True, "a proposer started with ATTACK")
 
     def test_a_proposal_counts_before_anybody_has_accepted_it(self) -> None:
         """ATTACK is chosen in ballot 1.
@@ -628,7 +628,7 @@ class TestDisplay:
         gone_on = replace(said, states=(*now.states[:2], log, log, heard))
         assert why_of(model, gone_on, "proposals-safe") == "no majority allows RETREAT to be proposed at 2"
         fits = replace(said, states=(now.states[0], replace(hasty, value=ATTACK), log, log, now.states[4]))
-        assert find_property(model, "proposals-safe").judge(model, fits) == Verdict(
+        assert find_property(model, "proposals-safe").judge(model, fits) == PropertyVerdict(
             True, "every proposal is allowed by a majority"
         )
 

@@ -21,7 +21,7 @@ from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.protocols import machine
 from engine.protocols.pbft.machine import Pbft, requests_text
 from engine.protocols.pbft.messages import (
@@ -89,7 +89,7 @@ def held(run: Run[Configuration], what: str) -> list[str]:
     return [dict(model.machine.facts(p, state))[what] for p, state in enumerate(run.now.states)]
 
 
-def verdict(run: Run[Configuration], name: str) -> Verdict:
+def verdict(run: Run[Configuration], name: str) -> PropertyVerdict:
     model: Any = run.model
     return find_property(model, name).judge(model, run.now)
 
@@ -673,7 +673,7 @@ class TestProperties:
 
     def judged(
         self, name: str, *committed: str, faults: Faults | None = None, crashed: tuple[int, ...] = ()
-    ) -> Verdict:
+    ) -> PropertyVerdict:
         """Each text lists what one replica has committed from number 1 on; "." means nothing."""
         model = army(faults)
         states = tuple(
@@ -683,47 +683,49 @@ class TestProperties:
         return find_property(model, name).judge(model, now)
 
     def test_agreement(self) -> None:
-        assert self.judged("agreement", ".", "r1", "r1 r2", ".") == Verdict(
+        assert self.judged("agreement", ".", "r1", "r1 r2", ".") == PropertyVerdict(
             True, "the logs agree: 1 is r1 and 2 is r2"
         )
-        parted = Verdict(False, "R1 committed r1 as 1, R2 committed r2")
+        parted = PropertyVerdict(False, "R1 committed r1 as 1, R2 committed r2")
         assert self.judged("agreement", ".", "r1", "r2", ".") == parted
         assert self.judged("agreement", ".", "r1", "r2", ".", faults=Faults(crashes=1), crashed=(2,)) == parted
         assert self.judged("agreement", ".", "r1", "r2", ".", faults=Faults((2,))).holds, "a traitor's word"
 
     def test_validity(self) -> None:
-        assert self.judged("validity", "r9", ".", ".", ".") == Verdict(
+        assert self.judged("validity", "r9", ".", ".", ".") == PropertyVerdict(
             False, "R0 executed r9, which no client asked for"
         )
-        assert self.judged("validity", "r1 null r2 r1", ".", ".", ".") == Verdict(
+        assert self.judged("validity", "r1 null r2 r1", ".", ".", ".") == PropertyVerdict(
             True, "only client requests were executed, once each"
         )
 
     def test_a_client_needs_f_plus_1_replies(self) -> None:
         """This is one reply more than there can be traitors."""
         waits = "but its client needs 2 matching replies"
-        assert self.judged("answered", *["."] * 4) == Verdict(False, f"no loyal replica executed r1, {waits}")
-        assert self.judged("answered", "r1 r2", "r2", ".", ".") == Verdict(
+        assert self.judged("answered", *["."] * 4) == PropertyVerdict(
+            False, f"no loyal replica executed r1, {waits}"
+        )
+        assert self.judged("answered", "r1 r2", "r2", ".", ".") == PropertyVerdict(
             False, f"only R0 executed r1, {waits}"
         )
-        assert self.judged("answered", "r1 r2", "r1", ".", ".") == Verdict(
+        assert self.judged("answered", "r1 r2", "r1", ".", ".") == PropertyVerdict(
             False, f"only R0 executed r2, {waits}"
         )
-        assert self.judged("answered", "r1 r2", "r1 r2", ".", ".") == Verdict(
+        assert self.judged("answered", "r1 r2", "r1 r2", ".", ".") == PropertyVerdict(
             True, "at least 2 loyal replicas executed each request"
         )
         assert not self.judged("answered", "r1 r2", "r1 r2", ".", ".", faults=Faults((0,))).holds
 
     def test_termination(self) -> None:
         done = "r1 r2"
-        assert self.judged("termination", done, done, "r1", done) == Verdict(
+        assert self.judged("termination", done, done, "r1", done) == PropertyVerdict(
             False, "R2 has not executed every request"
         )
-        assert self.judged("termination", done, done, "r1", ".") == Verdict(
+        assert self.judged("termination", done, done, "r1", ".") == PropertyVerdict(
             False, "R2 and R3 have not executed every request"
         )
         excused = self.judged("termination", done, done, done, "r1", faults=Faults(crashes=1), crashed=(3,))
-        assert excused == Verdict(True, "every loyal replica executed every request")
+        assert excused == PropertyVerdict(True, "every loyal replica executed every request")
 
 
 class TestParameters:

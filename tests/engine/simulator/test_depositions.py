@@ -3,7 +3,7 @@
 import pytest
 
 from engine.checker.by_hand.decisions import parse_script
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import follow
 from engine.simulator import schedule
 from engine.simulator.compiled import compiled_attacker
@@ -27,7 +27,7 @@ def test_an_attack_by_hand_breaks_each_bug_but_not_the_right_protocol(name):
     def is_broken(text):
         program = read(page, tidied(text))
         return follow(
-            Position.start(program.within(setup), program.handlers), parse_script(bug["attack"])
+            AttackPosition.start(program.within(setup), program.handlers), parse_script(bug["attack"])
         ).is_broken
 
     assert is_broken(text_of(name))

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from engine.checker.liveness.progress import Outcome, Progress
-from engine.checker.liveness.recovery import Recovery, possible_deaths
+from engine.checker.liveness.recovery import RecoveryCheck, possible_deaths
 from engine.checker.replay.counterexample import (
     replayed,
     simulated_world,
@@ -100,7 +100,7 @@ def test_the_simulator_refutes_just_the_mutations_that_the_exact_search_refutes(
 def test_recovery_agrees_with_the_exact_search_on_which_states_are_stuck(name):
     weathers, orders = weathers_of(page_for(name), text_of(name))
     world, steps = simulated_world(weathers[-1][0], orders), Steps(World(weathers[-1][0], orders), {})
-    progress, recovery, seen = Progress(steps, no_limit), Recovery(), set()
+    progress, recovery, seen = Progress(steps, no_limit), RecoveryCheck(), set()
     assert set(possible_deaths(world)) == set(progress.deaths(steps.initial))
     for seed in range(20):
         run = random_run(world, seed, steps=seed % 5 * 6)

@@ -18,7 +18,7 @@ from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.generals.tasks.law import LawDesign, law_hint, law_labels
-from levels.stage.advice.hints import Hint, HintContext, Tier
+from levels.stage.advice.hints import HintContext, OracleHint, Tier
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
@@ -195,7 +195,7 @@ def test_a_wrong_hint_is_detected(
 ) -> None:
     true = levels.stage.advice.hints.hint
 
-    def misleading(asked: HintContext, told: Tier) -> Hint:
+    def misleading(asked: HintContext, told: Tier) -> OracleHint:
         right = true(asked, told)
         at_first = asked.run.picks == asked.playing.begin().picks
         return replace(right, text="Trust me.", **wrong) if told == tier and at_first else right
@@ -208,7 +208,7 @@ def test_a_wrong_hint_is_detected(
 def test_a_hint_with_a_wrong_cell_value_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
     true = levels.stage.advice.hints.hint
 
-    def misleading(asked: HintContext, told: Tier) -> Hint:
+    def misleading(asked: HintContext, told: Tier) -> OracleHint:
         right = true(asked, told)
         return replace(right, label="retreat" if right.label == "attack" else "attack") if told == 3 else right
 
@@ -219,7 +219,7 @@ def test_a_hint_with_a_wrong_cell_value_is_detected(monkeypatch: pytest.MonkeyPa
 
 
 def test_an_empty_hint_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(levels.stage.advice.hints, "hint", lambda _, tier: Hint(tier, ""))
+    monkeypatch.setattr(levels.stage.advice.hints, "hint", lambda _, tier: OracleHint(tier, ""))
     assert faults(PACK.level("another-round"), 1)[0] == "hint 1 after 7 choices, “”, is empty"
 
 

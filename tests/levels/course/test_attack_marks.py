@@ -29,7 +29,7 @@ from levels.game.opening import open_session, replay
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.typed import rulings
-from levels.typed.attack.progress import AttackReplay, Progress, attack_text, position_after
+from levels.typed.attack.progress import AttackProgress, AttackReplay, attack_text, position_after
 from tests.levels.course.samples import ACCEPT_SOLUTIONS
 from tests.levels.course.test_night_marks import Course
 from tests.small_pages import ATTACK_PAGE, LONGER_ATTACK, RIGHT, SHORTEST_ATTACK, STARTER, STARTS_ONCE, WASTEFUL
@@ -101,7 +101,7 @@ def test_a_shorter_attack_after_the_win_earns_a_star_that_is_saved(tmp_path):
 
 
 def test_the_cached_replay_agrees_with_one_from_the_start():
-    page, rng, progress = page_of(loads(page_text())), Random(1), Progress()
+    page, rng, progress = page_of(loads(page_text())), Random(1), AttackProgress()
     cached = AttackReplay(page.target)
     choices = parse_script(f"{SHORTEST_ATTACK}; talk; talk Anna Bruno; cut Bruno; heal")
     for number in range(150):

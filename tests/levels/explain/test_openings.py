@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.explain.why.questions import Answer, Finding, Part, Question
+from levels.explain.why.questions import Answer, Finding, Question, SentencePart
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed import samples
 from tests.soak import soak
@@ -26,7 +26,7 @@ def opening(level):
 
 
 def test_the_last_step_stays_and_the_middle_goes():
-    link = (Part("it", Question()),)
+    link = (SentencePart("it", Question()),)
     answer = Answer("", (Finding(()), *(Finding(link, step) for step in range(1, 9)), Finding(link)), 8)
     assert opening_of(answer, [1, 9, *[1] * 8], 4, True) == [0, 2, 7, 8]
     assert first_link(answer, [0, 2, 7, 8]) == 2

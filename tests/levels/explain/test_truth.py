@@ -10,7 +10,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.seals import seals_in
 from levels.explain.narrator import Narrator
 from levels.explain.story import Story
-from levels.explain.why.questions import Answer, Finding, Part
+from levels.explain.why.questions import Answer, Finding, SentencePart
 from levels.typed.rulings import rule, tidied
 from tests.engine.checker.live.test_protocols import stored_story
 from tests.levels.explain.handlers import any_protocol, with_handler
@@ -196,4 +196,4 @@ def test_only_the_skipped_call_of_a_conditional_expression_is_quoted():
 def test_the_checker_rejects_a_false_sentence(sentence):
     checker = Checker(Run(with_handler("if number > 5:\n    term = 2")).finished().story)
     with pytest.raises(AssertionError):
-        checker.check(Answer("", (Finding(tuple(map(Part, sentence.split("|"))), step=4),)))
+        checker.check(Answer("", (Finding(tuple(map(SentencePart, sentence.split("|"))), step=4),)))

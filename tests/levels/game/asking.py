@@ -4,10 +4,10 @@ from engine.oracle.minimize.shrink import MinimizedRun
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.game.moves import Watch
 from levels.game.session import LevelSession, Session
-from levels.stage.advice.hints import Hint
+from levels.stage.advice.hints import OracleHint
 
 
-def hints_taken(session: LevelSession) -> tuple[Hint, ...]:
+def hints_taken(session: LevelSession) -> tuple[OracleHint, ...]:
     return session.step.position.game.oracle.hints_taken(session.step.position, DEFAULT_LIMITS)
 
 

@@ -15,7 +15,7 @@ from levels.stage.task import Repaired
 from tests.soak import soak
 from tests.tui.view.generals.panels.reading import cells, grid, opened
 from tui.plain.game import interlude
-from tui.view.draw.body import Table
+from tui.view.draw.body import TextTable
 from tui.view.game_board import board_of
 from tui.view.results.review import review_of
 
@@ -106,7 +106,7 @@ def test_messages_can_have_titles_of_their_own() -> None:
     session.set(0, "end the day")
     session.dispatch()
     assert board_of(session).panels[1].body.text() == [
-        Table([["Bruno", "“Shall we?”"], ["the guard", "“Shall we?”, answer"]], ("", "in this order"))
+        TextTable([["Bruno", "“Shall we?”"], ["the guard", "“Shall we?”, answer"]], ("", "in this order"))
     ]
 
 

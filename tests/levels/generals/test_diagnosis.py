@@ -7,12 +7,12 @@ import pytest
 from levels.format.campaign import FOLDER
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.generals.arguments.diagnosis import Diagnosis
+from levels.generals.arguments.diagnosis import DiagnosisArgument
 
 TEXT = next(FOLDER.glob("0*/four-computers.toml")).read_text("utf-8")
 
 
-def diagnosis(computers: int) -> Diagnosis:
+def diagnosis(computers: int) -> DiagnosisArgument:
     stages = TEXT[: TEXT.rindex("scenario =")]
     dock = f"""
         scenario = {{ protocol = "majority-vote", generals = {computers + 1}, order = "attack" }}
@@ -21,7 +21,7 @@ def diagnosis(computers: int) -> Diagnosis:
         goal = {{ make = "cases" }}
         reference = {{}}
     """
-    return Diagnosis(loads(stages + dock, "four-computers.toml").stages[-1])
+    return DiagnosisArgument(loads(stages + dock, "four-computers.toml").stages[-1])
 
 
 @pytest.mark.parametrize("computers", [3, 4, 5])

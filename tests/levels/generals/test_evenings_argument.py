@@ -6,7 +6,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.generals.arguments.evenings import DEPTHS, Evenings, WrongEvening, changed
-from levels.generals.judges.letters import MARCH, Letters
+from levels.generals.judges.letters import MARCH, LettersJudge
 from tests.earlier_levels import earlier_level
 
 STAGE = shipped().level("chain-of-worlds").stages[0]
@@ -52,4 +52,4 @@ def test_a_chain_that_does_not_fit_is_refused() -> None:
 
 def test_an_older_file_can_still_ask_for_the_number_of_changes() -> None:
     stage = earlier_level("chain-of-worlds").stages[0]
-    assert Letters(stage, stage.task).claim_answer("fault") == 3
+    assert LettersJudge(stage, stage.task).claim_answer("fault") == 3

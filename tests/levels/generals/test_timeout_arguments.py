@@ -10,7 +10,7 @@ from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.generals.arguments.delays import NONE_SAFE, Delays
 from levels.generals.arguments.timeouts import CRASH, Timeouts
-from levels.generals.judges.watch import HOURS, Watch
+from levels.generals.judges.watch import HOURS, WatchJudge
 from tests.earlier_levels import earlier_level
 
 FIRST, SECOND = shipped().level("crashed-or-slow").stages
@@ -72,4 +72,4 @@ def test_timeouts_do_not_prove_anything_about_rides_with_a_limit() -> None:
 
 def test_an_older_file_can_still_ask_how_many_messages_differ() -> None:
     stage = earlier_level("crashed-or-slow").stages[0]
-    assert Watch(stage, stage.task).claim_answer("apart") == 0
+    assert WatchJudge(stage, stage.task).claim_answer("apart") == 0

@@ -5,7 +5,7 @@ import random
 
 import pytest
 
-from levels.store.drafts import Draft
+from levels.store.drafts import DraftFile
 from tests.soak import scaled
 
 pytestmark = pytest.mark.slow
@@ -29,7 +29,7 @@ def warnings():
 
 @pytest.fixture
 def draft(tmp_path, warnings):
-    return Draft(tmp_path / "road.txt", warnings.append)
+    return DraftFile(tmp_path / "road.txt", warnings.append)
 
 
 @pytest.mark.parametrize("content", FILES)
@@ -83,7 +83,7 @@ def test_a_linked_draft_stays_linked(draft, link):
 def test_no_word_is_lost_between_two_games_and_an_editor(tmp_path, seed):
     """Everybody only adds words. The editor saves by renaming, or in place and in two parts."""
     rng, path = random.Random(seed), tmp_path / "road.txt"
-    games = {Draft(path, pytest.fail): "" for _ in range(2)}
+    games = {DraftFile(path, pytest.fail): "" for _ in range(2)}
     words, stream = [], None
 
     def word():
@@ -127,4 +127,4 @@ def test_no_word_is_lost_between_two_games_and_an_editor(tmp_path, seed):
 def test_a_file_whose_encoding_has_to_change_loses_no_character(draft, content):
     draft.path.write_bytes(content)
     draft.save(f"{draft.changed()}→")
-    assert Draft(draft.path, print).changed() == "é\nb→"
+    assert DraftFile(draft.path, print).changed() == "é\nb→"

@@ -8,7 +8,7 @@ from functools import cache
 
 import pytest
 
-from engine.checker.world.acts import Act, Replay
+from engine.checker.world.acts import Act, ActReplay
 from engine.checker.world.state import Envelope
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
@@ -89,7 +89,7 @@ def narrator(script, ending="violation"):
     world.invented = tuple(dict.fromkeys(each for _, each in script if each != "timer"))
     acts = [Act(process, "start") for process in (1, 2, 3)]
     acts += (Act(to, e if e == "timer" else world.envelope_number(Envelope(0, to, e))) for to, e in script)
-    replay = Replay(world)
+    replay = ActReplay(world)
     replay.continue_without_faults(acts)
     failure = world.violation(replay.states[-1]) or world.unmet(replay.states[-1])
     return Narrator(PAGE, Story(program, Trace(world, (*replay.moves,), (*replay.states,), ending, failure)))

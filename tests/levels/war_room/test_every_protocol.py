@@ -19,7 +19,7 @@ from tests.soak import soak
 from tests.tui.view.generals.panels.reading import ids, strings
 from tui.view.board.model import Board
 from tui.view.draw.body import Row
-from tui.view.draw.grid import Cell, Grid
+from tui.view.draw.grid import Grid, GridCell
 from tui.view.draw.rows import Rows
 from tui.view.draw.timeline import Timeline
 from tui.view.game_board import board_of
@@ -65,7 +65,7 @@ def one_general(id: str) -> Setting:
     return Setting(setting.scenario, plays, sees="own-view", sends=True, title=id)
 
 
-def items(board: Board) -> Iterator[Row | Cell]:
+def items(board: Board) -> Iterator[Row | GridCell]:
     for panel in board.panels:
         if isinstance(panel.body, Rows):
             yield from panel.body.rows

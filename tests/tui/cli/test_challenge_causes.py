@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from engine.challenge.catalog import CHALLENGES, IllegalAnswerError, Question, validate_answer
+from engine.challenge.catalog import CHALLENGES, CallArguments, IllegalAnswerError, validate_answer
 from levels.lab import host, runner
 from levels.lab.report import answer_hint, line_hint
 from levels.lab.startup import error_line, error_place, exit_text
@@ -230,7 +230,7 @@ def test_debug_output_is_not_mistaken_for_the_cause() -> None:
     ],
 )
 def test_invalid_chain_gets_a_hint(answer: object, hint: str) -> None:
-    question = Question(1, 2, None, (((("attack", 0),), None, None),))
+    question = CallArguments(1, 2, None, (((("attack", 0),), None, None),))
     with pytest.raises(IllegalAnswerError) as raised:
         validate_answer(CHALLENGES["three-seals"], question, answer)
     assert hint in answer_hint(raised.value)

@@ -14,7 +14,7 @@ from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except
 from tests.tui.keyboard_input import Typed
 from tui.plain import PlainGame
-from tui.plain.options import Menu
+from tui.plain.options import NumberedMenu
 from tui.view.game_board import board_of
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
@@ -58,7 +58,9 @@ class Typist(Typed):
 
     def _number(self, place: int, label: str) -> object:
         """The number of an answer. Where it is carried out at once, nothing more is typed for that."""
-        offered = [(n, each) for n, found in Menu(board_of(self._session)).numbered.items() for each in found]
+        offered = [
+            (n, each) for n, found in NumberedMenu(board_of(self._session)).numbered.items() for each in found
+        ]
         for number, option in offered:
             if option.place == place and label in option.among:
                 return f"{number} {label}"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from tui.view.board.bands import lanes_of
 from tui.view.board.description import Columns
 from tui.view.board.layout import draw_board
-from tui.view.board.queue import Queue
+from tui.view.board.queue import MessagePages
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
 from tui.view.draw.sketch import Sketch
@@ -28,7 +28,7 @@ class Drawn(NamedTuple):
 
 def page_of(world, width, lines, page):
     sheet = Sketch(RenderContext(width, lines + 1, page=page), lines + 1)
-    Queue(world, lanes_of(world.cast, width), None).draw(sheet, 0, lines, None)
+    MessagePages(world, lanes_of(world.cast, width), None).draw(sheet, 0, lines, None)
     return [plain(each) for each in sheet.drawing().lines]
 
 
@@ -37,7 +37,7 @@ def letters_in(world, width):
     lanes = lanes_of(world.cast, width)
     lifelines = {at: x for at, x in lanes.xs.items() if not world.cast[at].is_scenery}
     canvas, y, round_ = page_of(world, width, 4 * len(world.messages) + 40, 1), 2, 0
-    queue = Queue(world, lanes, None)
+    queue = MessagePages(world, lanes, None)
     for row, pieces, height in zip(world.messages, queue._pieces, queue._heights, strict=True):
         lines, y = canvas[y - 1 : y + height], y + height + 1
         if caption := re.match(r" (?:round (\d+) of \d+|after the last round)", lines[0]):
@@ -80,7 +80,7 @@ def _pointed_at(x, start, texts, lifelines):
 
 def assert_pages_are_honest(world, width, lines):
     """The first page counts the rows that it leaves out, and the others have every row, in order."""
-    queue = Queue(world, lanes_of(world.cast, width), None)
+    queue = MessagePages(world, lanes_of(world.cast, width), None)
     queue.draw(Sketch(RenderContext(width, lines + 1), lines + 1), 0, lines, None)
     first, total = queue._page(lines, 0)[0], len(world.messages)
     counted = re.search(r"tab: (\d+) more", page_of(world, width, lines, 0)[0])

@@ -2,15 +2,19 @@
 
 import pytest
 
-from levels.explain.why.questions import Answer, Finding, Part, Question
+from levels.explain.why.questions import Answer, Finding, Question, SentencePart
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
 from tui.view.typed.board.frame import Link
-from tui.view.typed.why import Reading, open_answer, outcome
+from tui.view.typed.why import OpenAnswer, open_answer, outcome
 
 
 def finding(number):
-    parts = Part(f"Fact {number} rests on "), Part(f"the value of v{number}", Question()), Part(".")
+    parts = (
+        SentencePart(f"Fact {number} rests on "),
+        SentencePart(f"the value of v{number}", Question()),
+        SentencePart("."),
+    )
     return Finding(parts if number % 3 else parts[:1], step=number, line=10 + number, depth=number % 2)
 
 
@@ -19,7 +23,7 @@ LONG = Answer("Why?", tuple(map(finding, range(1, 25))), step=7)
 
 @pytest.mark.parametrize("width", [24, 78])
 def test_each_link_comes_into_view_where_its_spots_are(width):
-    reading = Reading.of(LONG, 1)
+    reading = OpenAnswer.of(LONG, 1)
     for at, link in enumerate(LONG.links):
         drawing = open_answer(reading, width, 6, UNICODE)
         assert len(drawing.lines) == 6
@@ -31,7 +35,7 @@ def test_each_link_comes_into_view_where_its_spots_are(width):
 
 
 def test_a_finding_without_links_can_be_read_and_moves_the_board():
-    reading = Reading.of(LONG, 1).at_finding(99)
+    reading = OpenAnswer.of(LONG, 1).at_finding(99)
     assert (reading.question, reading.step, reading.line) == (None, 24, 34)
     assert "› Fact 24" in plain(open_answer(reading, 78, 6, UNICODE).lines[-2])
     assert reading.at_next_link(-1).step == 23

@@ -56,7 +56,7 @@ _REMOTE = (
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class HelpLine:
     id: str
     group: Group
     keys: str
@@ -155,12 +155,12 @@ class KeyBindings:
                 return self.key(id)
         return letter
 
-    def lines(self, scope: Scope, letters: "Iterable[KeyAction]" = ()) -> list[Line]:
+    def lines(self, scope: Scope, letters: "Iterable[KeyAction]" = ()) -> list[HelpLine]:
         """The key help for a scope: one line per command or family.
 
         Role-specific letters are listed only if they are in `letters`, with the board's labels.
         """
-        lines: list[Line] = []
+        lines: list[HelpLine] = []
         families: set[str] = set()
         actions = {letter.key: letter for letter in letters}
         remote = self._remote_keys() if scope == "hall" else set()
@@ -183,10 +183,10 @@ class KeyBindings:
                 keys = " ".join(shown(key) for key in own if key not in remote)
             if command.id == "earlier" and not {"earlier", "later"} & self.changed.keys():
                 keys = "[ ] F2 F3"
-            lines.append(Line(command.id, command.group, keys, text))
+            lines.append(HelpLine(command.id, command.group, keys, text))
         for id, names, text in _REMOTE:
             if keys := " ".join(shown(key) for key in names if key in remote):
-                lines.append(Line(id, "Looking", keys, text))
+                lines.append(HelpLine(id, "Looking", keys, text))
         return sorted(lines, key=lambda line: GROUPS.index(line.group))
 
     def _remote_keys(self) -> set[str]:

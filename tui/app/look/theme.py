@@ -18,7 +18,7 @@ Depth = Literal["none", "sixteen", "full"]
 
 
 @dataclass(frozen=True, slots=True)
-class Palette:
+class ThemeColours:
     """A theme's colours, by role.
 
     `ground` is the screen background, `panel` the background inside a frame, and `chosen` that of the cursor.
@@ -43,8 +43,8 @@ NIGHT: Final = "strategikon-night"
 PARCHMENT: Final = "strategikon-parchment"
 CONTRAST: Final = "strategikon-contrast"
 
-PALETTES: Final[Mapping[str, Palette]] = {
-    NIGHT: Palette(
+PALETTES: Final[Mapping[str, ThemeColours]] = {
+    NIGHT: ThemeColours(
         ground="#15121b",
         panel="#1d1925",
         chosen="#332a47",
@@ -58,7 +58,7 @@ PALETTES: Final[Mapping[str, Palette]] = {
         network="#b48ade",
         line="#6e647d",
     ),
-    PARCHMENT: Palette(
+    PARCHMENT: ThemeColours(
         ground="#f7f0df",
         panel="#efe5cd",
         chosen="#ead9b0",
@@ -72,7 +72,7 @@ PALETTES: Final[Mapping[str, Palette]] = {
         network="#6a2c8c",
         line="#8c7d66",
     ),
-    CONTRAST: Palette(
+    CONTRAST: ThemeColours(
         ground="#000000",
         panel="#000000",
         chosen="#303030",
@@ -90,7 +90,7 @@ PALETTES: Final[Mapping[str, Palette]] = {
 
 # On a 16-colour terminal, similar shades would collapse into the same colour, so each role is given
 # one of the 16 explicitly. These are their usual values.
-_SIXTEEN_DARK: Final = Palette(
+_SIXTEEN_DARK: Final = ThemeColours(
     ground="#000000",
     panel="#000000",
     chosen="#000000",
@@ -104,7 +104,7 @@ _SIXTEEN_DARK: Final = Palette(
     network="#aa00aa",
     line="#555555",
 )
-_SIXTEEN_LIGHT: Final = Palette(
+_SIXTEEN_LIGHT: Final = ThemeColours(
     ground="#ffffff",
     panel="#ffffff",
     chosen="#ffffff",
@@ -118,7 +118,7 @@ _SIXTEEN_LIGHT: Final = Palette(
     network="#00aaaa",
     line="#555555",
 )
-ANSI_PALETTES: Final[Mapping[str, Palette]] = {
+ANSI_PALETTES: Final[Mapping[str, ThemeColours]] = {
     NIGHT: _SIXTEEN_DARK,
     PARCHMENT: _SIXTEEN_LIGHT,
     CONTRAST: _SIXTEEN_DARK,
@@ -139,7 +139,7 @@ def depth_of(app: App[Any]) -> Depth:
     return "full"
 
 
-def palette(theme: str, depth: Depth = "full") -> Palette:
+def palette(theme: str, depth: Depth = "full") -> ThemeColours:
     """A theme's colours. Unknown themes get those of the night theme."""
     table = ANSI_PALETTES if depth == "sixteen" else PALETTES
     return table.get(theme, table[NIGHT])
@@ -149,7 +149,7 @@ def themes(depth: Depth = "full") -> tuple[Theme, ...]:
     return tuple(_theme(name, palette(name, depth)) for name in PALETTES)
 
 
-def _theme(name: str, roles: Palette) -> Theme:
+def _theme(name: str, roles: ThemeColours) -> Theme:
     return Theme(
         name=name,
         primary=roles.gold,
@@ -168,7 +168,7 @@ def _theme(name: str, roles: Palette) -> Theme:
     )
 
 
-def variables(roles: Palette) -> dict[str, str]:
+def variables(roles: ThemeColours) -> dict[str, str]:
     """The CSS variables: our own roles, plus overrides of Textual's."""
     own = {key: value for key, value in asdict(roles).items() if key not in ("attack", "retreat", "panel")}
     return own | {

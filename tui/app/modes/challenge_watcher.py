@@ -8,7 +8,7 @@ from threading import Event
 
 from engine.challenge.catalog import Challenge
 from levels.format.io.errors import LevelErrors
-from levels.lab.report import Result
+from levels.lab.report import ChallengeResult
 from tui.view.reports.challenge_slides import mistake_slides, progress_slides, result_slides
 from tui.view.reports.playback import Slide
 
@@ -66,7 +66,9 @@ class Watcher(FileWatcher):
     `check` is the runner's function, which only the `challenge` command may import.
     """
 
-    def __init__(self, challenge: Challenge, command: Sequence[str], check: Callable[..., Result]) -> None:
+    def __init__(
+        self, challenge: Challenge, command: Sequence[str], check: Callable[..., ChallengeResult]
+    ) -> None:
         super().__init__(command)
         self._challenge, self._command, self._check = challenge, command, check
 

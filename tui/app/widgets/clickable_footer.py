@@ -7,7 +7,7 @@ from textual.message import Message
 from tui.app.widgets import footer
 
 
-class KeyLine(footer.KeyLine):
+class KeyLine(footer.FooterLine):
     class Clicked(Message):
         """A key was clicked. `key` is its display name."""
 

@@ -35,9 +35,9 @@ def draw(keys: Sequence[tuple[str, str]], width: int, glyphs: Glyphs, max_gap: i
     return tuple(spans)
 
 
-class KeyLine(Selectable):
+class FooterLine(Selectable):
     DEFAULT_CSS = """
-    KeyLine {
+    FooterLine {
         height: 1;
         padding: 0 1;
         background: $frame-ground;

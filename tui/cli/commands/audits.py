@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import TextIO
 
 from levels.certification.audits.plan import audits_of
-from levels.certification.audits.record import Record
+from levels.certification.audits.record import AuditRecord
 from levels.certification.audits.settings import read_settings
 from levels.format.io.errors import LevelError
 from levels.format.io.sanitize import clean
@@ -22,7 +22,7 @@ def run_audits(file: str, level: Level, folder: Path, style: str, out: TextIO) -
         LevelErrors: the settings or the record cannot be read, or the record cannot be written.
     """
     audits = audits_of(level, read_settings(folder))
-    record = Record(folder, level.id, audits)
+    record = AuditRecord(folder, level.id, audits)
     due = record.due
     for audit in due:
         show_progress(f"Auditing {level.id}, {audit.name}...")

@@ -27,7 +27,7 @@ from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain
 from tui.view.typed.notes import PROVING, enemy_note, proof_note
 from tui.view.typed.report import as_object, report
-from tui.view.typed.results import Progress, following, result_text, search_limit, section_lines
+from tui.view.typed.results import AttackFindings, following, result_text, search_limit, section_lines
 from tui.view.typed.why import NoSuchLinkError, hanging_indent
 
 _WIDTH: Final = 79
@@ -139,7 +139,7 @@ def _following_links() -> Iterator[None]:
 def _ticking(page: Page, text: str, err: TextIO) -> Iterator[SearchLimits]:
     """Provide limits that show an attack's progress in one line of a terminal, and erase it at the end."""
 
-    def tick(progress: Progress) -> None:
+    def tick(progress: AttackFindings) -> None:
         labels = {at: proved_label(page) if each == "proved" else each for at, each in progress.results.items()}
         results = (f"{page.weathers[at].title}: {each}." for at, each in sorted(labels.items()))
         show_progress(" ".join(filter(None, (progress.percent, progress.score, *results, "Working..."))))

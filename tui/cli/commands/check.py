@@ -15,7 +15,7 @@ from engine.simulator.host import JUDGE_BYTES, SimulatorUnavailableError
 from engine.simulator.workers import use_one_worker
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.certification.borrowed import in_copy, with_solutions
-from levels.certification.certificate import Certificate, Finding, Limits, warnings_of
+from levels.certification.certificate import Certificate, LevelFinding, Limits, warnings_of
 from levels.course.archive import is_archive
 from levels.course.folder.course_checks import check_course
 from levels.course.folder.course_file import COURSE_FILE, Course, read_course
@@ -230,7 +230,7 @@ def _check_file(
     return code
 
 
-def _run_of(level: Level, finding: Finding) -> list[str]:
+def _run_of(level: Level, finding: LevelFinding) -> list[str]:
     """The steps of the run that a finding is about."""
     if finding.run is None:
         return []
@@ -242,7 +242,7 @@ def _run_of(level: Level, finding: Finding) -> list[str]:
     return list(map(clean, run_text(NightRun(nights_of(level)[int(finding.path[1])], finding.run))))
 
 
-def _after_failed_fix(finding: Finding) -> Finding:
+def _after_failed_fix(finding: LevelFinding) -> LevelFinding:
     """Replace the advice to run `--fix`, which found no reference that passes and so wrote nothing."""
     remedy = "write the [reference] yourself, or make the level smaller"
     if finding.par is not None:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from difflib import get_close_matches
 from typing import TextIO
 
-from levels.codex import Entry, ShownEntry, entries, entry_about, level_titles, page, search
+from levels.codex import CodexEntry, ShownEntry, entries, entry_about, level_titles, page, search
 from levels.format.campaign import shipped
 from levels.format.io.errors import file_error
 from levels.format.io.sanitize import clean
@@ -30,11 +30,11 @@ def print_codex(
     return 0
 
 
-def _page(entry: Entry, won: Callable[[str], bool], answers: bool) -> ShownEntry:
+def _page(entry: CodexEntry, won: Callable[[str], bool], answers: bool) -> ShownEntry:
     return page(entry, shipped(), (lambda _: True) if answers else won)
 
 
-def _find_entries(words: str) -> tuple[Entry, ...]:
+def _find_entries(words: str) -> tuple[CodexEntry, ...]:
     if not words:
         return entries()
     terms = words.casefold().split()
@@ -51,7 +51,7 @@ def _find_entries(words: str) -> tuple[Entry, ...]:
     raise file_error("", f"the codex has no entry about “{clean(words, 80)}”{hint}")
 
 
-def _list(found: tuple[Entry, ...], out: TextIO, parts: bool) -> None:
+def _list(found: tuple[CodexEntry, ...], out: TextIO, parts: bool) -> None:
     id_width = max(len(entry.id) for entry in found)
     part = ""
     for entry in found:

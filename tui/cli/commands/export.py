@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, TextIO
 
-from levels.course.export import Attempt, NothingPlayed, NotWritten, best_attempt, write_submission
+from levels.course.export import NothingPlayed, NotWritten, RankedGame, best_attempt, write_submission
 from levels.course.homework import last_opened, open_homework, select_homework
 from levels.format import campaign
 from levels.format.io.errors import LevelErrors, file_error, whole_file_error
@@ -47,7 +47,7 @@ def export_levels(
     return _export(lambda home: _write_levels(home, ids, output), student, as_json, out, err)
 
 
-ExportSummary = tuple[Path, Mapping[str, Attempt | None], Sequence[str]]
+ExportSummary = tuple[Path, Mapping[str, RankedGame | None], Sequence[str]]
 """The exported file, the attempt at each level, and the lines of the report."""
 
 
@@ -74,7 +74,7 @@ def _export(
     return 0
 
 
-def _json_record(file: Path, student: str, level: str, attempt: Attempt | None) -> dict[str, Any]:
+def _json_record(file: Path, student: str, level: str, attempt: RankedGame | None) -> dict[str, Any]:
     begun, won = attempt is not None, attempt is not None and attempt.won
     stars = 0 if attempt is None else attempt.stars
     return {"file": str(file), "level": level, "student": student, "begun": begun, "won": won, "stars": stars}
@@ -146,7 +146,7 @@ def _default_to_only_student(home: Home) -> None:
         home.student = names[0]
 
 
-def _best(id: str, home: Home) -> Attempt | None:
+def _best(id: str, home: Home) -> RankedGame | None:
     """The student's best attempt at a built-in level or level file."""
     shipped = campaign.shipped()
     if shipped.has(id):

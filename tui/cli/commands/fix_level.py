@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import astuple
 from pathlib import Path
 
-from levels.certification.certificate import Certificate, Finding, Limits
+from levels.certification.certificate import Certificate, LevelFinding, Limits
 from levels.certification.reference_play import reference_of
 from levels.format.io.errors import LevelErrors
 from levels.format.io.files import replace_bytes
@@ -112,7 +112,7 @@ def _with_references(text: str, file: str, level: Level, certificate: Certificat
     return "\n".join(lines)
 
 
-def _with_numbers(source: Source, findings: Sequence[Finding]) -> str:
+def _with_numbers(source: Source, findings: Sequence[LevelFinding]) -> str:
     lines = source.text.split("\n")
     places = source.positions
     changes = [finding for finding in findings if finding.par is not None]

@@ -25,7 +25,7 @@ from levels.course.grading.marking.doubts import ORAL
 from levels.course.grading.replaying.class_replay import ClassReplay
 from levels.course.keys import read_or_make_key
 from levels.course.oral.flaws import QUESTIONS
-from levels.course.oral.questions import Pool, Sheet, chosen, protocol_of, winners_to_examine
+from levels.course.oral.questions import OralSheet, Pool, chosen, protocol_of, winners_to_examine
 from levels.course.oral.sheets import EXAMINER, STUDENTS, examiners_file, students_file
 from levels.course.roster import roster_of
 from levels.format.io.errors import write_file
@@ -98,7 +98,7 @@ class OralSheets:
             self.write(files, err)
             yield f"The oral sheets in {clean(str(self._folder))} are current for all stored submissions"
 
-    def write(self, files: Sequence[Graded], err: TextIO) -> list[Sheet]:
+    def write(self, files: Sequence[Graded], err: TextIO) -> list[OralSheet]:
         work, attempts = self._work, _attempts(self._work, files)
         protocols = {id: winners_to_examine(work.homework, own) for id, own in attempts.items()}
         sheets = _sheets(work, protocols, self._saved)
@@ -112,7 +112,7 @@ class OralSheets:
         return sheets
 
     def report(
-        self, files: Sequence[Graded], sheets: Sequence[Sheet], *, as_json: bool, out: TextIO, err: TextIO
+        self, files: Sequence[Graded], sheets: Sequence[OralSheet], *, as_json: bool, out: TextIO, err: TextIO
     ) -> int:
         """Print what `strategikon oral` says. Returns 1 if a student's work could not be graded."""
         for sheet in sheets if as_json else ():
@@ -159,10 +159,10 @@ def _attempts(work: ClassWork, files: Sequence[Graded]) -> dict[str, list[Attemp
     return {id: own for id, own in attempts.items() if own and not (id in known and known[id].has_left)}
 
 
-def _sheets(work: ClassWork, protocols: Mapping[str, Sequence[Examined]], saved: _Saved) -> list[Sheet]:
+def _sheets(work: ClassWork, protocols: Mapping[str, Sequence[Examined]], saved: _Saved) -> list[OralSheet]:
     """Search each student's first protocol, and then the next for as long as they lack questions."""
     known = work.students.by_id if work.students else {}
-    sheets = {id: Sheet(id, known[id].name if id in known else "", (), ()) for id in protocols}
+    sheets = {id: OralSheet(id, known[id].name if id in known else "", (), ()) for id in protocols}
     pools: dict[Examined, Pool] = {}
     for at in range(max(map(len, protocols.values()), default=0)):
         wanted = {
@@ -200,7 +200,7 @@ def _search(homework: Homework, examined: Examined, random: Random) -> Pool:
     return pool_of(protocol_of(homework, *examined), random)
 
 
-def _record(sheet: Sheet) -> dict[str, Any]:
+def _record(sheet: OralSheet) -> dict[str, Any]:
     questions = [
         {"level": pool.level, "night": pool.night, "line": each.line, "old": each.old, "new": each.new}
         | each.answer.model_dump(include={"goal", "consequence", "faults", "cause", "words", "attack", "code"})
@@ -211,7 +211,7 @@ def _record(sheet: Sheet) -> dict[str, Any]:
 
 
 def _add_rows(
-    file: DecisionsFile, work: ClassWork, sheets: Sequence[Sheet], attempts: Mapping[str, Sequence[Attempt]]
+    file: DecisionsFile, work: ClassWork, sheets: Sequence[OralSheet], attempts: Mapping[str, Sequence[Attempt]]
 ) -> None:
     """Add a row for each student and level that is asked about, unless it is there."""
     decided = read_decisions(file, work.students or roster_of(each.student for each in sheets), work.homework)

@@ -5,7 +5,7 @@ from typing import Any, Final, TextIO
 
 from engine.util.grammar import quantity
 from levels.cards.explain.diagnosis import explain
-from levels.cards.winners.audit import CANDIDATES, STATES, Audit, EnemyResult, audit, is_built
+from levels.cards.winners.audit import CANDIDATES, STATES, EnemyResult, WinnerAudit, audit, is_built
 from levels.cards.winners.code_edits import CodeEdits, code_edits
 from levels.cards.winners.listing import in_one_line, lines_of
 from levels.format.campaign import file_of
@@ -42,7 +42,7 @@ def print_winners(file: str, style: str, states: int | None, out: TextIO) -> Non
             print("", *map(clean, (*_report(found), *_edits_report(edits))), sep="\n", file=out)
 
 
-def _record(found: Audit) -> dict[str, Any]:
+def _record(found: WinnerAudit) -> dict[str, Any]:
     night = found.night
     return {
         "night": night.number,
@@ -75,7 +75,7 @@ def _record(found: Audit) -> dict[str, Any]:
     }
 
 
-def _report(found: Audit) -> Iterator[str]:
+def _report(found: WinnerAudit) -> Iterator[str]:
     night = found.night
     yield f"Night {night.number}: {night.title}"
     size = f"{found.arrangements:,} arrangements of up to {found.longest} lines"

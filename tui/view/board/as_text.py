@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from levels.key_text import DEFAULT_KEYS, KeyText, fill_keys, template
 from levels.phrases import columns, format_sentence
 from tui.view.board.model import Header, Panel
-from tui.view.draw.body import Body, Table
+from tui.view.draw.body import Body, TextTable
 from tui.view.draw.cells import cell_len
 from tui.view.draw.goal import Goal
 from tui.view.draw.lines import wrap
@@ -27,7 +27,7 @@ def body_lines(body: Body, width: int = 0, keys: Mapping[str, str] = DEFAULT_KEY
     """Render a body as aligned text, wrapped to `width` unless that is 0. A wider table becomes sentences."""
     lines: list[str] = []
     for part in body.text():
-        if isinstance(part, Table):
+        if isinstance(part, TextTable):
             rows = [part.heads, *part.rows] if any(part.heads) else part.rows
             table = columns([[fill_keys(cell, keys) for cell in row] for row in rows])
             if width and any(cell_len(line) > width for line in table):
@@ -62,7 +62,7 @@ def _describe_panel(panel: Panel) -> Iterator[str]:
 
 def _sentences(body: Body) -> Iterator[str]:
     for part in body.text():
-        if isinstance(part, Table):
+        if isinstance(part, TextTable):
             yield from (sentence for row in part.rows if (sentence := _row(row, part.heads)))
         elif part.strip():
             yield template(part).strip()

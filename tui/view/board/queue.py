@@ -65,7 +65,7 @@ def _draw_loop(sheet: Sketch, top: int, bottom: int) -> None:
     sheet.stamp(0, bottom, glyphs.branch + glyphs.rule, "lie bold")
 
 
-class Queue:
+class MessagePages:
     """The Messages of a world: which rows are on each page, and how they are drawn."""
 
     def __init__(self, world: ShownRun, lanes: Lanes, cursor: Place | None) -> None:
@@ -104,7 +104,7 @@ class Queue:
     def _read(self) -> list[int]:
         return [at for at, each in enumerate(self._messages) if each.weight != "unread" or at == self._selected]
 
-    def share_heights(self, other: Queue) -> None:
+    def share_heights(self, other: MessagePages) -> None:
         """Worlds with equally many rows draw them on the same lines, and turn their pages together."""
         if len(self._heights) == len(other._heights):
             self._heights = list(map(max, self._heights, other._heights, strict=False))

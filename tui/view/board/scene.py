@@ -11,7 +11,7 @@ from engine.util.grammar import upper
 from levels.phrases import shown
 from tui.view.board.description import FEW_OPTIONS, Columns, Option, Tray, digit_for
 from tui.view.board.layout import draw_board, film_ticks
-from tui.view.draw.body import Body, Prose, RenderContext, Row, Table
+from tui.view.draw.body import Body, Prose, RenderContext, Row, TextTable
 from tui.view.draw.exhibit import Exhibit, nearest
 from tui.view.draw.lines import Drawing, Place
 
@@ -105,7 +105,7 @@ class Scene(Body):
         room = replace(room, cursor=self.pointer) if self.pointer else room
         return draw_board(self.describe(room.cursor), room)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         """Empty, because plain mode reads the board's panels."""
         return ()
 

@@ -7,7 +7,7 @@ from levels.format.tracks import Track, earlier_paths, extras, listings
 from levels.store.progress import on_path
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card, Chapter, Pack
+    from levels.format.campaign import Chapter, LevelCard, LevelCollection
     from levels.store.progress import Progress
 
 
@@ -15,34 +15,34 @@ SECTIONS = ("", "optional", "exercises")
 """The headings within a chapter's list of levels. The main path has none."""
 
 
-def cards(pack: "Pack") -> "list[Card]":
+def cards(pack: "LevelCollection") -> "list[LevelCard]":
     return [card for chapter in pack.chapters for card in chapter.cards]
 
 
-def exam_card(pack: "Pack") -> "Card | None":
+def exam_card(pack: "LevelCollection") -> "LevelCard | None":
     """Return the card of the exam that follows the chapters, or None if the pack has no exam."""
     if not pack.exams:
         return None
-    from levels.format.campaign import Card
+    from levels.format.campaign import LevelCard
 
-    return Card(
+    return LevelCard(
         EXAM, "The exam", "The lecture “Challenges of Distributed Systems”", "", "student", BEFORE, False
     )
 
 
-def card_of(pack: "Pack", id: str) -> "Card | None":
+def card_of(pack: "LevelCollection", id: str) -> "LevelCard | None":
     """Return a level's card, or None for an unknown level. Reads only the files of its chapter."""
     return pack.chapter_of(id).card(id) if id in pack.all_ids else None
 
 
-def title_of(pack: "Pack", id: str) -> str:
+def title_of(pack: "LevelCollection", id: str) -> str:
     card = card_of(pack, id)
     if card is None and pack.exams and exam_seed(id) is not None:
         return f"Exam {exam_seed(id)}"
     return card.title if card is not None else ""
 
 
-def chapter_name(pack: "Pack", id: str) -> str:
+def chapter_name(pack: "LevelCollection", id: str) -> str:
     """A level's chapter as the header names it ("3 · Notes and Votes"); "" for a level file."""
     for chapter in pack.chapters:
         if id in chapter.files:
@@ -62,7 +62,7 @@ def main_ids(chapter: "Chapter") -> list[str]:
     return [id for id in chapter.names if id not in optional_ids(chapter)]
 
 
-def main_path(pack: "Pack") -> list[str]:
+def main_path(pack: "LevelCollection") -> list[str]:
     return [id for chapter in pack.chapters for id in main_ids(chapter)]
 
 
@@ -71,7 +71,7 @@ def section_of(chapter: "Chapter", id: str) -> int:
     return 2 if id in getattr(chapter, "exercises", ()) else int(id in optional_ids(chapter))
 
 
-def next_level(pack: "Pack", id: str) -> str:
+def next_level(pack: "LevelCollection", id: str) -> str:
     """Announce the next level, and say whether it is optional."""
     is_second_path = pack.exams and id in listings() and listings()[id].track is Track.REAL_SYSTEMS
     optional = not is_second_path and any(id in optional_ids(chapter) for chapter in pack.chapters)
@@ -94,7 +94,7 @@ def complete(chapter: "Chapter", progress: "Progress", besides: str = "") -> boo
 # Which optional levels the lecture's list has, and what it says about them.
 
 
-def absent_from_lecture(pack: "Pack", progress: "Progress") -> frozenset[str]:
+def absent_from_lecture(pack: "LevelCollection", progress: "Progress") -> frozenset[str]:
     """The levels of the other tracks, and the exercises that the player has neither won nor left unfinished."""
     begun = {each.level_id for each in progress.unfinished}
     return frozenset(
@@ -105,12 +105,12 @@ def absent_from_lecture(pack: "Pack", progress: "Progress") -> frozenset[str]:
     )
 
 
-def teaches(pack: "Pack", id: str) -> str:
+def teaches(pack: "LevelCollection", id: str) -> str:
     """The line below an extra; "" for any other level."""
     return extras().get(id, "") if pack.exams else ""
 
 
-def optional_note(pack: "Pack", id: str) -> str:
+def optional_note(pack: "LevelCollection", id: str) -> str:
     """A sentence on what an optional level offers."""
     if not pack.exams:
         return "Optional: not on the main path."

@@ -10,11 +10,11 @@ from tui.platform import SET_ID
 
 if TYPE_CHECKING:
     from levels.course.pack import Pack as Homework
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.store.progress import Progress
 
 
-def homework_of(pack: "Pack") -> "Homework | None":
+def homework_of(pack: "LevelCollection") -> "Homework | None":
     """Return the pack if it is homework, or None for the built-in campaign."""
     return cast("Homework", pack) if pack.title else None
 

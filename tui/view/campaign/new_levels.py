@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from tui.view.campaign.homework import homework_of
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.store.home import Home
     from levels.store.progress import Progress
 
@@ -15,7 +15,7 @@ SEEN_SETTING = "levels"
 """The setting that lists the IDs of the levels that the campaign has shown."""
 
 
-def begin(home: "Home", pack: "Pack") -> None:
+def begin(home: "Home", pack: "LevelCollection") -> None:
     """Record the existing levels for a new player, so that none is later marked as new."""
     is_first_visit = SEEN_SETTING not in home.settings and homework_of(pack) is None
     if is_first_visit and _is_new_player(pack, home.progress()):
@@ -23,7 +23,7 @@ def begin(home: "Home", pack: "Pack") -> None:
 
 
 def unseen(
-    home: "Home", pack: "Pack", lesson: Collection[str], progress: "Progress | None" = None
+    home: "Home", pack: "LevelCollection", lesson: Collection[str], progress: "Progress | None" = None
 ) -> frozenset[str]:
     """Return the levels that the player has not seen in the campaign.
 
@@ -36,11 +36,11 @@ def unseen(
     return frozenset(pack.ids) - frozenset(seen.split() if isinstance(seen, str) else lesson)
 
 
-def mark_seen(home: "Home", pack: "Pack") -> None:
+def mark_seen(home: "Home", pack: "LevelCollection") -> None:
     seen, ids = home.settings.get(SEEN_SETTING), " ".join(pack.ids)
     if homework_of(pack) is None and (not isinstance(seen, str) or {*seen.split()} != {*pack.ids}):
         home.save_settings({**home.settings, SEEN_SETTING: ids})
 
 
-def _is_new_player(pack: "Pack", progress: "Progress") -> bool:
+def _is_new_player(pack: "LevelCollection", progress: "Progress") -> bool:
     return not progress.unfinished and not any(progress.won(id) or progress.tried(id) for id in pack.all_ids)

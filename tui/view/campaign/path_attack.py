@@ -9,7 +9,7 @@ from tui.view.campaign.cards import main_path
 from tui.view.campaign.navigation import current_track
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.game.session import Session
     from levels.store.home import Home
 
@@ -19,7 +19,7 @@ OFFER: Final = (
 )
 
 
-def is_path_attack(pack: "Pack", home: "Home", session: "Session") -> bool:
+def is_path_attack(pack: "LevelCollection", home: "Home", session: "Session") -> bool:
     level = session.level
     if not (level and level.is_page and pack.exams and level.id in main_path(pack)):
         return False

@@ -12,13 +12,13 @@ from tui.view.campaign.summaries import REAL_NAMES
 from tui.view.campaign.tracks import pages_of
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card, Pack
+    from levels.format.campaign import LevelCard, LevelCollection
 
 _STEM: Final = 8
 """Only this many letters of a word have to match, so that "idempotent" finds "idempotency"."""
 
 
-def find_levels(pack: "Pack", query: str) -> "list[Card]":
+def find_levels(pack: "LevelCollection", query: str) -> "list[LevelCard]":
     """The levels that have every word of the query, best first. Equal hits are in the order of the tracks."""
     wanted = [(word.removesuffix("s") if len(word) > 3 else word)[:_STEM] for word in _words(query).split()]
     order = [*(id for id in main_path(pack) if id not in pages_of(pack)), *listings(), *extras(), *pack.ids]
@@ -35,7 +35,7 @@ def find_levels(pack: "Pack", query: str) -> "list[Card]":
     return [card for _, card in sorted(hits, key=lambda hit: hit[0])]
 
 
-def _texts(pack: "Pack", card: "Card") -> tuple[str, ...]:
+def _texts(pack: "LevelCollection", card: "LevelCard") -> tuple[str, ...]:
     """What is known about a level, from the most telling text to the least."""
     codex = [entry for entry in entries() if pack.exams and card.id in entry.levels]
     return (

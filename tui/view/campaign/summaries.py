@@ -13,7 +13,7 @@ from tui.view.campaign.cards import complete, main_ids, main_path, title_of
 from tui.view.campaign.navigation import next_in_track, track_ids
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Chapter, Pack
+    from levels.format.campaign import Chapter, LevelCollection
     from levels.store.home import Home
     from levels.store.progress import Progress
 
@@ -45,7 +45,7 @@ def mark_shown(home: "Home") -> None:
     home.save_settings({**home.settings, home.personal(LESSON_SHOWN_SETTING): True})
 
 
-def lesson_end(pack: "Pack", lesson: tuple[str, ...], cells: int) -> list[tuple[str, str]]:
+def lesson_end(pack: "LevelCollection", lesson: tuple[str, ...], cells: int) -> list[tuple[str, str]]:
     """Wrap each level's recap to `cells` columns. Each line is (title or "", text)."""
     levels = [pack.level(id) for id in lesson if pack.has(id)]
     width = max((len(level.title) for level in levels), default=0) + 2
@@ -68,7 +68,7 @@ def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:
     return f"You earned {sum(best_stars(id, progress) for id in lesson)} of {3 * len(lesson)} stars{extra}."
 
 
-def level_after(pack: "Pack", lesson: tuple[str, ...], progress: "Progress") -> str:
+def level_after(pack: "LevelCollection", lesson: tuple[str, ...], progress: "Progress") -> str:
     """Return the ID of the first unsolved level on the main path after the lesson, or ""."""
     progress = on_path(progress, pack.successors)
     return next((id for id in main_path(pack) if id not in lesson and not progress.won(id)), "")
@@ -93,7 +93,7 @@ def heading_of(chapter: "Chapter") -> str:
     return f"{chapter.title}: summary"
 
 
-def chapter_won(pack: "Pack", home: "Home", won: str) -> "Chapter | None":
+def chapter_won(pack: "LevelCollection", home: "Home", won: str) -> "Chapter | None":
     """Return the chapter completed by winning `won` and mark its summary as shown; None if none is due."""
     chapter = next((c for c in pack.chapters if won in c.names), None)
     if chapter is None or not chapter.summary:
@@ -141,12 +141,12 @@ PATH_SHOWN_SETTING: Final = "path-end"
 REAL_NAMES: Final = real_names()
 
 
-def unwon(pack: "Pack", progress: "Progress") -> list[str]:
+def unwon(pack: "LevelCollection", progress: "Progress") -> list[str]:
     """The levels of the main path that are left."""
     return [id for id in main_path(pack) if not best_stars(id, progress)]
 
 
-def is_ending_due(pack: "Pack", home: "Home", won: str) -> bool:
+def is_ending_due(pack: "LevelCollection", home: "Home", won: str) -> bool:
     """The ending follows the campaign's last chapter, and also the win that fills the last gap before it."""
     main = main_path(pack)
     if not pack.exams or won not in main:
@@ -157,12 +157,12 @@ def is_ending_due(pack: "Pack", home: "Home", won: str) -> bool:
     return not (home.settings.get(home.personal(PATH_SHOWN_SETTING)) or unwon(pack, progress))
 
 
-def mark_ending_shown(pack: "Pack", home: "Home") -> None:
+def mark_ending_shown(pack: "LevelCollection", home: "Home") -> None:
     if not unwon(pack, home.progress()):
         home.save_settings({**home.settings, home.personal(PATH_SHOWN_SETTING): True})
 
 
-def farewell(pack: "Pack", progress: "Progress") -> str:
+def farewell(pack: "LevelCollection", progress: "Progress") -> str:
     """The enemy's last words. A player who has won the main path of an earlier release keeps that victory."""
     chapters = filter(main_ids, pack.chapters)
     if (left := unwon(pack, progress)) and not all(complete(each, progress) for each in chapters):
@@ -170,19 +170,19 @@ def farewell(pack: "Pack", progress: "Progress") -> str:
     return "“I resign,” writes the enemy. The letter is lost."
 
 
-def achievements(pack: "Pack", progress: "Progress") -> list[tuple[int, str]]:
+def achievements(pack: "LevelCollection", progress: "Progress") -> list[tuple[int, str]]:
     """The stars and the real name of each level. One that is not won has its title, which spoils nothing."""
     stars = {id: best_stars(id, progress) for id in main_path(pack)}
     return [(n, REAL_NAMES[id] if n and id in REAL_NAMES else title_of(pack, id)) for id, n in stars.items()]
 
 
-def tally(pack: "Pack", progress: "Progress") -> str:
+def tally(pack: "LevelCollection", progress: "Progress") -> str:
     main = main_path(pack)
     stars = f"{sum(best_stars(id, progress) for id in main)} of {3 * len(main)} stars"
     return f"You earned {stars}. Your discoveries, by their real names:"
 
 
-def still_to_play(pack: "Pack", progress: "Progress") -> str:
+def still_to_play(pack: "LevelCollection", progress: "Progress") -> str:
     second = track_ids(pack, Track.REAL_SYSTEMS)
     won = {id for id in pack.ids if progress.won(id) or (id in second and best_stars(id, progress))}
     optional = {*pack.ids} - {*main_path(pack)} - won
@@ -190,7 +190,7 @@ def still_to_play(pack: "Pack", progress: "Progress") -> str:
     return f"Next, take the exam{more}."
 
 
-def what_next(pack: "Pack", progress: "Progress") -> str:
+def what_next(pack: "LevelCollection", progress: "Progress") -> str:
     if next_in_track(pack, progress, Track.REAL_SYSTEMS):
         return f"So how do real systems agree? A second path, “{Track.REAL_SYSTEMS.value}”, finds out."
     tracks = {each: track_ids(pack, each) for each in (Track.REAL_BUGS, Track.WRITE_PROTOCOLS)}

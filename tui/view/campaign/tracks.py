@@ -17,7 +17,7 @@ from tui.view.campaign.navigation import (
 )
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card, Pack
+    from levels.format.campaign import LevelCard, LevelCollection
     from levels.game.best_scores import Best
     from levels.store.home import Home
     from levels.store.progress import Progress
@@ -25,25 +25,27 @@ if TYPE_CHECKING:
 SCORES_LEGEND: Final = "Scores are your best/the record. Lower is better."
 
 
-def pages_of(pack: "Pack") -> Mapping[str, str]:
+def pages_of(pack: "LevelCollection") -> Mapping[str, str]:
     """The id and topic of each page in the tracks. Homework has no tracks."""
     return page_topics() if pack.exams else {}
 
 
-def is_on_page_track(pack: "Pack", home: "Home") -> bool:
+def is_on_page_track(pack: "LevelCollection", home: "Home") -> bool:
     return current_track(pack, home).has_pages
 
 
-def choose_track(pack: "Pack", home: "Home", pages: bool) -> None:
+def choose_track(pack: "LevelCollection", home: "Home", pages: bool) -> None:
     switch_track(pack, home, Track.WRITE_PROTOCOLS if pages else Track.LECTURE)
 
 
-def level_order(pack: "Pack") -> list[str]:
+def level_order(pack: "LevelCollection") -> list[str]:
     """All level ids in cursor order: within a chapter, the main path comes before optional levels."""
     return [id for chapter in pack.chapters for id in sorted(chapter.names, key=partial(section_of, chapter))]
 
 
-def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], besides: str = "") -> str:
+def recommended(
+    pack: "LevelCollection", progress: "Progress", lesson: tuple[str, ...], besides: str = ""
+) -> str:
     """The id of the level to play next, or "" if all are won.
 
     The lesson comes first, then both paths, the extras, the pages and the exercises. `besides` is a level that
@@ -65,14 +67,14 @@ def recommended(pack: "Pack", progress: "Progress", lesson: tuple[str, ...], bes
     return next((id for id in order if id in ids and id != besides and not progress.won(id)), "")
 
 
-def next_page(pack: "Pack", progress: "Progress", besides: str = "") -> str:
+def next_page(pack: "LevelCollection", progress: "Progress", besides: str = "") -> str:
     """The next unwon page of either track, or "". That of `besides`, which was just won, is tried first."""
     own = [listing_of(pack, besides).track] if besides in pages_of(pack) else []
     tracks = (*own, Track.WRITE_PROTOCOLS, Track.REAL_BUGS)
     return next((id for track in tracks if (id := next_in_track(pack, progress, track, besides))), "")
 
 
-def level_after_win(pack: "Pack", home: "Home", lesson: tuple[str, ...], won: str) -> str:
+def level_after_win(pack: "LevelCollection", home: "Home", lesson: tuple[str, ...], won: str) -> str:
     """The id of the level that a win leads to, or "" if its whole track is won."""
     progress, track = home.progress(), track_of(pack, home, won)
     if track is not Track.LECTURE:
@@ -83,7 +85,7 @@ def level_after_win(pack: "Pack", home: "Home", lesson: tuple[str, ...], won: st
     return following if is_offered or not pack.exams else ""
 
 
-def score_cells(card: "Card", best: "Best") -> list[tuple[str, bool]]:
+def score_cells(card: "LevelCard", best: "Best") -> list[tuple[str, bool]]:
     """Each measure as in "letters 6/4", and whether the record is matched. A missing score is a dash."""
     labels, scores = {"decisions": "moves"}, best.scores
     return [

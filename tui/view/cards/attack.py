@@ -18,7 +18,7 @@ from levels.cards.attack_edits import (
     with_tricks,
     without_steps,
 )
-from levels.cards.lie_form import LieForm, Part
+from levels.cards.lie_form import FormRow, LieForm
 from levels.cards.tricks import Trick, longer_hold, next_delay
 from levels.fates import Journey
 from tui.view.board.description import digit_for
@@ -260,7 +260,7 @@ class _Options:
                 yield self._replaced(self._part_text(part), step, lie)
         yield self._replaced("Take it back", step, None, "remove")
 
-    def _part_text(self, part: Part) -> str:
+    def _part_text(self, part: FormRow) -> str:
         if part.key == SEALS:
             return f"Change its seals ({part.chosen + 1} of {len(part.values)})"
         texts = (f"[{each}]" if at == part.chosen else each for at, each in enumerate(part.texts))

@@ -22,7 +22,7 @@ from tui.view.board.description import (
 from tui.view.cards.attack import changes_at
 from tui.view.cards.crashes import crash_of
 from tui.view.cards.entries import BLANKS, LETTERS, VICTIMS, Entry, entries_of
-from tui.view.cards.listing import WRITING, Listing, Progress, line_at
+from tui.view.cards.listing import WRITING, BlockProgress, Listing, line_at
 from tui.view.cards.messages import Telling
 from tui.view.cards.orders import Card, orders_of, other_settings, spare_cards
 from tui.view.cards.picture import progress_at
@@ -153,7 +153,7 @@ class CardsBoard(NamedTuple):
         ]
         return compared(worlds, night.world.title, night.name(night.world.victim), views)
 
-    def _progress(self, cursor: Place | None) -> Progress | None:
+    def _progress(self, cursor: Place | None) -> BlockProgress | None:
         """The block that the selected entry runs, or else that of a crash. Its lines are marked after a run."""
         if not self.runs or self.is_stale:
             return None

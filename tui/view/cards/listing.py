@@ -21,7 +21,7 @@ def line_at(night: Night, place: Place) -> tuple[HandlerId, int]:
     return list(night.headings)[block], line
 
 
-class Progress(NamedTuple):
+class BlockProgress(NamedTuple):
     """How many lines of a block have run. The last may have `stopped` it, and is highlighted if `lit`."""
 
     block: HandlerId
@@ -41,5 +41,5 @@ class Listing:
     night: Night
     orders: Handlers
     editable: bool = False
-    progress: Progress | None = None
+    progress: BlockProgress | None = None
     blamed: tuple[HandlerId, int | None] | None = None

@@ -25,7 +25,7 @@ from tui.view.board.description import (
     digit_for,
 )
 from tui.view.cards.entries import idle_blocks
-from tui.view.cards.listing import Listing, Progress, place_of
+from tui.view.cards.listing import BlockProgress, Listing, place_of
 from tui.view.cards.run import NightRun
 from tui.view.cards.wording import loyal_run
 from tui.view.draw.lines import Place
@@ -85,7 +85,7 @@ def _block(listing: Listing, block: HandlerId, cursor: Place | None, has_run: bo
     return OrderBlock(night.headings[block], tuple(lines), style, rank, spare)
 
 
-def _line(listing: Listing, block: HandlerId, at: int, progress: Progress | None) -> OrderLine:
+def _line(listing: Listing, block: HandlerId, at: int, progress: BlockProgress | None) -> OrderLine:
     night, line = listing.night, listing.orders[block][at]
     text, place = (
         night.text(line),

@@ -10,12 +10,12 @@ from engine.language.setup import FaultModel, Handlers
 from levels.cards.portraits import Portrait, portraits, sprites_of
 from levels.format.art import PERSON
 from levels.format.orders.night import Night
-from tui.view.cards.listing import Progress
+from tui.view.cards.listing import BlockProgress
 from tui.view.cards.run import NightRun
 
 
 @dataclass(frozen=True)
-class Picture:
+class CardsPicture:
     """The processes and bystanders at one moment, as faces with notes, and the messages in flight.
 
     `crashed` and `asleep` have names from the cast. `failure` is set once it has happened. `sprites` has
@@ -46,7 +46,7 @@ def _is_drawing(note: str) -> bool:
 
 
 @lru_cache(maxsize=4)
-def first_picture(night: Night) -> Picture:
+def first_picture(night: Night) -> CardsPicture:
     """The picture of a night's initial state.
 
     Nobody looks like a traitor, unless all of the night's enemies have the same ones.
@@ -58,7 +58,7 @@ def first_picture(night: Night) -> Picture:
     return _picture(night, world, world.initial(), world.view(world.initial()))
 
 
-def picture_in(run: NightRun, index: int) -> Picture:
+def picture_in(run: NightRun, index: int) -> CardsPicture:
     """The picture of a frame, or of the result after the last frame."""
     trace, world = run.trace, run.trace.world
     if index >= len(run.frames):
@@ -90,7 +90,7 @@ def _picture(
     names: dict[str, object],
     crashing: int | None = None,
     failure: Failure | None = None,
-) -> Picture:
+) -> CardsPicture:
     cast = world.machine.names
     try:
         people, sprites = portraits(night, world.setup.cast, names), sprites_of(night, world.setup.cast, names)
@@ -107,7 +107,7 @@ def _picture(
     crashed = tuple(name for process, name in enumerate(cast) if process in (*state.down, crashing))
     road = tuple(map(world.envelope, (*state.in_flight, *later)))
     asleep = tuple(cast[process] for process in state.asleep)
-    return Picture(world, night.words.enemy, people, road, crashed, failure, asleep, sprites)
+    return CardsPicture(world, night.words.enemy, people, road, crashed, failure, asleep, sprites)
 
 
 # Finds how far the lines of a block have run at one moment of a run.
@@ -118,7 +118,7 @@ def timer_note(night: Night) -> str:
     return f"{night.words.timer} running"
 
 
-def progress_at(run: NightRun, index: int) -> Progress | None:
+def progress_at(run: NightRun, index: int) -> BlockProgress | None:
     """How far the block of a frame has run. The result shows the decisive step, or else the last crash."""
     crashes = [step for step, move in enumerate(run.trace.moves) if move.crash is not None]
     decisive = run.explanation.step if run.explanation else None
@@ -129,4 +129,4 @@ def progress_at(run: NightRun, index: int) -> Progress | None:
     results = reaction.lines if (reaction := run.reactions[step]) else ()
     crashed = run.trace.moves[step].crash is not None and (lines is None or lines > len(results))
     ran = results[:lines]
-    return Progress(block, len(ran), bool(ran) and ran[-1].stopped, bool(lines) and not crashed, crashed)
+    return BlockProgress(block, len(ran), bool(ran) and ran[-1].stopped, bool(lines) and not crashed, crashed)

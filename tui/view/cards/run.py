@@ -29,7 +29,7 @@ BOXES: Final = 3
 EVENT_TEXTS: Final = {START: "begins", RESTART: "wakes up", DAWN: "dawn"}
 
 
-class Frame(NamedTuple):
+class StepFrame(NamedTuple):
     """The moment in a step when this many of its lines have run."""
 
     step: int
@@ -75,7 +75,7 @@ class NightRun:
         return reaction and HandlerId(roles[reaction.process], reaction.event)
 
     @cached_property
-    def frames(self) -> tuple[Frame, ...]:
+    def frames(self) -> tuple[StepFrame, ...]:
         """The moments that the cursor can select: the start of each step, each line that runs, and any crash.
 
         A cursor on the index after the last frame sees the result.
@@ -84,7 +84,7 @@ class NightRun:
             (len(each.lines) if each else 0) + (move.crash is not None)
             for each, move in zip(self.reactions, self.trace.moves, strict=True)
         )
-        return tuple(Frame(step, lines) for step, count in enumerate(counts) for lines in range(count + 1))
+        return tuple(StepFrame(step, lines) for step, count in enumerate(counts) for lines in range(count + 1))
 
     @cached_property
     def places(self) -> tuple[Place, ...]:

@@ -10,7 +10,7 @@ from engine.language.parse.syntax import CodeError
 from engine.language.setup import START, Handlers
 from levels.cards.outcome_table import Cell as Summary
 from levels.cards.outcome_table import Tally, tally
-from levels.cards.portraits import Holding, Portrait
+from levels.cards.portraits import HeldNote, Portrait
 from levels.format.orders.night import Night
 from tui.view.board.description import (
     LOYAL,
@@ -28,7 +28,7 @@ from tui.view.board.description import (
 from tui.view.cards.crashes import crash_of
 from tui.view.cards.entries import VICTIMS, deed_in, spies_in
 from tui.view.cards.messages import Telling, add_row, kind_of, messages_of, with_boxes
-from tui.view.cards.picture import Picture, first_picture, picture_in, timer_note
+from tui.view.cards.picture import CardsPicture, first_picture, picture_in, timer_note
 from tui.view.cards.run import NightRun
 from tui.view.cards.wording import loyal_run, wording_of
 from tui.view.draw.lines import tone_of
@@ -44,7 +44,7 @@ def tally_of(run: NightRun) -> Tally | None:
     return None
 
 
-def _seating(night: Night, picture: Picture) -> list[int]:
+def _seating(night: Night, picture: CardsPicture) -> list[int]:
     """The index in `picture.people` of each column.
 
     A spy sits on the road, after the first person. Scenery stands at the right, unless it is `between`.
@@ -57,18 +57,18 @@ def _seating(night: Night, picture: Picture) -> list[int]:
     return [first, *road, *(scenery + others if is_between else others + scenery)]
 
 
-def _spies(night: Night, picture: Picture) -> list[str]:
+def _spies(night: Night, picture: CardsPicture) -> list[str]:
     return [picture.world.machine.names[each] for each in spies_in(night, picture.world)]
 
 
-def _columns_of(night: Night, picture: Picture) -> tuple[int, ...]:
+def _columns_of(night: Night, picture: CardsPicture) -> tuple[int, ...]:
     """Each process's column. The cast is in the author's order, but processes are numbered alphabetically."""
     seated = [picture.people[at].process for at in _seating(night, picture)]
     return tuple(map(seated.index, picture.world.machine.names))
 
 
 def _cast(
-    night: Night, picture: Picture, is_mine: bool, notes: Sequence[tuple[str, ...]] = ()
+    night: Night, picture: CardsPicture, is_mine: bool, notes: Sequence[tuple[str, ...]] = ()
 ) -> tuple[Figure, ...]:
     cast = []
     for at in _seating(night, picture):
@@ -93,12 +93,14 @@ def _cast(
     return tuple(cast)
 
 
-def _notes(night: Night, picture: Picture, person: Portrait) -> tuple[str, ...]:
+def _notes(night: Night, picture: CardsPicture, person: Portrait) -> tuple[str, ...]:
     """Its colour marks a traitor, Messages shows when a timer runs out, and a table replaces other notes."""
     if person.process in picture.world.faults.traitors:
         return ()
     is_tabled = "Outcome" in night.sections and person.process is not None
-    return tuple(e for e in person.notes if isinstance(e, Holding) or not (is_tabled or e == timer_note(night)))
+    return tuple(
+        e for e in person.notes if isinstance(e, HeldNote) or not (is_tabled or e == timer_note(night))
+    )
 
 
 @lru_cache(maxsize=32)
@@ -134,7 +136,7 @@ def _votes_title(night: Night, title: str = "Votes") -> str:
     return ": ".join(filter(None, (title, night.votes_note)))
 
 
-def _unknown_outcome(night: Night, picture: Picture) -> Table:
+def _unknown_outcome(night: Night, picture: CardsPicture) -> Table:
     """A question mark for everybody who may have an outcome."""
     setup, people = picture.world.setup, [picture.people[at] for at in _seating(night, picture)]
     roles = (
@@ -162,10 +164,10 @@ def run_world(telling: Telling) -> ShownRun:
     rows = with_boxes(telling, found) if found and has_boxes else messages_of(telling)
     shown = last if telling.is_run and len(first.people) == len(last.people) else first
 
-    def kept(picture: Picture) -> Iterator[tuple[str, ...]]:
+    def kept(picture: CardsPicture) -> Iterator[tuple[str, ...]]:
         for before, now, end in zip(first.people, picture.people, shown.people, strict=True):
             same = set(before.notes) & set(end.notes) if now.process or not telling.is_run else ()
-            yield tuple(e for e in _notes(night, picture, now) if isinstance(e, Holding) or e in same)
+            yield tuple(e for e in _notes(night, picture, now) if isinstance(e, HeldNote) or e in same)
 
     def cast_before(row: Message) -> tuple[Figure, ...]:
         step = 0 if run.trace.world.setup.rounds else min(row.arrives, len(run.reactions))
@@ -192,7 +194,7 @@ def _crash_control(run: NightRun, process: int) -> Cell | None:
     return Cell(text, style, (process, VICTIMS))
 
 
-def _tables(telling: Telling, picture: Picture, changed: Sequence[str]) -> Iterator[Table]:
+def _tables(telling: Telling, picture: CardsPicture, changed: Sequence[str]) -> Iterator[Table]:
     found, night = tally_of(telling.run), telling.run.night
     seating = _seating(night, picture)
     names = [picture.people[at].name for at in seating]

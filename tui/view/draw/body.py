@@ -75,7 +75,7 @@ class RenderContext:
     page: int = field(default=0, kw_only=True)
 
 
-class Table(NamedTuple):
+class TextTable(NamedTuple):
     """A plain-text table: rows of cells, and column headings."""
 
     rows: Sequence[Sequence[str]]
@@ -108,7 +108,7 @@ class Body(ABC):
         """
 
     @abstractmethod
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         """The content as plain text: lines, and tables."""
 
     def choices(self) -> Mapping[Place, Row]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import ClassVar, NamedTuple
 
-from tui.view.draw.body import Body, RenderContext, Table
+from tui.view.draw.body import Body, RenderContext, TextTable
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import (
@@ -163,7 +163,7 @@ class Course(Body):
         spots = tuple(Spot((0, 0), y, 0, width, node=step.node) for y, step in enumerate(shown))
         return Drawing([*lines, *below], spots)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         rows = [
             (
                 str(number),
@@ -173,7 +173,7 @@ class Course(Body):
             )
             for number, step in enumerate(self.steps, 1)
         ]
-        return [Table(rows, ("step", "move", "the oracle", "")), *(line.text for line in self.below)]
+        return [TextTable(rows, ("step", "move", "the oracle", "")), *(line.text for line in self.below)]
 
     def natural_width(self, glyphs: Glyphs) -> int:
         """The width of the longest step with its verdict, but at most 56."""
@@ -246,6 +246,8 @@ class Queues(Body):
     def natural_height(self, room: RenderContext) -> int:
         return len(self.draw(replace(room, lit=False)).lines)
 
-    def text(self) -> Sequence[Table]:
+    def text(self) -> Sequence[TextTable]:
         """Only the counts: plain mode prints the messages in the log."""
-        return [Table([(f"to {name}", *map(str, queues)) for name, queues in self.recipients], ("", *STATES))]
+        return [
+            TextTable([(f"to {name}", *map(str, queues)) for name, queues in self.recipients], ("", *STATES))
+        ]

@@ -36,7 +36,7 @@ class Camp:
 
 
 @dataclass(frozen=True, slots=True)
-class Road:
+class FieldRoad:
     """A message between two camp indices. `order` is ATTACK, RETREAT, "notes" (several) or "" (hidden)."""
 
     sender: int
@@ -61,7 +61,7 @@ class Field(Body):
     MIN_WIDTH: ClassVar[int] = 28
 
     camps: tuple[Camp, ...]
-    roads: tuple[Road, ...]
+    roads: tuple[FieldRoad, ...]
     below: tuple[Line, ...] = ()
 
     def draw(self, room: RenderContext) -> Drawing:
@@ -100,7 +100,7 @@ class Field(Body):
         return MIN_HEIGHT
 
 
-def _visible_roads(roads: Sequence[Road], camps: Sequence[Camp]) -> tuple[Road, ...]:
+def _visible_roads(roads: Sequence[FieldRoad], camps: Sequence[Camp]) -> tuple[FieldRoad, ...]:
     """The roads to draw: all of them, or only those of the player's camps if there are too many."""
     if len(roads) <= MAX_ROADS:
         return tuple(roads)
@@ -114,7 +114,7 @@ def _visible_roads(roads: Sequence[Road], camps: Sequence[Camp]) -> tuple[Road, 
 
 
 def _legend(
-    camps: Sequence[Camp], roads: Sequence[Road], width: int, glyphs: Glyphs, full: bool
+    camps: Sequence[Camp], roads: Sequence[FieldRoad], width: int, glyphs: Glyphs, full: bool
 ) -> list[InkLine]:
     """One line that always explains the dagger and, if `full`, as many other symbols as fit."""
     kinds = {camp.kind: camp.sign(glyphs) for camp in reversed(camps)}
@@ -137,7 +137,7 @@ def _legend(
 # Draws the map of the two generals: a hill on each side, and the city in the valley between them.
 
 
-def draw_hills(canvas: Canvas, camps: Sequence[Camp], roads: Sequence[Road], glyphs: Glyphs) -> None:
+def draw_hills(canvas: Canvas, camps: Sequence[Camp], roads: Sequence[FieldRoad], glyphs: Glyphs) -> None:
     """Draw two hilltop camps, the city between them, and the road past its gate."""
     lanes = max(1, min(len(roads), 1 + (canvas.height - 8) // 2))
     spare = max(0, canvas.height - lanes - 10)
@@ -225,7 +225,7 @@ def _name(canvas: Canvas, x: int, y: int, width: int, camp: Camp, glyphs: Glyphs
         at += cell_len(text)
 
 
-def _valley_road(canvas: Canvas, y: int, road: Road, hill: int, middle: int, glyphs: Glyphs) -> None:
+def _valley_road(canvas: Canvas, y: int, road: FieldRoad, hill: int, middle: int, glyphs: Glyphs) -> None:
     first, last = hill // 2, canvas.width - 1 - hill // 2
     eastward = road.sender == 0
     tone = tone_of(road.order, "plain")
@@ -257,7 +257,7 @@ class Roads(Body):
     def draw(self, room: RenderContext) -> Drawing:
         canvas = Canvas(room.width, max(5, room.height))
         camps = tuple(Camp(name, "loyal") for name in self.camps)
-        draw_ring(canvas, camps, tuple(Road(*road) for road in self.roads), room.glyphs)
+        draw_ring(canvas, camps, tuple(FieldRoad(*road) for road in self.roads), room.glyphs)
         return Drawing(canvas.lines())
 
     def text(self) -> Sequence[str]:
@@ -273,7 +273,7 @@ class Roads(Body):
 # Draws the map for three or more generals.
 
 
-def draw_ring(canvas: Canvas, camps: Sequence[Camp], roads: Sequence[Road], glyphs: Glyphs) -> None:
+def draw_ring(canvas: Canvas, camps: Sequence[Camp], roads: Sequence[FieldRoad], glyphs: Glyphs) -> None:
     """Draw the city in the middle, and the camps clockwise on an ellipse, starting in the north."""
     tall = canvas.height
     tents = 1 if tall >= 2 * len(camps) * 0.75 + 5 and tall >= 10 else 0
@@ -355,7 +355,7 @@ def _city(
 
 def _road(
     canvas: Canvas,
-    road: Road,
+    road: FieldRoad,
     start: tuple[float, float],
     end: tuple[float, float],
     gate: tuple[int, int],

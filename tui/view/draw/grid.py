@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import Literal
 
-from tui.view.draw.body import Body, RenderContext, Row, Table
+from tui.view.draw.body import Body, RenderContext, Row, TextTable
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import UNICODE, Glyphs, spell
 from tui.view.draw.lines import (
@@ -34,7 +34,7 @@ MAX_PADDING = 2
 
 
 @dataclass(frozen=True, slots=True)
-class Cell:
+class GridCell:
     """A cell of a table. `place`, `options`, `why`, `turns`, `value` and `keys` are those of `Row`.
 
     If `value` is "", it is the option that starts with the text. If `name` is "", the cell is named after its
@@ -61,7 +61,7 @@ class GridRow:
     """A row of a table: its name, its cells, and a note after them ("4:3 ATTACK", "you")."""
 
     label: str
-    cells: tuple[Cell, ...]
+    cells: tuple[GridCell, ...]
     note: str = ""
     rule_above: bool = False
 
@@ -77,9 +77,9 @@ class Grid(Body):
     def draw(self, room: RenderContext) -> Drawing:
         return layout(self, room.width, room.height, room.cursor, room.glyphs, lit=room.lit)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         rows = [[row.label, *map(_cell_text, row.cells), row.note] for row in self.rows]
-        table = Table(rows, (self.corner, *self.columns))
+        table = TextTable(rows, (self.corner, *self.columns))
         return [*(line.text for line in self.above), table, *(line.text for line in self.below)]
 
     def choices(self) -> Mapping[Place, Row]:
@@ -98,7 +98,7 @@ class Grid(Body):
         return max(width_of_sentences(self.above, self.below), unwrapped_width(self, glyphs))
 
 
-def _choice(cell: Cell, name: str) -> Row:
+def _choice(cell: GridCell, name: str) -> Row:
     """The `Row` of a cell. Its state is "open" if the cell is blank or wrong: the cursor starts there."""
     # Third-party cells may have no value and show only a prefix of the label.
     short = cell.text.lower()
@@ -117,7 +117,7 @@ def _choice(cell: Cell, name: str) -> Row:
     )
 
 
-def _cell_text(cell: Cell) -> str:
+def _cell_text(cell: GridCell) -> str:
     """Render a cell as plain text, with words instead of symbols."""
     match cell.mark:
         case "own":
@@ -130,7 +130,7 @@ def _cell_text(cell: Cell) -> str:
             return cell.text
 
 
-def selectable(cell: Cell) -> bool:
+def selectable(cell: GridCell) -> bool:
     return cell.place is not None or bool(cell.why)
 
 
@@ -279,7 +279,7 @@ def _close_bracket(line: list[Span], at: int, lit: bool) -> list[Span]:
     return [*line[: at - 1], bracket, *line[at:]]
 
 
-def _cell(cell: Cell | None, size: int, here: bool, lit: bool, glyphs: Glyphs) -> list[Span]:
+def _cell(cell: GridCell | None, size: int, here: bool, lit: bool, glyphs: Glyphs) -> list[Span]:
     """The spans of a cell: a bracket or a space, the text, a mark, and spaces up to its size."""
     if cell is None:
         return [(" " * size, "plain")]
@@ -330,7 +330,7 @@ class StateTable(Grid):
     used: tuple[tuple[int, ...], ...] = ()
     sentences: tuple[str, ...] = ()
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         return self.sentences or Grid.text(self)
 
     def draw(self, room: RenderContext) -> Drawing:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from tui.view.draw.body import Body, RenderContext, Table
+from tui.view.draw.body import Body, RenderContext, TextTable
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, width_of
 
@@ -53,9 +53,9 @@ class Growth(Body):
             lines.append(line)
         return Drawing(lines)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         return [
-            Table(
+            TextTable(
                 [(bar.name + (" (now)" if bar.here else ""), f"{bar.count:,}") for bar in chart.bars],
                 chart.heads,
             )

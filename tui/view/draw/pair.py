@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import zip_longest
 from typing import ClassVar
 
-from tui.view.draw.body import Body, RenderContext, Table
+from tui.view.draw.body import Body, RenderContext, TextTable
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Line, all_prose, fit, stack, tint, wrap
@@ -57,12 +57,12 @@ class Pair(Body):
         lines, _ = stack([table, all_prose(self.below, width, glyphs)], room.height)
         return Drawing(lines)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         rows = [
             (seen.left, "does not see" if seen.hidden else "the same" if seen.same else "differs", seen.right)
             for seen in self.lines
         ]
-        return [Table(rows, (self.left, self.viewer, self.right)), *(line.text for line in self.below)]
+        return [TextTable(rows, (self.left, self.viewer, self.right)), *(line.text for line in self.below)]
 
 
 def _line(seen: ComparisonLine, half: int, middle: int, mark: str, tone: str, glyphs: Glyphs) -> list[InkLine]:
@@ -116,9 +116,9 @@ class Ladder(Body):
         lines, _ = stack([rungs, all_prose(self.below, width, glyphs)], room.height)
         return Drawing(lines)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         words = {True: "reached", False: "not reached", None: ""}
-        rungs = Table([(rung.text, words[rung.reached], rung.note) for rung in self.rungs])
+        rungs = TextTable([(rung.text, words[rung.reached], rung.note) for rung in self.rungs])
         return [rungs, *(line.text for line in self.below)]
 
 

@@ -7,7 +7,7 @@ from functools import cache, cached_property
 from typing import overload
 
 from engine.util.cached import cache_by_identity
-from tui.view.draw.body import Body, RenderContext, Row, Table
+from tui.view.draw.body import Body, RenderContext, Row, TextTable
 from tui.view.draw.cells import cell_len
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import (
@@ -45,7 +45,7 @@ class Rows(Body):
     def draw(self, room: RenderContext) -> Drawing:
         return layout(self, room.width, room.height, room.cursor, room.glyphs, lit=room.lit)
 
-    def text(self) -> Sequence[str | Table]:
+    def text(self) -> Sequence[str | TextTable]:
         rows = []
         for row in self.rows:
             cells = list(row.cells)
@@ -54,8 +54,8 @@ class Rows(Body):
             if row.chosen:
                 cells.append("(chosen)")
             rows.append(cells)
-        lines: list[str | Table] = [line.text for line in self.above]
-        lines += [Table(rows, self.columns), *(line.text for line in self.below)]
+        lines: list[str | TextTable] = [line.text for line in self.above]
+        lines += [TextTable(rows, self.columns), *(line.text for line in self.below)]
         return [*lines, f"{self.meter[0]} of {self.meter[1]}"] if self.meter else lines
 
     def choices(self) -> Mapping[Place, Row]:

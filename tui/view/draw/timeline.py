@@ -21,7 +21,7 @@ class Arrow:
 
     Attributes:
         column: the column in which it was sent; -1 if that was before the first one.
-        order: as in `Road`.
+        order: as in `FieldRoad`.
         state: "open" means that it is still in transit.
         arrives: the column in which it arrives; None in synchronous protocols.
         text: the full content, if it is shown.

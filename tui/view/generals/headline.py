@@ -11,7 +11,7 @@ from engine.model.run import Run
 from engine.util.grammar import join_names
 from levels.phrases import decision_text, format_sentence, number_word, order_of, shown
 from levels.stage.snapshot import Snapshot
-from tui.view.generals.vote_account import Votes
+from tui.view.generals.vote_account import VoteAccount
 from tui.view.stage.account import Account, Facts
 from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import Visibility, VisibleMessage, decisions_of
@@ -76,7 +76,7 @@ def account_of(sight: Visibility, after: int | None = None) -> Account:
     """The evidence after a round; by default, as far as the player may look ahead."""
     machine = sight.model.machine
     votes = sight.has_commander and type(machine).ballots is not Machine.ballots
-    kind = presenter_of(machine).account or (Votes if votes else Facts)
+    kind = presenter_of(machine).account or (VoteAccount if votes else Facts)
     if after is None and kind.recounts and sight.ahead is not sight.run:
         after = sight.round
     if after is None:

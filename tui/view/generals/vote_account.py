@@ -8,7 +8,7 @@ from tui.view.stage.account import Account, Cause, Vote, missing_reports, score,
 from tui.view.stage.visibility import VisibleMessage
 
 
-class Votes(Account):
+class VoteAccount(Account):
     def evidence(self, process: int) -> tuple[Caption, ...]:
         heard, ballot = self._heard(process), self._final(process)
         votes = _votes(process, ballot) if ballot else map(self.vote, heard)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from itertools import cycle
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import follow, readers
 from engine.language.readable import readable
 from engine.util.grammar import join_names
@@ -53,7 +53,7 @@ class AttackShow(Presentation):
     def saved_state(self) -> str:
         return self._place_and_counts()
 
-    def _caption(self, start: Position, lies: Mapping[int, int]) -> str:
+    def _caption(self, start: AttackPosition, lies: Mapping[int, int]) -> str:
         return ", ".join(f"{lies.get(each, 'nothing')} to {start.names[each]}" for each in self._receivers)
 
     def _build_pages(self) -> Iterator[HallSlide]:
@@ -71,7 +71,7 @@ class AttackShow(Presentation):
         yield from paragraphs(level.text.won, "What it means")
         yield HallSlide("end", big="Questions?")
 
-    def _results(self, end: Position) -> tuple[str, str]:
+    def _results(self, end: AttackPosition) -> tuple[str, str]:
         starter = self._target.starter
         voters = (frame_of(starter, end).processes[each] for each in self._receivers)
         picks = (f"{e.name} picks {readable(e.values[self._forecast.pick].get(e.name))}" for e in voters)

@@ -13,7 +13,7 @@ from levels.game import moves
 from levels.game.level_cache import with_cases
 from levels.game.play import play, start
 from levels.game.position import Position
-from levels.lecture.hall.outcome import Outcome
+from levels.lecture.hall.outcome import GroupOutcome
 from levels.phrases import columns, format_sentence, received_text, shown
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import Snapshot
@@ -21,7 +21,7 @@ from levels.stage.solution import Solution
 from tui.view.board.as_text import body_lines
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body
-from tui.view.draw.grid import Cell, Grid
+from tui.view.draw.grid import Grid, GridCell
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.game_board import board_of
@@ -122,7 +122,7 @@ def _unboxed(cells: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(cell.replace("[ ]", "").strip() for cell in cells)
 
 
-def _unmarked(cell: Cell) -> Cell:
+def _unmarked(cell: GridCell) -> GridCell:
     return replace(cell, mark="") if cell.mark == "lie" else cell
 
 
@@ -198,7 +198,7 @@ _MOVES_PER_PAGE: Final = 4
 
 
 def solution_pages(
-    level: Level, number: int, solution: Solution, outcomes: Sequence[Outcome]
+    level: Level, number: int, solution: Solution, outcomes: Sequence[GroupOutcome]
 ) -> Iterator[HallSlide]:
     """`outcomes` are those of the stage's vote; empty if it has none."""
     because = format_sentence(solution.because.text)

@@ -8,7 +8,7 @@ from typing import Literal
 from levels.format.io.problems import join_words
 from levels.key_text import fill_keys, template
 from levels.lecture.hall.ballot import Ballot
-from levels.lecture.hall.outcome import Outcome
+from levels.lecture.hall.outcome import GroupOutcome
 from tui.view.board.film import Animation
 from tui.view.draw.lines import Place
 
@@ -60,7 +60,7 @@ def paragraphs(text: str | None, head: str = "") -> list[HallSlide]:
     return [HallSlide("text", head, lines=(part,)) for part in parts if part]
 
 
-def answers(ballot: Ballot, counts: Sequence[int | None], outcomes: Sequence[Outcome]) -> list[HallSlide]:
+def answers(ballot: Ballot, counts: Sequence[int | None], outcomes: Sequence[GroupOutcome]) -> list[HallSlide]:
     """A result page for each group, largest first. Groups with the same outcome share a page.
 
     `counts` and `outcomes` have one item per option. A count is None if none was entered.
@@ -95,6 +95,6 @@ def tally(
     return HallSlide("answer", chosen, str(count), f"of {total} of you", deed, why, right=right)
 
 
-def _grouping_key(outcome: Outcome) -> tuple[str, ...]:
+def _grouping_key(outcome: GroupOutcome) -> tuple[str, ...]:
     """A key that groups outcomes differing only in numbers and their plurals, such as hours or L1 and L2."""
     return (outcome.deed, *(re.sub(r"\d+(?:( \w+?)s?\b)?", r"#\1", why) for why in outcome.why))

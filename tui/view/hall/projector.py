@@ -5,7 +5,7 @@ from math import ceil
 from engine.model.orders import ATTACK
 from levels.lecture.room.army import PHASES, Army
 from levels.lecture.room.lecture import GAMES, Lecture
-from levels.lecture.room.room import Result, rules
+from levels.lecture.room.room import RoomResult, rules
 from tui.view.hall.pages import HallSlide
 from tui.view.reports.playback import Slide, slides_of
 
@@ -22,7 +22,7 @@ _THEOREMS = {
 _LUCKY = "You were lucky. The replay shows how a traitor wins."
 
 
-def _was_lucky(result: Result) -> bool:
+def _was_lucky(result: RoomResult) -> bool:
     """Whether the protocol could have been beaten, but no traitor did it."""
     return (result.size, result.signed) == (3, False) and not result.fell_by_protocol
 

@@ -15,7 +15,7 @@ from levels.format.placeholders import fill_outcome
 from levels.game.level_cache import LevelCache
 from levels.game.play import start
 from levels.lecture.hall.ballot import Ballot, Option, answered_in, audience_predictions, ballot_of, stage_of
-from levels.lecture.hall.outcome import Outcome, compared, outcome
+from levels.lecture.hall.outcome import GroupOutcome, compared, outcome
 from levels.phrases import format_sentence
 from levels.stage.solution import Solution
 from levels.stage.turns import CannotBePlayed, Stopped
@@ -48,7 +48,7 @@ class NothingToVoteOn(ValueError):
 
 @dataclass(slots=True)
 class _StageResults:
-    outcomes: list[Outcome] = field(default_factory=list)
+    outcomes: list[GroupOutcome] = field(default_factory=list)
     solution: Solution | None = None
     pages: tuple[HallSlide, ...] = ()
     """The pages that show `solution`."""

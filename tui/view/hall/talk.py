@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from levels.codex import Entry, slides_of
+from levels.codex import CodexEntry, slides_of
 from levels.format.campaign import shipped
 from levels.format.level import Level
 from levels.game.level_cache import LevelCache
@@ -35,7 +35,7 @@ class _Vote:
 
 
 class Talk(Presentation):
-    def __init__(self, entry: Entry, home: Home) -> None:
+    def __init__(self, entry: CodexEntry, home: Home) -> None:
         pack = shipped()
         super().__init__(replace(pack.level(pack.ids[0]), id=entry.id))  # Only its id is read.
         self._title, self._slides = entry.title, slides_of(entry)

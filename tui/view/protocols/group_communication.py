@@ -7,14 +7,14 @@ from engine.model.day import TimeoutAction
 from engine.protocols.middleware.group.messages import Copy, News
 from engine.util.grammar import join_names
 from tui.view.generals.bands.chart_rows import Step
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
 
 RESOURCE_BAR_WIDTH = 12
 """The width of the bar for the whole shared resource, in cells."""
 
 
-class GroupNarrator(Narrator):
+class GroupNarrator(DayNarrator):
     """A group in which one member sends one message."""
 
     def action(self, deed: TimeoutAction) -> str:
@@ -25,21 +25,23 @@ class GroupNarrator(Narrator):
             return ""
         return f"cuts 1/{len(step.after.views[step.after.log[0][0] - 1])}"
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         if self.goal != "view-synchrony":
             return None
         cuts = [
             step for step in self.steps if self.result(step) and step.process not in self.day.run.now.crashed
         ]
         if not cuts:
-            return Cause("no survivor ever got the message, so nobody cut a share", ())
+            return DayCause("no survivor ever got the message, so nobody cut a share", ())
         if len({self.result(step) for step in cuts}) > 1:
-            return Cause("the group split up, and only those who stay on each other's lists count", cuts)
+            return DayCause("the group split up, and only those who stay on each other's lists count", cuts)
         readers = self.names(sorted(step.process for step in cuts))
         if all(len(self.states[step.process].views) == 1 for step in cuts):
-            return Cause(f"{readers} got the message in time, so no list changed, and the shares match", cuts)
+            return DayCause(
+                f"{readers} got the message in time, so no list changed, and the shares match", cuts
+            )
         when = "before" if cuts[0].after.log[0][0] == 1 else "after"
-        return Cause(f"{readers} got the message {when} the list changed, so the shares match", cuts)
+        return DayCause(f"{readers} got the message {when} the list changed, so the shares match", cuts)
 
     def success(self) -> Evidence:
         return [*self.turning_points(), *self.timeouts(), *(step for step, _ in self.work())]
@@ -65,7 +67,7 @@ class GroupPresenter(Presenter):
         gone = [self.machine.names[member] for member in before if member not in after]
         return f"crosses off {join_names(gone)}: list of {len(after)}" if gone else ""
 
-    def narrator(self, couriers: bool) -> type[Narrator] | None:
+    def narrator(self, couriers: bool) -> type[DayNarrator] | None:
         return GroupNarrator if sum(self.machine.programme) == 1 and not couriers else None
 
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:

@@ -2,11 +2,11 @@
 
 from engine.model.day import TimeoutAction
 from engine.util.grammar import join_names
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Presenter
 
 
-class SlotNarrator(Narrator):
+class SlotNarrator(DayNarrator):
     """Two towers that tell each other which slots are taken."""
 
     def action(self, deed: TimeoutAction) -> str:
@@ -20,7 +20,7 @@ class SlotNarrator(Narrator):
             else "gave out no slot",
         )
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         if self.goal != "one-a-slot" or not self.day.lines:
             return None
         line = next((line for line in self.day.lines if line.fate != "arrives"), self.day.lines[0])
@@ -28,9 +28,9 @@ class SlotNarrator(Narrator):
         tower = line.message.receiver
         calls = [deed.step for deed in self.day.deeds if deed.process == tower and deed.step > line.sent]
         if not calls and self.states[tower].called == self.machine.planes[tower]:
-            return Cause(f"{reader} had no more planes to place, so it did not need {text}", [line])
+            return DayCause(f"{reader} had no more planes to place, so it did not need {text}", [line])
         if calls and line.step and line.step < calls[0] and line.fate in ("arrives", "late"):
-            return Cause(
+            return DayCause(
                 f"{text} reached {reader} before its next plane called, so it skipped that slot", [line]
             )
         return None
@@ -46,5 +46,5 @@ class SlotPresenter(Presenter):
         "planes circling": ("planes circling", "has {} of its planes circling"),
     }
 
-    def narrator(self, couriers: bool) -> type[Narrator] | None:
+    def narrator(self, couriers: bool) -> type[DayNarrator] | None:
         return SlotNarrator if self.machine.rule == "tell" and not couriers else None

@@ -6,7 +6,7 @@ from typing import Any
 from engine.model.day import TimeoutAction
 from engine.protocols.middleware.lock_service import Lease
 from tui.view.generals.bands.chart_rows import Step
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
 
 CLIENT_STAGES = {
@@ -19,7 +19,7 @@ CLIENT_STAGES = {
 WITHOUT_TOKEN = {"grant": "the lock", "release": "returns it", "write": "writes an entry", "written": "done"}
 
 
-class LockNarrator(Narrator):
+class LockNarrator(DayNarrator):
     def action(self, deed: TimeoutAction) -> str:
         return f"token {deed.key.token} expires" if isinstance(deed.key, Lease) else deed.text
 
@@ -28,29 +28,29 @@ class LockNarrator(Narrator):
         stale = writes[1:] and writes != step.before.writes and writes[-1] < writes[-2]
         return f"entry {writes[-1]} overwrites {writes[-2]}" if stale else ""
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         grants, writes, crashed = self._sent("grant"), self._sent("write"), self.day.run.now.crashed
         if self.goal == "no-overwrite" and len(writes) == 2 and not self.machine.fencing:
             old, new = (self.name(w.message.sender) for w in sorted(writes, key=lambda w: w.message.payload))
             if all(line.step for line in writes):
-                return Cause(
+                return DayCause(
                     f"{old} had the older token and wrote first, so {new}'s newer entry stayed", writes
                 )
         for notice in self._sent("expired") if self.goal == "no-overwrite" else ():
             client = notice.message.receiver
             if notice.step and all(line.message.sender != client for line in writes):
                 text = f"“stop” reached {self.name(client)} in time, so the old entry was never written"
-                return Cause(text, [notice])
+                return DayCause(text, [notice])
         if self.goal != "progress" or self.machine.lease or not grants:
             return None
         holder, returns = grants[0].message.receiver, self._sent("release")
         if holder not in crashed and any(p < self.machine.clients for p in crashed):
             text = f"{self.name(holder)}'s request arrived first, so {self.name(holder)} did not have to wait"
-            return Cause(text, grants[:1])
+            return DayCause(text, grants[:1])
         if len(grants) == 1 or not returns:
             return None
         text = f"{self.name(holder)} had the lock first and returned it, so nobody was left waiting"
-        return Cause(text, returns[:1])
+        return DayCause(text, returns[:1])
 
     def success(self) -> Evidence:
         if self.goal == "progress":
@@ -78,7 +78,7 @@ class LockPresenter(Presenter):
         stages = CLIENT_STAGES | {"waiting": "is waiting", "stopped": "stopped"}
         return facts | {"lock": stages[now.states[process].stage]}
 
-    def narrator(self, couriers: bool) -> type[Narrator] | None:
+    def narrator(self, couriers: bool) -> type[DayNarrator] | None:
         return None if couriers else LockNarrator
 
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:

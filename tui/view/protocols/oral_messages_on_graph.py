@@ -3,11 +3,11 @@
 from engine.util.grammar import join_names
 from levels.phrases import number_word, shown
 from tui.view.draw.toned import Caption
-from tui.view.generals.vote_account import Votes
+from tui.view.generals.vote_account import VoteAccount
 from tui.view.stage.presenter import Presenter
 
 
-class Routes(Votes):
+class Routes(VoteAccount):
     def unused_roads(self) -> str:
         machine, name = self.machine, self.sight.name
         if machine.count == len(machine.neighbours[0]):

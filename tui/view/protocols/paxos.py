@@ -8,7 +8,7 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from engine.model.cluster.moment import Change
-from engine.model.day import Line, TimeoutAction
+from engine.model.day import DayMessage, TimeoutAction
 from engine.model.run import Run
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accept, Accepted, Acceptor, Prepare, Promise
@@ -16,12 +16,12 @@ from engine.util.grammar import join_names, upper
 from levels.phrases import plural, shown
 from tui.view.draw.lines import InkLine, Span
 from tui.view.generals.bands.chart_rows import Step
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
-from tui.view.war_room.details import Claim, Details, Look, Write
+from tui.view.war_room.details import Claim, ClientWrite, Details, Look
 
 
-class Says(Enum):
+class PaxosSentence(Enum):
     OWN = "{who} proposed its own {value}, as no promise reported a value."
     ADOPTED = "{who} proposed {value}, which {whom} had accepted in ballot {ballot}."
     IGNORED = "{who} proposed {value}, although {whom} reported {other} from ballot {ballot}."
@@ -101,15 +101,15 @@ class PaxosDetails(Details):
         sizes = (self.paxos.quorum_size(p) for p in up if p in self.paxos.proposers)
         return sum(p in self.paxos.acceptors for p in up) >= min(sizes, default=self.paxos.majority)
 
-    def writes(self) -> Sequence[Write]:
+    def writes(self) -> Sequence[ClientWrite]:
         """Each proposer's wish. Its client hears the proposer's first decision, whatever is really chosen."""
         return [self._write(p, self.states[p].own, self.moment.now.decisions[p]) for p in self.paxos.proposers]
 
-    def _write(self, proposer: int, own: str, told: str | None) -> Write:
+    def _write(self, proposer: int, own: str, told: str | None) -> ClientWrite:
         name = f"{self.model.name(proposer)}'s {own.upper()}"
         if told == own:
-            return Write(name, "confirmed", "" if self._is_chosen(own) else "but not chosen")
-        return Write(name, "lost" if told else "waiting", "but chosen" if self._is_chosen(own) else "")
+            return ClientWrite(name, "confirmed", "" if self._is_chosen(own) else "but not chosen")
+        return ClientWrite(name, "lost" if told else "waiting", "but chosen" if self._is_chosen(own) else "")
 
     def _is_chosen(self, value: str) -> bool:
         return any(value == chosen for _, chosen in self.moment.now.noted)
@@ -123,22 +123,26 @@ class PaxosDetails(Details):
         facts = {"who": who, "value": after.value.upper(), "total": len(self.paxos.acceptors)}
         if before.phase != after.phase == "accept":
             whom, ballot, other = max(after.promises, key=lambda report: report[1])
-            kind = Says.ADOPTED if other == after.value else Says.IGNORED
-            yield self.say(kind if ballot else Says.OWN, whom=whom, ballot=ballot, other=other.upper(), **facts)
+            kind = PaxosSentence.ADOPTED if other == after.value else PaxosSentence.IGNORED
+            yield self.say(
+                kind if ballot else PaxosSentence.OWN, whom=whom, ballot=ballot, other=other.upper(), **facts
+            )
             if len(after.promises) < self.paxos.majority:
-                yield self.say(Says.FEW_PROMISES, count=len(after.promises), **facts)
+                yield self.say(PaxosSentence.FEW_PROMISES, count=len(after.promises), **facts)
         elif before.phase != after.phase == "learned" and len(after.votes) < self.paxos.majority:
-            yield self.say(Says.FEW_VOTES, count=len(after.votes), **facts)
+            yield self.say(PaxosSentence.FEW_VOTES, count=len(after.votes), **facts)
 
     def _promise(self, change: Change) -> Iterator[Claim]:
         _, who, before, after = change
         if after.promised < before.promised:
-            kind = Says.LOWERED if after.promised else Says.FORGOT
+            kind = PaxosSentence.LOWERED if after.promised else PaxosSentence.FORGOT
             yield self.say(kind, who=who, promised=before.promised, ballot=after.promised)
         hidden = [entry for entry in after.log if after.accepted[0] < entry[0] < after.promised]
         if hidden and after.promised != before.promised:
             ballot, value = hidden[-1]
-            yield self.say(Says.HID, who=who, promised=after.promised, ballot=ballot, value=value.upper())
+            yield self.say(
+                PaxosSentence.HID, who=who, promised=after.promised, ballot=ballot, value=value.upper()
+            )
 
     def _vote(self, change: Change) -> Iterator[Claim]:
         """A routine vote is told only if it breaks safety."""
@@ -148,47 +152,47 @@ class PaxosDetails(Details):
         voters = tuple(a for a in self.paxos.acceptors if after.accepted in states[a].log)
         facts = {"ballot": after.accepted[0], "value": after.accepted[1].upper()}
         if broke := after.accepted[0] < before.sworn:
-            yield self.say(Says.BROKE, who=who, promised=before.sworn, **facts)
+            yield self.say(PaxosSentence.BROKE, who=who, promised=before.sworn, **facts)
         if len(voters) == self.paxos.majority and after.accepted in self.moment.now.noted:
-            yield self.say(Says.CHOSE, who=voters, **facts)
+            yield self.say(PaxosSentence.CHOSE, who=voters, **facts)
         elif not broke and any(violation.time == time for violation in self.moment.violations):
-            yield self.say(Says.VOTED, who=who, **facts)
+            yield self.say(PaxosSentence.VOTED, who=who, **facts)
 
     def stories(self, side: tuple[int, ...]) -> Iterator[Claim]:
         """The proposer with the highest unfinished ballot on this side; if none is, the last to finish."""
         up = self.moment.running(side)
         busy = {p: state for p, state in up.items() if p in self.paxos.proposers and state.phase != "learned"}
         if (who := self.paxos.current_leader(busy or up)) is None:
-            yield self.say(Says.NO_PROPOSER, who=tuple(up))
+            yield self.say(PaxosSentence.NO_PROPOSER, who=tuple(up))
             return
         state, needed = up[who], self.paxos.quorum_size(who)
         facts = {"who": who, "ballot": state.ballot, "value": state.value.upper()}
         acceptors = [a for a in up if a in self.paxos.acceptors]
         ahead = tuple(a for a in acceptors if up[a].promised > state.ballot != up[a].accepted[0])
         if not busy:
-            kind = Says.KNOWS if state.value == state.own else Says.LOST
+            kind = PaxosSentence.KNOWS if state.value == state.own else PaxosSentence.LOST
             sure = len(state.votes) >= self.paxos.majority
-            yield self.say(kind if sure else Says.BELIEVES, other=state.own.upper(), **facts)
+            yield self.say(kind if sure else PaxosSentence.BELIEVES, other=state.own.upper(), **facts)
             if not any(self.moment.sides):
-                yield self.say(Says.IDLE, who=who)
+                yield self.say(PaxosSentence.IDLE, who=who)
         elif len(acceptors) < needed:
-            yield self.say(Says.CUT_OFF, needed=needed, count=len(acceptors), **facts)
+            yield self.say(PaxosSentence.CUT_OFF, needed=needed, count=len(acceptors), **facts)
         elif len(acceptors) - len(ahead) < needed:
-            yield self.say(Says.OVERTAKEN, whom=ahead, **facts)
+            yield self.say(PaxosSentence.OVERTAKEN, whom=ahead, **facts)
         elif self._is_chosen(state.value) and self.moment.now.decisions[who] is None:
-            yield self.say(Says.UNAWARE, **facts)
+            yield self.say(PaxosSentence.UNAWARE, **facts)
         else:
-            yield self.say(Says.PROPOSES if state.value else Says.PREPARES, **facts)
+            yield self.say(PaxosSentence.PROPOSES if state.value else PaxosSentence.PREPARES, **facts)
 
 
 def _value(value: str) -> Span:
     return value.upper(), f"{value} bold"
 
 
-class PaxosNarrator(Narrator):
+class PaxosNarrator(DayNarrator):
     endless = "each ballot outbids the last forever, and nothing is decided"
 
-    def letter(self, line: Line) -> str:
+    def letter(self, line: DayMessage) -> str:
         match line.message.payload:
             case Prepare(ballot):
                 return f"ballot {ballot}: will you promise?"
@@ -234,7 +238,7 @@ class PaxosNarrator(Narrator):
             return (f"voted {shown(state.accepted[1])}" if state.accepted[0] else "no vote",)
         return (f"decides {shown(state.value)}" if state.phase == "learned" else "still waiting",)
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         if not self._choices or self.goal not in ("cycle", "agreement"):
             return None
         choice = self._choices[0]
@@ -242,19 +246,19 @@ class PaxosNarrator(Narrator):
         order, ballot = shown(choice.payload.value), choice.payload.ballot
         if self.goal == "agreement":
             if (report := self._binding_report(choice.payload.value)) is None:
-                return Cause(f"only {order} ever got enough votes", [choice])
+                return DayCause(f"only {order} ever got enough votes", [choice])
             voter, proposer = self.name(report.message.sender), self.name(report.message.receiver)
             text = f"{voter} remembered voting for {order} and told {proposer}, who had to propose it too"
-            return Cause(text, [choice, report])
+            return DayCause(text, [choice, report])
         if piled := self._pile(choice):
             ballots = join_names([str(line.message.payload.ballot) for line in piled])
             text = f"the late letters of ballots {ballots} piled up, so nothing repeated exactly"
-            return Cause(f"{text}, and ballot {ballot} chose {order}", [*piled, choice])
+            return DayCause(f"{text}, and ballot {ballot} chose {order}", [*piled, choice])
         proposer = self.name(choice.line.message.sender)
         text = f"{proposer}'s call to vote in ballot {ballot} arrived before any higher ballot, so {order} won"
-        return Cause(text, [choice.line, choice])
+        return DayCause(text, [choice.line, choice])
 
-    def _binding_report(self, order: str) -> Line | None:
+    def _binding_report(self, order: str) -> DayMessage | None:
         """The promise whose old vote first made a proposer ask for this order instead of their own."""
         for step in self.steps:
             if isinstance(step.payload, Promise) and step.before.phase == "prepare" != step.after.phase:
@@ -268,7 +272,7 @@ class PaxosNarrator(Narrator):
                     )
         return None
 
-    def _pile(self, choice: Step) -> list[Line]:
+    def _pile(self, choice: Step) -> list[DayMessage]:
         """The late letters, if they are of one kind and all still on their way when the order is chosen."""
         late = [line for line in self.day.lines if line.fate == "late" and line.sent < choice.number]
         alike = len({type(line.message.payload) for line in late}) == 1
@@ -355,7 +359,7 @@ class PaxosPresenter(Presenter):
         "accepted": ("voted for", "voted for {}"),
     }
 
-    def narrator(self, couriers: bool) -> type[Narrator]:
+    def narrator(self, couriers: bool) -> type[DayNarrator]:
         return PaxosNarrator
 
     def facts(self, process: int, now: Any, spoken: bool = False) -> dict[str, str]:

@@ -7,17 +7,17 @@ from itertools import combinations
 from typing import Any
 
 from engine.model.cluster.moment import Change
-from engine.model.day import Line, TimeoutAction
+from engine.model.day import DayMessage, TimeoutAction
 from engine.protocols.pbft.machine import LivePbft, requests_text
 from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange, executed
 from levels.phrases import number_word
 from tui.view.draw.lines import InkLine, Span
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
-from tui.view.war_room.details import WRITES, Claim, Details, Look, Write
+from tui.view.war_room.details import WRITES, Claim, ClientWrite, Details, Look
 
 
-class Says(Enum):
+class PbftSentence(Enum):
     # Events.
     PREPARES = "{who} prepares {request} as number {number}."
     COMMITS = "{who} commits {request} as number {number}, with {votes} votes."
@@ -86,44 +86,48 @@ class PbftDetails(Details):
         enough = max(prepared.values(), default=0) + faults > (len(self.states) + faults) // 2
         return enough or any(request in dict(state.committed).values() for state in loyal)
 
-    def writes(self) -> Sequence[Write]:
+    def writes(self) -> Sequence[ClientWrite]:
         """Unconfirmed writes come last. The rest are ordered by how many others their first replica knew."""
         taken = sorted((state.known.index(each), each) for state in self.states for each in state.taken)
         found = map(self._write, (*self.pbft.requests, *(request for _, request in taken)))
         return sorted(found, key=lambda write: write.status != "confirmed")[-WRITES:]
 
-    def _write(self, request: str) -> Write:
+    def _write(self, request: str) -> ClientWrite:
         """Two replies match if both replicas executed the same requests before this one."""
         orders = [executed(state.committed) for state in self._loyal.values()]
         replies = Counter(order[: order.index(request)] for order in orders if request in order)
         if (missing := self.pbft.faults + 1 - max(replies.values(), default=0)) <= 0:
-            return Write(request, "confirmed")
+            return ClientWrite(request, "confirmed")
         if missing > len(orders) - replies.total():
-            return Write(request, "lost", "too few loyal replies can match")
-        return Write(request, "waiting", "but committed" if self._is_committed(request) else "")
+            return ClientWrite(request, "lost", "too few loyal replies can match")
+        return ClientWrite(request, "waiting", "but committed" if self._is_committed(request) else "")
 
     def events(self, change: Change) -> Iterator[Claim]:
         _, who, before, after = change
         if who not in self._loyal:
             return
         for view, _, report in (each for each in after.changes - before.changes if each[1] == who):
-            yield self.say(Says.HIDES if before.prepared and not report else Says.LEAVES, who=who, view=view)
+            yield self.say(
+                PbftSentence.HIDES if before.prepared and not report else PbftSentence.LEAVES,
+                who=who,
+                view=view,
+            )
         if self.pbft.current_leader({who: after}) == who and (after.view > before.view or not before.active):
-            yield self.say(Says.TAKES_OVER, who=who, view=after.view)
+            yield self.say(PbftSentence.TAKES_OVER, who=who, view=after.view)
         if commits := {*after.committed} - {*before.committed}:
             number, request = min(commits)
             votes = sum(key == (after.view, number, request) for key, _ in after.commits)
-            yield self.say(Says.COMMITS, who=who, request=request, number=number, votes=votes)
+            yield self.say(PbftSentence.COMMITS, who=who, request=request, number=number, votes=votes)
         elif prepared := after.prepared - before.prepared:
             _, number, request = min(prepared)
-            yield self.say(Says.PREPARES, who=who, request=request, number=number)
+            yield self.say(PbftSentence.PREPARES, who=who, request=request, number=number)
         if done := executed(after.committed)[len(executed(before.committed)) :]:
-            yield self.say(Says.EXECUTES, who=who, entries=done)
+            yield self.say(PbftSentence.EXECUTES, who=who, entries=done)
 
     def stories(self, side: tuple[int, ...]) -> Iterator[str]:
         up = self.moment.running(side)
         if up and not self.has_quorum(side):
-            yield self.say(Says.NO_QUORUM, who=tuple(up), needed=self.pbft.quorum)
+            yield self.say(PbftSentence.NO_QUORUM, who=tuple(up), needed=self.pbft.quorum)
         elif loyal := {p: state for p, state in self._loyal.items() if p in up}:
             yield self._latest_view(max(state.view for state in loyal.values()), loyal, up)
 
@@ -131,25 +135,37 @@ class PbftDetails(Details):
         primary = self.pbft.primary(view)
         if who := tuple(p for p, state in loyal.items() if state.view == view and not state.active):
             if primary not in loyal or (loyal[primary].view == view and loyal[primary].active):
-                return self.say(Says.AWAITS if primary in up else Says.ABSENT, who=who, view=view, whom=primary)
+                return self.say(
+                    PbftSentence.AWAITS if primary in up else PbftSentence.ABSENT,
+                    who=who,
+                    view=view,
+                    whom=primary,
+                )
             votes = sum(asked == view for asked, _, _ in loyal[primary].changes)
-            return self.say(Says.ASKS, who=who, view=view, whom=primary, votes=votes, needed=self.pbft.quorum)
+            return self.say(
+                PbftSentence.ASKS, who=who, view=view, whom=primary, votes=votes, needed=self.pbft.quorum
+            )
         request = next((each for state in loyal.values() for each in self.pbft.waiting_for(state)), None)
         if request is None:
-            return self.say(Says.IDLE if primary in up else Says.GONE, who=primary, view=view, whom=(*loyal,))
+            return self.say(
+                PbftSentence.IDLE if primary in up else PbftSentence.GONE,
+                who=primary,
+                view=view,
+                whom=(*loyal,),
+            )
         told = sorted((p, *key[1:]) for p, state in loyal.items() for key in state.proposed if key[0] == view)
         for (p, number, ours), (q, same, theirs) in combinations(told, 2):
             if number == same and ours != theirs:
-                return self.say(Says.TOLD_APART, who=primary, whom=(p, q), number=number)
+                return self.say(PbftSentence.TOLD_APART, who=primary, whom=(p, q), number=number)
         who = tuple(p for p, state in loyal.items() if request in self.pbft.waiting_for(state))
         unaware = tuple(p for p in who if request not in dict(loyal[p].committed).values())
         if unaware and self._is_committed(request):
-            return self.say(Says.UNAWARE, who=unaware, request=request)
-        return self.say(Says.WAITS, who=who, request=request)
+            return self.say(PbftSentence.UNAWARE, who=unaware, request=request)
+        return self.say(PbftSentence.WAITS, who=who, request=request)
 
 
-class PbftNarrator(Narrator):
-    def letter(self, line: Line) -> str:
+class PbftNarrator(DayNarrator):
+    def letter(self, line: DayMessage) -> str:
         match line.message.payload:
             case PrePrepare(_, number, request):
                 return f"proposes {request} as entry {number}"
@@ -177,28 +193,30 @@ class PbftNarrator(Narrator):
             return ("leads",)
         return (f"{'follows' if state.active else 'wants'} {self.name(leader)}",)
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         quorum = number_word(self.machine.quorum)
         if self.goal == "office":
             asking = self._sent(ViewChange)
             senders = {line.message.sender for line in asking}
             if not asking and self.machine.views > 1 and all(state.committed for state in self.states):
                 text = "everybody got enough commits in time, so nobody asked for a new leader"
-                return Cause(text, self._sent(Commit))
+                return DayCause(text, self._sent(Commit))
             if 0 < len(senders) < self.machine.quorum:
-                return Cause(
+                return DayCause(
                     f"only {self.names(sorted(senders))} asked for a new leader, and it takes {quorum}", asking
                 )
         if self.goal != "agreement":
             return None
-        backers: dict[tuple[int, str], list[Line]] = {}
+        backers: dict[tuple[int, str], list[DayMessage]] = {}
         for line in self._sent(PrePrepare, Prepare):
             backers.setdefault((line.message.payload.number, line.message.payload.request), []).append(line)
         for (number, request), lines in backers.items():
             senders = {line.message.sender for line in lines}
             if len(senders) < self.machine.quorum and sum(at == number for at, _ in backers) > 1:
                 names = self.names(sorted(senders))
-                return Cause(f"only {names} backed {request} as entry {number}, and it takes {quorum}", lines)
+                return DayCause(
+                    f"only {names} backed {request} as entry {number}, and it takes {quorum}", lines
+                )
         return None
 
     def success(self) -> Evidence:
@@ -212,8 +230,8 @@ class PbftPresenter(Presenter):
         "committed": ("committed", "has committed {}"),
     }
 
-    def narrator(self, couriers: bool) -> type[Narrator]:
-        return Narrator if couriers else PbftNarrator
+    def narrator(self, couriers: bool) -> type[DayNarrator]:
+        return DayNarrator if couriers else PbftNarrator
 
     def facts(self, process: int, now: Any, spoken: bool = False) -> dict[str, str]:
         state = now.states[process]

@@ -2,11 +2,11 @@
 
 from typing import Any
 
-from engine.model.day import Line, TimeoutAction
+from engine.model.day import DayMessage, TimeoutAction
 from engine.protocols.middleware.pubsub.qos import Again, MessageId, Packet
 from engine.util.grammar import join_names
 from tui.view.generals.bands.chart_rows import Step
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
 
 _BROKER = 0
@@ -18,7 +18,7 @@ def _needs(packet: Packet) -> list[MessageId]:
     return [(p, count) for p, count in counts if count]
 
 
-class PubSubNarrator(Narrator):
+class PubSubNarrator(DayNarrator):
     """The last process is the reader who matters."""
 
     caption = "what they read today, in order"
@@ -34,7 +34,7 @@ class PubSubNarrator(Narrator):
             return (1, self.machine.letters - 1), (1, self.machine.letters)
         return (1, 1), (self.machine.answerer, 1)
 
-    def letter(self, line: Line) -> str:
+    def letter(self, line: DayMessage) -> str:
         packet = line.message.payload
         if packet.stamp:
             title: str = self.machine.title(packet.ident)
@@ -70,7 +70,7 @@ class PubSubNarrator(Narrator):
     def _arrivals(self, process: int) -> list[Step]:
         return [s for s in self.steps if s.process == process and s.line and s.payload.what == "news"]
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         if self.goal == "at-most-once":
             return self._no_duplicate()
         if self.goal == "answer-unblocked" and self.machine.answerer:
@@ -91,31 +91,33 @@ class PubSubNarrator(Narrator):
                 text = f"{who} cannot answer before he gets {first}, so your delay held up {second} as well"
             elif judge == _BROKER and step.process != _BROKER:
                 text = f"{first} already had its number, so {self.name(step.process)} waited for it"
-        return Cause(text, [step.line for step in both])
+        return DayCause(text, [step.line for step in both])
 
-    def _not_blocked(self) -> Cause | None:
+    def _not_blocked(self) -> DayCause | None:
         name, title, reader = self.name(self._reader), self.machine.title, self.states[self._reader]
         question, answer = self._pair
         lost = [line for line in self.day.lines if line.fate == "captured"]
         if question not in reader.read:
-            return Cause(f"{name} must get the question too, but {title(question)} never arrived", lost)
+            return DayCause(f"{name} must get the question too, but {title(question)} never arrived", lost)
         arrival = next((step for step in self._arrivals(self._reader) if step.payload.ident == answer), None)
         if arrival is None:
-            return Cause(f"{title(answer)} never reached {name}, so there was nothing to hold back", lost)
+            return DayCause(f"{title(answer)} never reached {name}, so there was nothing to hold back", lost)
         needs = join_names([title(each) for each in _needs(arrival.payload)]) or "no other letter"
-        return Cause(f"{title(answer)} had to wait only for {needs}, so {name} could read it", [arrival.line])
+        return DayCause(
+            f"{title(answer)} had to wait only for {needs}, so {name} could read it", [arrival.line]
+        )
 
-    def _no_duplicate(self) -> Cause | None:
+    def _no_duplicate(self) -> DayCause | None:
         handshake = self._sent("release")
         for process in (self._reader, _BROKER):
             arrivals = self._arrivals(process)
             if len(arrivals) > len({step.payload.ident for step in arrivals}) and handshake:
                 text = f"the second copy reached {self.name(process)} before “release”, so it was ignored"
-                return Cause(text, [arrivals[-1].line])
+                return DayCause(text, [arrivals[-1].line])
         receipts = self._sent("received", "receipt")
         copies = [(line.message.receiver, line.message.payload.ident) for line in self._sent("news")]
         if receipts and all(line.fate == "arrives" for line in receipts) and len({*copies}) == len(copies):
-            return Cause("each copy was confirmed in time, so nobody sent it again", receipts)
+            return DayCause("each copy was confirmed in time, so nobody sent it again", receipts)
         return None
 
     def _overtaking_release(self) -> Evidence:
@@ -140,7 +142,7 @@ class PubSubNarrator(Narrator):
 
 
 class PubSubPresenter(Presenter):
-    def narrator(self, couriers: bool) -> type[Narrator] | None:
+    def narrator(self, couriers: bool) -> type[DayNarrator] | None:
         return None if couriers else PubSubNarrator
 
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:

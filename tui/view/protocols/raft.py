@@ -6,16 +6,16 @@ from enum import Enum
 from typing import Any, Final
 
 from engine.model.cluster.moment import RECENT_POKES, Change, Poke
-from engine.model.day import Line
+from engine.model.day import DayMessage
 from engine.model.events import Message, Receive
 from engine.protocols.raft.state import (
     Appended,
     AppendEntries,
     Log,
     LogEntry,
-    Record,
     RequestVote,
     Server,
+    TermLog,
     Vote,
     log_text,
     term_at,
@@ -23,9 +23,9 @@ from engine.protocols.raft.state import (
 from engine.util.grammar import join_names
 from tui.view.draw.lines import InkLine, Span, Tone
 from tui.view.generals.bands.chart_rows import Step
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
-from tui.view.war_room.details import MAX_ITEMS, WRITES, Claim, Details, Look, Write, shortened
+from tui.view.war_room.details import MAX_ITEMS, WRITES, Claim, ClientWrite, Details, Look, shortened
 
 _ROLES: Final[dict[str, Tone]] = {"leader": "gold", "candidate": "network", "follower": "plain"}
 _TERMS: Final = ("retreat", "loyal", "gold", "network")
@@ -33,7 +33,7 @@ _TERMS: Final = ("retreat", "loyal", "gold", "network")
 _LOG_WIDTH: Final = 44
 
 
-class Says(Enum):
+class RaftSentence(Enum):
     # Events.
     WINS = "{who} wins term {term} with the votes of {whom}."
     STEPS_DOWN = "{who} saw term {term} and stepped down."
@@ -143,7 +143,7 @@ class RaftDetails(Details):
                 what = f"vote {'yes' if other.granted else 'no'}" if isinstance(other, Vote) else "elect me"
         return what if message.serial in self.moment.lost else f"{what}, term {message.payload.term}"
 
-    def writes(self) -> Sequence[Write]:
+    def writes(self) -> Sequence[ClientWrite]:
         """A leader answers the client when it commits a write of its own term."""
         led = [record for record in self.moment.now.noted if record.kind == "led"]
         latest = {
@@ -155,21 +155,21 @@ class RaftDetails(Details):
         order = sorted(latest, key=lambda each: (each[0].term, each[1], each[0].command))
         return [self._write(index, entry) for entry, index in order[-WRITES:]]
 
-    def _write(self, index: int, entry: LogEntry) -> Write:
+    def _write(self, index: int, entry: LogEntry) -> ClientWrite:
         term = self._commit_term(index, entry)
         stored = any(state.log[index : index + 1] == (entry,) for state in self.states)
         if term is not None and term <= entry.term:
-            return Write(entry.command, "confirmed", "" if stored else "but erased everywhere")
+            return ClientWrite(entry.command, "confirmed", "" if stored else "but erased everywhere")
         if term is not None and stored:
-            return Write(entry.command, "waiting", "but committed")
+            return ClientWrite(entry.command, "waiting", "but committed")
         sent = any(entry in getattr(message.payload, "entries", ()) for message in self.moment.now.wire)
         replaced = term is None and any(
             len(record.log) > index or record.log[-1].term > entry.term for record in self._committed
         )
-        return Write(entry.command, "waiting" if (stored or sent) and not replaced else "lost")
+        return ClientWrite(entry.command, "waiting" if (stored or sent) and not replaced else "lost")
 
     @property
-    def _committed(self) -> list[Record]:
+    def _committed(self) -> list[TermLog]:
         return [record for record in self.moment.now.noted if record.kind == "committed"]
 
     def _commit_term(self, index: int, entry: LogEntry) -> int | None:
@@ -180,17 +180,17 @@ class RaftDetails(Details):
     def events(self, change: Change) -> Iterator[Claim]:
         _, who, before, after = change
         if before.role == "leader" != after.role and after.term > before.term:
-            yield self.say(Says.STEPS_DOWN, who=who, term=after.term)
+            yield self.say(RaftSentence.STEPS_DOWN, who=who, term=after.term)
         if before.role != after.role == "leader":
-            yield self.say(Says.WINS, who=who, term=after.term, whom=tuple(sorted(after.votes)))
+            yield self.say(RaftSentence.WINS, who=who, term=after.term, whom=tuple(sorted(after.votes)))
         if after.term == before.term and after.voted_for is None and before.voted_for is not None:
-            yield self.say(Says.FORGETS, who=who, whom=before.voted_for)
+            yield self.say(RaftSentence.FORGETS, who=who, whom=before.voted_for)
         new_vote = (before.term, before.voted_for) != (after.term, after.voted_for)
         if new_vote and after.voted_for not in (None, who):
             rival = self.states[after.voted_for]
             old_log = tuple(entry for entry in rival.log if entry.term < after.term)
             if rival.term == after.term and rival.role != "follower" and _last(old_log) < _last(after.log):
-                yield self.say(Says.VOTES_BEHIND, who=who, whom=after.voted_for)
+                yield self.say(RaftSentence.VOTES_BEHIND, who=who, whom=after.voted_for)
         yield from self._log_events(change)
 
     def _log_events(self, change: Change) -> Iterator[Claim]:
@@ -199,21 +199,21 @@ class RaftDetails(Details):
         decisive = any(violation.time == time for violation in self.moment.violations)
         erased = _erased(change)
         if committed := [entry for at, entry in erased.items() if self._commit_term(at, entry) is not None]:
-            yield self.say(Says.OVERWRITES_COMMITTED, who=who, entries=_names(committed))
+            yield self.say(RaftSentence.OVERWRITES_COMMITTED, who=who, entries=_names(committed))
         elif erased:
-            yield self.say(Says.OVERWRITES, who=who, entries=_names(erased.values()))
+            yield self.say(RaftSentence.OVERWRITES, who=who, entries=_names(erased.values()))
         elif decisive and (added := after.log[len(before.log) :]):
-            yield self.say(Says.APPENDS, who=who, entries=_names(added))
+            yield self.say(RaftSentence.APPENDS, who=who, entries=_names(added))
         done = dict(enumerate(after.log[before.commit_index : after.commit_index], before.commit_index))
         new = [entry for at, entry in done.items() if self._commit_term(at, entry) == after.term]
         if not new or before.match_index == after.match_index or after.role != "leader":
             if done and decisive:
-                yield self.say(Says.LEARNS, who=who, entries=_names(done.values()))
+                yield self.say(RaftSentence.LEARNS, who=who, entries=_names(done.values()))
         elif new[-1].term < after.term:
-            yield self.say(Says.COMMITS_OLD, who=who, entries=_names(new))
+            yield self.say(RaftSentence.COMMITS_OLD, who=who, entries=_names(new))
         else:
             yield self.say(
-                Says.COMMITS, who=who, entries=_names(new), copies=_copies(after, after.commit_index)
+                RaftSentence.COMMITS, who=who, entries=_names(new), copies=_copies(after, after.commit_index)
             )
 
     def has_quorum(self, side: tuple[int, ...]) -> bool:
@@ -228,7 +228,11 @@ class RaftDetails(Details):
             p for side in sides for p, own in self.moment.running(side).items() if own.role == "leader"
         )
         names = self.named_sides(sides)
-        return self.say(Says.STILL_LEADS, who=stale, sides=names) if stale else super().minority_story(sides)
+        return (
+            self.say(RaftSentence.STILL_LEADS, who=stale, sides=names)
+            if stale
+            else super().minority_story(sides)
+        )
 
     def stories(self, side: tuple[int, ...]) -> Iterator[str]:
         if not (up := self.moment.running(side)):
@@ -237,15 +241,15 @@ class RaftDetails(Details):
         candidates = [p for p, state in up.items() if state.role == "candidate"]
         size, too_few = {"up": len(up), "total": len(self.states)}, len(self._supporters(up)) < self._needed
         if too_few and leader is None:
-            yield self.say(Says.CANNOT_ELECT, who=tuple(up), **size)
+            yield self.say(RaftSentence.CANNOT_ELECT, who=tuple(up), **size)
         elif too_few and leader is not None:
             yield self.say(
-                Says.CANNOT_COMMIT, who=leader, entries=self._open(up[leader]) or ("anything",), **size
+                RaftSentence.CANNOT_COMMIT, who=leader, entries=self._open(up[leader]) or ("anything",), **size
             )
         elif candidates and (leader is None or any(up[p].term > up[leader].term for p in candidates)):
             yield from self._election(up, candidates)
         elif leader is None:
-            yield self.say(Says.NO_LEADER, who=tuple(up))
+            yield self.say(RaftSentence.NO_LEADER, who=tuple(up))
         else:
             yield self._leading(leader, up)
 
@@ -264,37 +268,41 @@ class RaftDetails(Details):
         silent = [p for p, state in up.items() if (state.term, state.voted_for) == (term, None)]
         if newer := tuple(p for p in silent if _last(up[p].log) > _last(up[best].log)):
             if not any(self.moment.sides):  # Otherwise, the other side needs the room.
-                yield self.say(Says.ASKS, **tally)
-            yield self.say(Says.WITHHOLDS, who=newer, whom=best)
+                yield self.say(RaftSentence.ASKS, **tally)
+            yield self.say(RaftSentence.WITHHOLDS, who=newer, whom=best)
         elif len(rivals := tuple(p for p in candidates if up[p].term == term)) > 1:
-            yield self.say(Says.COMPETES, whom=rivals, term=term, **tally)
+            yield self.say(RaftSentence.COMPETES, whom=rivals, term=term, **tally)
         else:
             yield self.say(self._election_cause(best), **tally)
 
-    def _election_cause(self, candidate: int) -> Says:
+    def _election_cause(self, candidate: int) -> RaftSentence:
         """A candidate's timer has run since its election began. The pokes of that time may be forgotten."""
         pokes = self.moment.pokes
         began = max((span.start for (p, _), span in self.moment.timers.items() if p == candidate), default=0)
         if (began, Poke("timeout", candidate)) in pokes:
-            return Says.ASKS_FORCED
-        return Says.ASKS if len(pokes) == RECENT_POKES and pokes[0].time >= began else Says.ASKS_UNHEARD
+            return RaftSentence.ASKS_FORCED
+        return (
+            RaftSentence.ASKS
+            if len(pokes) == RECENT_POKES and pokes[0].time >= began
+            else RaftSentence.ASKS_UNHEARD
+        )
 
     def _leading(self, leader: int, up: dict[int, Server]) -> Claim:
         state = up[leader]
         waiting, open_ = state.log[state.commit_index :], self._open(state)
         if rivals := tuple(p for p in up if p != leader and up[p].role == "leader"):
-            return self.say(Says.RIVALS, who=leader, term=state.term, whom=rivals)
+            return self.say(RaftSentence.RIVALS, who=leader, term=state.term, whom=rivals)
         if open_ and self._copies_would_commit(leader):
             copies = _copies(state, len(state.log))
-            return self.say(Says.COPIES, who=leader, entries=open_, copies=copies, needed=self._needed)
+            return self.say(RaftSentence.COPIES, who=leader, entries=open_, copies=copies, needed=self._needed)
         if open_:
-            return self.say(Says.NEEDS_WRITE, who=leader, entries=open_)
+            return self.say(RaftSentence.NEEDS_WRITE, who=leader, entries=open_)
         if waiting:
-            return self.say(Says.UNAWARE, who=leader, entries=_names(waiting))
+            return self.say(RaftSentence.UNAWARE, who=leader, entries=_names(waiting))
         for other, theirs in up.items():
             if extra := theirs.log[len(state.log) :]:
-                return self.say(Says.HOLDS_EXTRA, who=leader, whom=other, entries=_names(extra))
-        return self.say(Says.LEADS, who=leader, term=state.term)
+                return self.say(RaftSentence.HOLDS_EXTRA, who=leader, whom=other, entries=_names(extra))
+        return self.say(RaftSentence.LEADS, who=leader, term=state.term)
 
     def _open(self, state: Server) -> tuple[str, ...]:
         """The entries of a log that nobody has committed."""
@@ -344,18 +352,18 @@ def _committed(step: Step) -> str:
     return _without(after.log[: after.commit_index], before.log[: before.commit_index])
 
 
-class RaftNarrator(Narrator):
-    def _sending(self, line: Line) -> Step:
+class RaftNarrator(DayNarrator):
+    def _sending(self, line: DayMessage) -> Step:
         return next(step for step in self.steps if step.number == line.sent)
 
-    def _lacks(self, vote: Line) -> str:
+    def _lacks(self, vote: DayMessage) -> str:
         """The entries for whose absence a vote is refused."""
         voter = self._sending(vote)
         assert voter.line
         free = voter.after.voted_for is None and voter.payload.term == voter.after.term
         return _without(voter.after.log, self._sending(voter.line).after.log) if free else ""
 
-    def letter(self, line: Line) -> str:
+    def letter(self, line: DayMessage) -> str:
         log = self._sending(line).after.log
         match line.message.payload:
             case RequestVote():
@@ -388,12 +396,12 @@ class RaftNarrator(Narrator):
     def _becoming(self, role: str) -> list[Step]:
         return [step for step in self.steps if step.before.role != step.after.role == role]
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         if self.goal not in ("entries-kept", "state-machine-safety"):
             return None
         leaders = self._becoming("leader")
         if not leaders:
-            return Cause("no candidate received enough votes, so no order was ever logged", ())
+            return DayCause("no candidate received enough votes, so no order was ever logged", ())
         first, last = leaders[0], leaders[-1]
         old, new, entry = self.name(first.process), self.name(last.process), first.after.log[-1]
         if first is last:
@@ -401,19 +409,21 @@ class RaftNarrator(Narrator):
         if entry in last.after.log:
             copy = next(s for s in self.steps if s.process == last.process and entry in s.after.log)
             text = f"the copy of {entry.command} reached {new} in time, so the new leader's log kept it"
-            return Cause(text, [copy.line])
+            return DayCause(text, [copy.line])
         erased = [step for step in self.steps if _erased_in(step)]
         if self.goal == "entries-kept":
-            return Cause(f"{new} won without {entry.command}, but {new}'s log never reached {old}", ())
+            return DayCause(f"{new} won without {entry.command}, but {new}'s log never reached {old}", ())
         if not any(_committed(step) == entry.command for step in self.steps):
-            return Cause(f"{entry.command} was never committed, because {old} heard of no second copy", erased)
-        return Cause(f"{new} heard of no second copy of the new order, so it was never committed", erased)
+            return DayCause(
+                f"{entry.command} was never committed, because {old} heard of no second copy", erased
+            )
+        return DayCause(f"{new} heard of no second copy of the new order, so it was never committed", erased)
 
-    def _only_leader(self, leader: Step) -> Cause:
+    def _only_leader(self, leader: Step) -> DayCause:
         order, name = log_text(leader.after.log), self.name(leader.process)
         rivals = [step for step in self._becoming("candidate") if step.number > leader.number]
         if not rivals:
-            return Cause(
+            return DayCause(
                 f"only {name} was ever elected, so no later leader could overwrite {order}", [leader.line]
             )
         rival = rivals[-1]
@@ -424,13 +434,13 @@ class RaftNarrator(Narrator):
             and self._lacks(line)
         ]
         if not refusals:
-            return Cause(
+            return DayCause(
                 f"{self.name(rival.process)} got too few votes, so nobody could overwrite {order}", [rival]
             )
         voters = self.names(line.message.sender for line in refusals)
         rest = "" if len(refusals) == self.machine.processes - 1 else ", and too few other votes came"
         text = f"{voters} refused to elect {self.name(rival.process)}, whose log lacks {order}{rest}"
-        return Cause(text, refusals)
+        return DayCause(text, refusals)
 
     def success(self) -> Evidence:
         changes = _erased_in if self.goal == "entries-kept" else _committed
@@ -445,10 +455,10 @@ class RaftPresenter(Presenter):
         "term": ("term", "is in term {}"),
     }
 
-    def narrator(self, couriers: bool) -> type[Narrator]:
+    def narrator(self, couriers: bool) -> type[DayNarrator]:
         raft = self.machine
         short = raft.terms <= 2 and raft.commands == 1 and not raft.heartbeats
-        return RaftNarrator if short and not couriers else Narrator
+        return RaftNarrator if short and not couriers else DayNarrator
 
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:
         state = states[process]

@@ -10,7 +10,7 @@ from levels.phrases import count, format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.war_room.game import property_statuses
 from levels.war_room.task import Cluster, Picks
-from levels.war_room.task_goals import Progress, election_text
+from levels.war_room.task_goals import ClusterProgress, election_text
 from tui.view.board.letter_keys import option_row
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import MAX_EXHIBIT_TICKS, Scene, scene_of
@@ -20,13 +20,13 @@ from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Drawing, InkLine, Line, Place, plain, width_of
 from tui.view.draw.rows import Rows
 from tui.view.draw.sketch import Sketch
-from tui.view.protocols.raft import RaftDetails, Says
+from tui.view.protocols.raft import RaftDetails, RaftSentence
 from tui.view.stage import goal
 from tui.view.stage.assemble import as_tab, assemble_board
 from tui.view.stage.task_view import TaskView
 from tui.view.war_room import panels
 from tui.view.war_room.details import STORY_LENGTH
-from tui.view.war_room.picture import Picture
+from tui.view.war_room.picture import ClusterPicture
 
 _BAR, _LINES = 20, 12
 _WHY = "Make this move, and watch how the servers react."
@@ -90,17 +90,19 @@ def _story(task: Cluster, details: RaftDetails, move: str) -> str:
     if len(up) > len(details.states) / 2 and details.model.machine.current_leader(up) is None:
         return " ".join((*details.news()[-1:], format_sentence(election_text(details.model, up))))
     # Leave out heartbeats unless timers are the subject, and the need for a write that the player cannot make.
-    idle = ([] if _shows_timers(task) else [Says.LEADS]) + ([] if task.clients else [Says.NEEDS_WRITE])
+    idle = ([] if _shows_timers(task) else [RaftSentence.LEADS]) + (
+        [] if task.clients else [RaftSentence.NEEDS_WRITE]
+    )
     told = [each for each in (*details.news(), *details.situation()) if getattr(each, "kind", None) not in idle]
     kinds = [getattr(each, "kind", None) for each in told]
-    if Says.WINS in kinds and task.terms.timeouts != () and (failed := _failed_election(details, up)):
-        told[: kinds.index(Says.WINS)] = [f"An election fails. {format_sentence(failed)}"]
+    if RaftSentence.WINS in kinds and task.terms.timeouts != () and (failed := _failed_election(details, up)):
+        told[: kinds.index(RaftSentence.WINS)] = [f"An election fails. {format_sentence(failed)}"]
     while told[1:] and len(" ".join(told)) > STORY_LENGTH:
         told.pop()
     return " ".join(told) or f"You played “{move}”."
 
 
-def _clients(task: Cluster, progress: Progress) -> InkLine:
+def _clients(task: Cluster, progress: ClusterProgress) -> InkLine:
     """What has become of each client's write, in a stage that is about those writes."""
     spans, states = list[tuple[str, str]](), progress.moment.now.states
     answered = {write.name for write in _details(task, progress.moment).writes() if write.status == "confirmed"}
@@ -118,9 +120,9 @@ def _clients(task: Cluster, progress: Progress) -> InkLine:
     return tuple(spans)
 
 
-def _picture(details: RaftDetails) -> Picture:
+def _picture(details: RaftDetails) -> ClusterPicture:
     """Only election timers are shown. S1's side is always on the left, so that a new cut moves few servers."""
-    picture = Picture.of(details)
+    picture = ClusterPicture.of(details)
     nodes = tuple(node._replace(timer=None) if node.look.role == "leader" else node for node in picture.nodes)
     return replace(picture, nodes=nodes, groups=tuple(sorted(picture.groups)))
 
@@ -131,7 +133,7 @@ class PokeExhibit(Exhibit):
 
     task: Cluster = field(compare=False)
     picks: Picks
-    picture: Picture
+    picture: ClusterPicture
     rows: tuple[tuple[int, Row], ...]
     clients: InkLine = ()
 
@@ -218,7 +220,9 @@ def board(snapshot: Snapshot, task: Cluster) -> Board:
         snapshot = replace(snapshot, part=replace(snapshot.part, words="the operator"))
     scene = build_scene(snapshot, task)
     details = _details(task, snapshot.run.now.progress.moment)
-    moves = Rows((), tuple(scene.choices().values()), above=tuple(map(Line, Picture.of(details).sentences())))
+    moves = Rows(
+        (), tuple(scene.choices().values()), above=tuple(map(Line, ClusterPicture.of(details).sentences()))
+    )
     messages = panels.messages(details)
     if isinstance(body := messages.body, Rows):
         # The war room can drop the selected message. Here, the list is only for reading.

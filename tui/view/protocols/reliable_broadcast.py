@@ -15,7 +15,7 @@ from tui.view.stage.presenter import Presenter, order_counts
 from tui.view.war_room.details import Claim, Details, Look
 
 
-class Says(Enum):
+class BroadcastSentence(Enum):
     TOLD = "{who} got {order} from the commander."
     ECHO_QUORUM = "{who} got ready after {echoes} echoes of {order}."
     JOINED = "{who} followed {whom} in getting ready for {order}."
@@ -29,7 +29,11 @@ class Says(Enum):
     STUCK = "{who:has|have} not delivered, with nothing left to receive."
 
 
-_STAGES: Final = {"delivered": Says.DELIVERED, "readied": Says.READY, "echoed": Says.ECHOED}
+_STAGES: Final = {
+    "delivered": BroadcastSentence.DELIVERED,
+    "readied": BroadcastSentence.READY,
+    "echoed": BroadcastSentence.ECHOED,
+}
 """The fields of a state that hold an order, from the last stage to the first."""
 
 
@@ -52,10 +56,14 @@ class BroadcastDetails(Details):
         if stage is None or who in self.moment.now.traitors:
             return
         order = getattr(after, stage)
-        kind = {"delivered": Says.READY_QUORUM, "readied": Says.ECHO_QUORUM, "echoed": Says.TOLD}[stage]
+        kind = {
+            "delivered": BroadcastSentence.READY_QUORUM,
+            "readied": BroadcastSentence.ECHO_QUORUM,
+            "echoed": BroadcastSentence.TOLD,
+        }[stage]
         ready = tuple(p for p, said in after.readies if said == order)
         if stage == "readied" and len(after.readies) > len(before.readies) + 1:
-            kind, ready = Says.JOINED, tuple(p for p in ready if p != who)
+            kind, ready = BroadcastSentence.JOINED, tuple(p for p in ready if p != who)
         echoes = sum(said == order for _, said in after.echoes)
         yield self.say(kind, who=who, order=order.upper(), whom=ready, echoes=echoes)
 
@@ -63,7 +71,7 @@ class BroadcastDetails(Details):
         """Agreement ignores crashed generals, so a restart can break it without changing any state."""
         restarted = self.moment.just_broken and (entry := self.moment.events[-1][1]).kind == "restarted"
         if restarted and (order := self.states[entry.process].delivered):
-            return [self.say(Says.RETURNED, who=entry.process, order=order.upper())]
+            return [self.say(BroadcastSentence.RETURNED, who=entry.process, order=order.upper())]
         return super().news()
 
     def has_quorum(self, side: tuple[int, ...]) -> bool:
@@ -77,13 +85,13 @@ class BroadcastDetails(Details):
         stage = next((each for each in _STAGES if any(getattr(own, each) for own in loyal.values())), "")
         waiting = tuple(p for p, state in loyal.items() if not state.delivered)
         if waiting and all(m.receiver not in side or m.serial in self.moment.lost for m in now.wire):
-            yield self.say(Says.STUCK, who=waiting)
+            yield self.say(BroadcastSentence.STUCK, who=waiting)
         elif stage:
             for order in ORDERS:
                 if who := tuple(p for p, state in loyal.items() if getattr(state, stage) == order):
                     yield self.say(_STAGES[stage], who=who, order=order.upper())
         elif waiting:
-            yield self.say(Says.NO_ORDER, who=waiting)
+            yield self.say(BroadcastSentence.NO_ORDER, who=waiting)
 
 
 class Broadcast(Account):

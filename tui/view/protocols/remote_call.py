@@ -7,12 +7,12 @@ from engine.protocols.middleware.remote_call import CLIENT, DEBIT, SERVER
 from engine.util.grammar import upper
 from levels.phrases import plural
 from tui.view.generals.bands.chart_rows import Step
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
 from tui.view.stage.visibility import Visibility, VisibleMessage
 
 
-class RemoteCallNarrator(Narrator):
+class RemoteCallNarrator(DayNarrator):
     def action(self, deed: TimeoutAction) -> str:
         return "gets no receipt in time" if deed.process == CLIENT else deed.text
 
@@ -28,25 +28,25 @@ class RemoteCallNarrator(Narrator):
     def _duplicates(self) -> list[Step]:
         return [step for step in self._work if step.line and step.before.table]
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         client, server = self.name(CLIENT), self.name(SERVER)
         if len(self._payments) != 1:
             return None
         if self._duplicates:
-            return Cause(
+            return DayCause(
                 f"{server} found the repeated request on his list, so he paid only once", self._duplicates
             )
         requests = [line for line in self.day.lines if line.message.sender == CLIENT]
         if next((step.line for step in self._work if step.line), None) in requests[1:2]:
             text = f"{server} had not acted on the first request, so the second was new and he paid once"
-            return Cause(text, self._payments)
+            return DayCause(text, self._payments)
         receipts = [step.line for step in self.steps if step.process == CLIENT and step.line]
         if len(requests) == 1 and receipts and self.machine.table and not self.states[SERVER].table:
             text = f"{server} has no record of paying, but {client} had its receipt and never asked again"
-            return Cause(text, receipts)
+            return DayCause(text, receipts)
         if len(requests) == 1 and receipts and all(line.fate == "arrives" for line in self.day.lines):
             text = f"{server} paid once and his receipt came in time, so {client} never asked again"
-            return Cause(text, [*self._payments, *receipts])
+            return DayCause(text, [*self._payments, *receipts])
         return None
 
     def success(self) -> Evidence:
@@ -67,7 +67,7 @@ class RemoteCallPresenter(Presenter):
         calling = process == CLIENT and state.request <= self.machine.requests
         return facts | {"calls": f"on try {state.tries} of {self.machine.tries}"} if calling else facts
 
-    def narrator(self, couriers: bool) -> type[Narrator] | None:
+    def narrator(self, couriers: bool) -> type[DayNarrator] | None:
         return RemoteCallNarrator if self.machine.requests == 1 and not couriers else None
 
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:

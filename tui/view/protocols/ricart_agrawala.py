@@ -2,16 +2,16 @@
 
 from typing import Any
 
-from engine.model.day import Line
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, Narrator
+from engine.model.day import DayMessage
+from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.protocols.lamport_mutex import MutexPresenter
 from tui.view.stage.presenter import Notes
 
 
-class MutexNarrator(Narrator):
+class MutexNarrator(DayNarrator):
     """Ricart-Agrawala, when everybody crosses once."""
 
-    def letter(self, line: Line) -> str:
+    def letter(self, line: DayMessage) -> str:
         return "may I cross?" if line.message.payload.what == "request" else "go ahead"
 
     def notes(self, process: int) -> tuple[str, ...] | None:
@@ -21,15 +21,15 @@ class MutexNarrator(Narrator):
         missing = [p for p in range(self.machine.processes) if p != process and p not in state.replies]
         return (f"waits for {self.names([p for p in missing if p in self.day.run.now.crashed] or missing)}",)
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         if self.goal != "progress":
             return None
         crashed = self.day.run.now.crashed
         replies = self._sent("reply")
         if not crashed:
-            return Cause("nobody crashed, so even the last in line got every reply", replies[-1:])
+            return DayCause("nobody crashed, so even the last in line got every reply", replies[-1:])
         text = f"{self.names(crashed)} had replied to everybody before the crash, so nobody was left waiting"
-        return Cause(text, [line for line in replies if line.message.sender in crashed])
+        return DayCause(text, [line for line in replies if line.message.sender in crashed])
 
     def success(self) -> Evidence:
         down = self.day.run.now.crashed
@@ -43,7 +43,7 @@ class MutexNarrator(Narrator):
 
 
 class RicartAgrawalaPresenter(MutexPresenter):
-    def narrator(self, couriers: bool) -> type[Narrator] | None:
+    def narrator(self, couriers: bool) -> type[DayNarrator] | None:
         return MutexNarrator if self.machine.entries == 1 and not couriers else None
 
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import Any, Final
 
-from engine.checker.live.cards import BELL, Local
+from engine.checker.live.cards import BELL, LiveState
 from engine.checker.live.machine import LiveProtocol
 from engine.language.readable import abbreviated, has_seals, readable, shortened, shortened_together
 from engine.language.setup import CLIENT, DONE, READ, Payload
@@ -16,7 +16,7 @@ from levels.explain.long_values import changed_entry
 from levels.explain.story import as_call
 from tui.view.draw.lines import Span
 from tui.view.protocols.standing_orders import OrdersDetails
-from tui.view.war_room.details import NEWS, STORY_LENGTH, WRITES, Write
+from tui.view.war_room.details import NEWS, STORY_LENGTH, WRITES, ClientWrite
 
 _CELL: Final = 44
 _LETTER: Final = 56
@@ -62,7 +62,7 @@ class ProtocolDetails(OrdersDetails):
         writes = [each for each in service.operations if each != READ]
         return "request" if len(writes) > 1 else service.operations[0]  # Several take turns.
 
-    def _variables(self, process: int, state: Local | None = None) -> dict[str, Any]:
+    def _variables(self, process: int, state: LiveState | None = None) -> dict[str, Any]:
         return self._machine.variables(process, state or self.states[process])
 
     def roads(self) -> tuple[tuple[int, int], ...]:
@@ -89,13 +89,13 @@ class ProtocolDetails(OrdersDetails):
     def brief(self, message: Message) -> str:
         return _start_of(super().brief(message), 2 * _LETTER)
 
-    def writes(self) -> Sequence[Write]:
+    def writes(self) -> Sequence[ClientWrite]:
         found = []
         for history in self.moment.now.noted:
             for ticket, request in list(history.requests.items())[-WRITES:]:
                 replies = " and ".join(self._replies(history.replies.get(ticket, ())))
                 status: Any = "confirmed" if ticket in history.replies else "waiting"
-                found.append(Write(self._request(request), status, replies))
+                found.append(ClientWrite(self._request(request), status, replies))
         return found
 
     def _replies(self, replies: Iterable[tuple[Any, ...]]) -> list[str]:

@@ -6,7 +6,7 @@ from functools import partial
 from itertools import chain
 
 from engine.oracle.question import SearchLimits
-from levels.certification.certificate import Certificate, Finding, Limits, check_rules
+from levels.certification.certificate import Certificate, LevelFinding, Limits, check_rules
 from levels.certification.random_plays import MAX_TURNS, PLAYS, first_try_won, stage_start, submit
 from levels.format.board import OPTIONAL_PANELS
 from levels.format.io.problems import join_words
@@ -39,7 +39,7 @@ def certify(
     )
 
 
-def _long_predictions(level: Level) -> Iterator[Finding]:
+def _long_predictions(level: Level) -> Iterator[LevelFinding]:
     for at, each in enumerate(level.predictions):
         needed = goal.Question(each.question, each.options).natural_height(
             RenderContext(goal.WIDTH, 0, UNICODE)
@@ -47,26 +47,26 @@ def _long_predictions(level: Level) -> Iterator[Finding]:
         if needed > goal.LINES:
             size = f"take {needed} lines: a small screen has {goal.LINES}"
             message = f"the question and its options {size}. Shorten them"
-            yield Finding(("predict", at, "question"), message)
+            yield LevelFinding(("predict", at, "question"), message)
 
 
-def _bet_panel_problems(level: Level, start: Position) -> Iterator[Finding]:
+def _bet_panel_problems(level: Level, start: Position) -> Iterator[LevelFinding]:
     """Check that the bet's panel exists and fits the briefing page."""
     bet, panel = level.bet, bet_panel(start)
     if bet is None or bet.shows is None:
         return
     if panel is None:
         known = join_words([panel.id for panel in board_of(start).panels])
-        yield Finding(("bet", "shows"), f"the board has no panel “{bet.shows}”; its panels are {known}")
+        yield LevelFinding(("bet", "shows"), f"the board has no panel “{bet.shows}”; its panels are {known}")
         return
     needed = lines_needed(level.text.before, panel, bet.question, bet.options)
     if needed > LINES:
         together = "“before”, this panel, the question and its options"
         message = f"{together} take {needed} lines: a small screen has {LINES}. Shorten them"
-        yield Finding(("bet", "shows"), message)
+        yield LevelFinding(("bet", "shows"), message)
 
 
-def _unknown_panels(level: Level, positions: list[Position]) -> Iterator[Finding]:
+def _unknown_panels(level: Level, positions: list[Position]) -> Iterator[LevelFinding]:
     """Check that each id in `[board]` names a panel of one of these positions."""
     if level.board is None:
         return
@@ -76,7 +76,9 @@ def _unknown_panels(level: Level, positions: list[Position]) -> Iterator[Finding
     paths |= {id: ("panels", i) for i, id in enumerate(level.board.panels or ())}
     for id, path in paths.items():
         if id not in known:
-            yield Finding(("board", *path), f"there is no panel “{id}”; use {join_words(sorted(known), 'or')}")
+            yield LevelFinding(
+                ("board", *path), f"there is no panel “{id}”; use {join_words(sorted(known), 'or')}"
+            )
 
 
 WIDTH = 74

@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from levels.lab.report import Result, assumptions
+from levels.lab.report import ChallengeResult, assumptions
 from levels.phrases import format_sentence
 from tui.view.board.model import Board, Header, Panel
 from tui.view.draw.body import Body, Prose, RenderContext
 from tui.view.draw.lines import Drawing, Line
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 from tui.view.reports.playback import Slide, slides_of
 
 _SAVE = "Save your program to check it again."
@@ -21,7 +21,7 @@ _MIN_PICTURE, _MAX_PICTURE, _TEXT_WIDTH = 7, 16, 96
 class _Poster(Body):
     """A headline and a text, below a picture of the valley if there is room."""
 
-    camps: tuple[Camp, ...]
+    camps: tuple[HillCamp, ...]
     headline: Line
     prose: Prose
 
@@ -41,7 +41,9 @@ class _Poster(Body):
         return [self.headline.text, *self.prose.text()]
 
 
-def poster(title: str, camp: Camp | None, headline: Line, *lines: Line, printed: Sequence[str] = ()) -> Slide:
+def poster(
+    title: str, camp: HillCamp | None, headline: Line, *lines: Line, printed: Sequence[str] = ()
+) -> Slide:
     if printed:
         lines += (Line(""), Line(printed[0]), *(Line(text, "muted") for text in printed[1:]))
     panel = Panel("result", "Result", _Poster((camp, camp) if camp else (), headline, Prose(lines)), "main", "")
@@ -49,19 +51,19 @@ def poster(title: str, camp: Camp | None, headline: Line, *lines: Line, printed:
 
 
 def progress_slides(name: str, runs: int) -> list[Slide]:
-    return [poster(name, Camp(""), Line("Checking every run", "gold"), Line(f"{runs:,} checked so far"))]
+    return [poster(name, HillCamp(""), Line("Checking every run", "gold"), Line(f"{runs:,} checked so far"))]
 
 
 def mistake_slides(name: str, message: str, printed: Sequence[str]) -> list[Slide]:
     headline = Line("Your program has a mistake", "lie")
-    return [poster(name, Camp("", sprite=valley.RUIN), headline, Line(message), printed=printed)]
+    return [poster(name, HillCamp("", sprite=valley.RUIN), headline, Line(message), printed=printed)]
 
 
-def result_slides(result: Result, printed: Sequence[str]) -> list[Slide]:
+def result_slides(result: ChallengeResult, printed: Sequence[str]) -> list[Slide]:
     challenge, run = result.challenge, result.verdict.simplest
     if run is None:
         lines = Line(result.headline, "loyal"), Line(assumptions(challenge))
-        return [poster(challenge.name, Camp("", marches=True), *lines, printed=printed)]
+        return [poster(challenge.name, HillCamp("", marches=True), *lines, printed=printed)]
     title = f"{challenge.name}: {result.headline}"
     slides = slides_of(run, title)
     for at, status in ((0, "This is the simplest failing run."), (-1, format_sentence(result.verdict.why))):
@@ -69,5 +71,7 @@ def result_slides(result: Result, printed: Sequence[str]) -> list[Slide]:
     steps = map(Line, [*result.steps(), *result.legend()])
     slides.append(poster(title, None, Line("What went wrong", "lie"), *steps, printed=printed))
     if challenge.impossible:
-        slides.append(poster(title, Camp(""), Line("It is not your fault", "gold"), Line(challenge.impossible)))
+        slides.append(
+            poster(title, HillCamp(""), Line("It is not your fault", "gold"), Line(challenge.impossible))
+        )
     return slides

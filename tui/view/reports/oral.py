@@ -18,7 +18,7 @@ from engine.util.grammar import join_names, quantity, upper
 from levels.cards.orders_code import code_of
 from levels.cards.puzzle import NoPuzzleError
 from levels.course.oral.flaws import Flaw, Protocol, flaws_of
-from levels.course.oral.questions import Answer, Arrow, Pool, Question, Step
+from levels.course.oral.questions import Arrow, DrawnStep, ModelAnswer, OralQuestion, Pool
 from levels.explain.narrator import Narrator
 from levels.explain.scenes import DEATH, Sent
 from levels.explain.story import Story
@@ -34,7 +34,7 @@ _MAX_NAMED = 3
 
 
 class _Told(NamedTuple):
-    """See `Answer`."""
+    """See `ModelAnswer`."""
 
     consequence: str
     cause: str
@@ -42,7 +42,7 @@ class _Told(NamedTuple):
     difference: str
     words: list[str]
     names: list[str]
-    steps: list[Step]
+    steps: list[DrawnStep]
     arrows: list[Arrow]
 
 
@@ -78,21 +78,21 @@ def _listing(protocol: Protocol) -> Iterator[tuple[int, str]]:
         yield from ((next(numbers), f"  {night.text(line)}") for line in orders[block])
 
 
-def _question(protocol: Protocol, flaw: Flaw) -> Question:
+def _question(protocol: Protocol, flaw: Flaw) -> OralQuestion:
     removal, run, ruling = flaw
     assert run.failure is not None
     if ruling and ruling.program:
         told, setups = _typed(Narrator(ruling.page, Story(ruling.program, run)), protocol), ruling.setups
     else:
         told, setups = _cards(NightRun(protocol.cards, run)), protocol.cards.setups
-    answer = Answer(
+    answer = ModelAnswer(
         **told._asdict(),
         goal=run.failure.goal,
         faults=_faults(run, told),
         attack=to_data(Verdict(False, 0, run), setups),
         code=_code(protocol, flaw),
     )
-    return Question(
+    return OralQuestion(
         line=removal.line,
         old=removal.old,
         new=removal.new,
@@ -127,7 +127,7 @@ def _typed(narrator: Narrator, original: Protocol) -> _Told:
     for each in story.steps:
         got = [arrow(each.letter, each.number, each.is_repeat)] if each.letter else []
         event = got[0].text if got else "" if each.event == DEATH else narrator.event(each)
-        step = Step(each.number, each.process, "; ".join(filter(None, (event, *story.deeds(each)))))
+        step = DrawnStep(each.number, each.process, "; ".join(filter(None, (event, *story.deeds(each)))))
         steps.append(step._replace(fault="stops" if each.event == DEATH else "crashes" if each.crashed else ""))
         down = story.trace.states[each.at].down
         arrows += *got, *(arrow(sent) for sent in each.sent if sent.lost and sent.envelope.receiver not in down)
@@ -192,7 +192,9 @@ def _cards(run: NightRun) -> _Told:
             if reaction.envelope
             else run.event_text(reaction)
         )
-        step = Step(at + 1, process, "; ".join(filter(None, (event, *(run.deeds(at) if reaction else ())))))
+        step = DrawnStep(
+            at + 1, process, "; ".join(filter(None, (event, *(run.deeds(at) if reaction else ()))))
+        )
         steps.append(
             step._replace(fault="stops" if move.kind == "kill" else "" if move.crash is None else "crashes")
         )

@@ -10,7 +10,7 @@ from engine.util.grammar import join_names, upper
 from levels.cards.explain.diagnosis import dropped_to_self
 from levels.cards.task import OrdersState
 from levels.cards.text.file import writable
-from levels.cards.text.program import Checked, Step
+from levels.cards.text.program import Checked, CodeStep
 from levels.cards.text.writing import assumptions, literal
 from levels.format.io.sanitize import clean
 from levels.format.orders.faults import bounds_text
@@ -21,7 +21,7 @@ from tui.view.cards.board import CardsBoard
 from tui.view.cards.run import NightRun
 from tui.view.draw.body import Prose, RenderContext
 from tui.view.draw.lines import Drawing, InkLine, Line, fit
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 from tui.view.reports.challenge_slides import poster
 from tui.view.reports.playback import Slide
 
@@ -132,7 +132,7 @@ class Report:
 
     # The failing run.
 
-    def code_of(self, step: int) -> tuple[Step, ...]:
+    def code_of(self, step: int) -> tuple[CodeStep, ...]:
         """The code of the block that runs in a step; () if it is not in the file."""
         block = self.run and self.run.block(step)
         return self.checked.program.steps.get(block, ()) if block else ()
@@ -245,7 +245,7 @@ class _Step:
 
 
 def progress_slides(name: str, states: int) -> list[Slide]:
-    return [poster(name, Camp(""), Line("Checking every run", "gold"), Line(f"{states:,} states so far"))]
+    return [poster(name, HillCamp(""), Line("Checking every run", "gold"), Line(f"{states:,} states so far"))]
 
 
 def result_slides(report: Report) -> list[Slide]:
@@ -253,7 +253,7 @@ def result_slides(report: Report) -> list[Slide]:
     run, holds = report.run, report.checked.verdict.holds
     if run is None:
         headline = Line(report.headline, "loyal" if holds else "gold")
-        return [poster(report.title, Camp("", marches=bool(holds)), headline, *map(Line, report.notes()))]
+        return [poster(report.title, HillCamp("", marches=bool(holds)), headline, *map(Line, report.notes()))]
     steps = Prose((*map(Line, report.steps()), Line(report.conclusion(), "lie")))
     panel = Panel("run", "The run", steps, "more", "The failing run, and what each line did.")
     header = Header("", "", f"{report.title}: {report.headline}", "")

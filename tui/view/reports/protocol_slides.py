@@ -9,7 +9,7 @@ from tui.view.board.scene import scene_of
 from tui.view.draw.body import Prose, RenderContext
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 from tui.view.reports.challenge_slides import poster
 from tui.view.reports.playback import Slide
 from tui.view.typed import run
@@ -35,7 +35,7 @@ def result_slides(name: str, ruling: Ruling, status: str = "") -> list[Slide]:
     lines = tuple(map(Line, paragraphs(ruling)))
     if not ruling.verdict.attack or (narrator := narrator_of(ruling)) is None:
         text, tone = headline(ruling)
-        return [poster(name, Camp("", marches=bool(ruling.verdict.holds)), Line(text[:60], tone), *lines)]
+        return [poster(name, HillCamp("", marches=bool(ruling.verdict.holds)), Line(text[:60], tone), *lines)]
     panel = Panel("run", "The run", Prose(lines), "more", "The failing run, in words.")
     header = Header("", "", f"{name}: your protocol fails in {ruling.weather.title}", "")
 

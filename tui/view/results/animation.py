@@ -17,7 +17,7 @@ from levels.typed.live import AttackClock, Film, storm_film
 from levels.typed.rulings import Ruling
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import InkLine, Span, fit, width_of
-from tui.view.typed.board.board import Parts, ProtocolBoard
+from tui.view.typed.board.board import BoardExtras, ProtocolBoard
 from tui.view.typed.board.debugger import BEGINNING, Debugger, failure_caption, recording_of
 from tui.view.typed.board.frame import Pins, without_timers
 from tui.view.typed.board.network import MIN_HEIGHT
@@ -171,7 +171,7 @@ def _step_frame(
             debugger.narrator.story.steps[step.number - 2] if step.number > 1 else BEGINNING
         )
         frame = replace(before, flights=(flight,), selected=step.process)
-    parts = Parts(
+    parts = BoardExtras(
         lambda width, height: [debugger.messages(step, width, height, glyphs)],
         MIN_HEIGHT,
         partial(steady_text, texts, _TEXT_LINES, glyphs),

@@ -35,7 +35,7 @@ TITLE: Final = "Your cards, as code"
 _INDENT: Final = "  "
 
 
-class Pair(NamedTuple):
+class CodePair(NamedTuple):
     """A block's heading or a card, in words and in code."""
 
     words: str
@@ -43,18 +43,18 @@ class Pair(NamedTuple):
     is_heading: bool = False
 
 
-def pairs_of(position: Position) -> Iterator[Pair]:
+def pairs_of(position: Position) -> Iterator[CodePair]:
     task = position.turns.model
     if position.status == "lost" or not isinstance(task, StandingOrders) or not task.night.shows_code:
         return
     for block in (night := task.night).open:
-        yield Pair(night.headings[block], heading(night, block), is_heading=True)
+        yield CodePair(night.headings[block], heading(night, block), is_heading=True)
         for line in position.run.now.orders[block]:
             card, setting = night.cards[line.card], line.setting
-            yield Pair(card.text.replace("[…]", card.settings[setting]), card.code[setting].source.strip())
+            yield CodePair(card.text.replace("[…]", card.settings[setting]), card.code[setting].source.strip())
 
 
-def side_by_side(pairs: Sequence[Pair], width: int, glyphs: Glyphs) -> Iterator[InkLine]:
+def side_by_side(pairs: Sequence[CodePair], width: int, glyphs: Glyphs) -> Iterator[InkLine]:
     left = width * 2 // 5
     for at, (words, code, is_heading) in enumerate(pairs):
         indent, style = ("", "plain bold") if is_heading else (_INDENT, "plain")
@@ -98,7 +98,7 @@ class Ending:
     small_star: Star | None = None
     notes: tuple[str, ...] = ()
     invitation: str = ""
-    code: tuple[Pair, ...] = ()
+    code: tuple[CodePair, ...] = ()
 
 
 def ending(step: Step) -> Ending:

@@ -10,7 +10,7 @@ from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body, Prose, Row
 from tui.view.draw.chronicle import STATES, Queue, Queues, Section
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.stage.side_by_side import liars
 from tui.view.stage.visibility import Visibility
@@ -199,15 +199,15 @@ def _same_broadcast(group: Sequence[Row], row: Row) -> bool:
 def _row(group: Sequence[Row], names: Sequence[str]) -> GridRow:
     _, sender, _, words, _ = group[0].cells
     to = {row.cells[2] or sender: row for row in group if row.cells[0]}
-    cells = tuple(_cell(to[name]) if name in to else Cell("") for name in names)
+    cells = tuple(_cell(to[name]) if name in to else GridCell("") for name in names)
     label = f"{sender} to" if group[0].cells[2] else sender
     return GridRow(label, cells, f"{words} (a lie)" if group[0].lie else words)
 
 
-def _cell(letter: Row) -> Cell:
+def _cell(letter: Row) -> GridCell:
     """The message's number, or the fault that affected it."""
     number, *_, fate = letter.cells
-    return Cell(
+    return GridCell(
         number if fate in ("arrives", "guarded") else fate,
         letter.place,
         why=letter.why,

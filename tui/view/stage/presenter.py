@@ -75,7 +75,7 @@ class Presenter:
     # Sequence charts.
 
     def narrator(self, couriers: bool) -> type[Any] | None:
-        """The `Narrator` of a day. With `couriers`, identical messages travel together."""
+        """The `DayNarrator`. With `couriers`, identical messages travel together."""
         return None
 
     def notes(self, state: Any) -> Notes:
@@ -90,7 +90,7 @@ class Presenter:
         return list(self.machine.message_texts(payloads))
 
     def work(self, step: Any) -> str:
-        """What a process does in a `Step` of a day, if its messages do not show it."""
+        """What a process does in a step of a day, if its messages do not show it."""
         return ""
 
     def clock(self, sight: Visibility) -> str:

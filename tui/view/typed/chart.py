@@ -67,7 +67,7 @@ def _when_sent(scene: StoryStep) -> str:
     return f" (step {sent.number})" if sent else ""
 
 
-class Row(NamedTuple):
+class StepRow(NamedTuple):
     """One line of the chart. `scene` is the step that it belongs to."""
 
     scene: StoryStep
@@ -88,7 +88,7 @@ class Row(NamedTuple):
         return crop(tuple(line), width, glyphs)
 
 
-class Chart:
+class SequenceChart:
     """Draws a run as a sequence chart, with a lane for each process.
 
     The steps that a message links to the `selected` one have their numbers highlighted.
@@ -125,11 +125,11 @@ class Chart:
             )
         return canvas.lines()[0]
 
-    def rows(self, named: bool = False) -> Iterator[Row]:
+    def rows(self, named: bool = False) -> Iterator[StepRow]:
         """The rows of the whole chart. If `named`, messages show the names of their fields."""
         return self._rows(named, self._narrator.folds, len(self._story.scenes))
 
-    def _rows(self, named: bool, folds: Sequence[range], reach: int) -> Iterator[Row]:
+    def _rows(self, named: bool, folds: Sequence[range], reach: int) -> Iterator[StepRow]:
         """The rows for the selected step, and at most `reach` scenes or folds on each side of it.
 
         Each of the `folds` is a range of steps that collapses to one row, unless it contains the selected step.
@@ -146,14 +146,14 @@ class Chart:
         for scene, hidden in items[max(0, middle - reach) : middle + reach + 1]:
             if hidden:
                 text = f"{' ' * MARGIN}{self._glyphs.dot * 3} {quantity(hidden, 'step')} left out"
-                yield Row(scene, ((text, "muted"),))
+                yield StepRow(scene, ((text, "muted"),))
             elif scene.process < 0:
-                yield Row(scene, ((f"{' ' * MARGIN}{self._divider(scene)}", "muted"),))
+                yield StepRow(scene, ((f"{' ' * MARGIN}{self._divider(scene)}", "muted"),))
             else:
                 gone = set(story.trace.states[scene.at].down)
                 for at, (marks, label) in enumerate(self._parts(scene, named)):
                     margin = self._number(scene) if at == 0 else (" " * MARGIN, "plain")
-                    yield Row(scene, (margin, *self._lanes_with(marks, gone), *label))
+                    yield StepRow(scene, (margin, *self._lanes_with(marks, gone), *label))
 
     def _divider(self, scene: StoryStep) -> str:
         text = {

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import readers
 from engine.checker.world.state import Envelope
 from engine.language.program import Program
@@ -72,7 +72,7 @@ class ForecastView:
 
     table: ForecastTable
     program: Program
-    now: Position
+    now: AttackPosition
     paragraphs: Sequence[Sequence[Span]]
     selected: int | None = None
     is_run: bool = True

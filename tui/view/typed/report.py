@@ -25,7 +25,7 @@ from tui.view.typed.notes import (
     scope_note,
 )
 from tui.view.typed.results import amounts, effort_note, headline, narrator_of, result_text, score_note, tried
-from tui.view.typed.run import Timeline
+from tui.view.typed.run import ClientTimeline
 from tui.view.typed.why import answer_objects, finding_lines, follow, hanging_indent, promise_answer
 
 _MAX_EXPLANATION: Final = 15
@@ -101,7 +101,7 @@ def _failing_run(narrator: Narrator, width: int) -> Iterator[str | list[str]]:
     if narrator.folds:
         yield f"For all {len(narrator.story.steps)} steps, use challenge --json, or type steps in plain mode."
     if narrator.clients:
-        timeline = Timeline(narrator.story, narrator.clients, width, ASCII)
+        timeline = ClientTimeline(narrator.story, narrator.clients, width, ASCII)
         drawn = (*timeline.heading(), *(row.line for row in timeline.rows()))
         yield ["", "The clients:", *(plain(each).rstrip() for each in drawn)]
     yield ["", *(plain(each).rstrip() for each in turning_point_picture(narrator, width, ASCII))]

@@ -291,7 +291,7 @@ def saved_texts(page: Page, position: Position, copies: Mapping[str, str] | None
 
 
 @dataclass(frozen=True)
-class Progress:
+class AttackFindings:
     """What an attack has found so far.
 
     Attributes:
@@ -322,12 +322,12 @@ class Progress:
 
 
 def following(
-    page: Page | None, text: str, show: Callable[[Progress], None], limits: SearchLimits = DEFAULT_LIMITS
+    page: Page | None, text: str, show: Callable[[AttackFindings], None], limits: SearchLimits = DEFAULT_LIMITS
 ) -> SearchLimits:
     """The limits, with callbacks that pass the progress of a search of `text` to `show`."""
-    now = Progress()
+    now = AttackFindings()
 
-    def update(progress: Progress) -> None:
+    def update(progress: AttackFindings) -> None:
         nonlocal now
         show(now := progress)
 

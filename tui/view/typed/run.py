@@ -22,7 +22,7 @@ _MIN_CODE: Final = 4
 """The clients' view shows the code only if it has this many lines to spare."""
 
 
-class Picture(NamedTuple):
+class RunPicture(NamedTuple):
     """A drawn view of a run. `steps` maps each line of the chart to the index of its step."""
 
     lines: list[InkLine]
@@ -31,7 +31,7 @@ class Picture(NamedTuple):
 
 def draw(
     narrator: Narrator, step: int, caption: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs
-) -> Picture:
+) -> RunPicture:
     """Draw the board at the step with this index. `caption` has the texts and styles for Outcome."""
     debugger = Debugger(narrator, recording_of(narrator).board())
     return _draw_with(debugger, narrator, step, caption, width, height, glyphs)
@@ -45,17 +45,17 @@ def _draw_with(
     width: int,
     height: int,
     glyphs: Glyphs,
-) -> Picture:
+) -> RunPicture:
     drawing = debugger.draw(narrator.story.steps[step], caption, width, height, glyphs)
-    return Picture(list(drawing.lines), {each.y: each.node - 1 for each in drawing.spots if each.node})
+    return RunPicture(list(drawing.lines), {each.y: each.node - 1 for each in drawing.spots if each.node})
 
 
 def draw_timeline(
     narrator: Narrator, step: int, caption: Sequence[tuple[str, str]], width: int, height: int, glyphs: Glyphs
-) -> Picture:
+) -> RunPicture:
     """Draw the timeline of a service's clients, and the step's code if it fits. It takes `draw`'s arguments."""
     assert narrator.clients is not None
-    timeline = Timeline(narrator.story, narrator.clients, width, glyphs, step + 1)
+    timeline = ClientTimeline(narrator.story, narrator.clients, width, glyphs, step + 1)
     rows, text = list(timeline.rows()), caption_lines(caption, width, height // 2, glyphs)
     latest = max((row.step for row in rows if row.step <= step + 1), default=0)
     spare = height - len(text) - len(timeline.heading()) - len(rows) - 2
@@ -77,7 +77,7 @@ def _scrolled(
     width: int,
     height: int,
     glyphs: Glyphs,
-) -> Picture:
+) -> RunPicture:
     """Stack the heading, the rows scrolled to `step`, a rule with the label, and the text."""
     room = max(1, height - len(text) - len(heading) - 1)
     own = [at for at, row in enumerate(rows) if row.step == step] or [0]
@@ -86,7 +86,9 @@ def _scrolled(
     more = f"{glyphs.up if top else ''}{glyphs.down if top + room < len(rows) else ''}"
     lines = [*heading, *(row.line for row in shown), *[()] * (room - len(shown))]
     lines += [_rule(f"{label} {more}".rstrip(), width, glyphs), *text]
-    return Picture(lines[:height], {y: row.step - 1 for y, row in enumerate(shown, len(heading)) if row.step})
+    return RunPicture(
+        lines[:height], {y: row.step - 1 for y, row in enumerate(shown, len(heading)) if row.step}
+    )
 
 
 def _top(count: int, first: int, last: int, room: int) -> int:
@@ -137,7 +139,7 @@ class View(NamedTuple):
     """A way to show a run. `name` labels the key that switches to it."""
 
     name: str
-    draw: Callable[[Narrator, int, Sequence[tuple[str, str]], int, int, Glyphs], Picture]
+    draw: Callable[[Narrator, int, Sequence[tuple[str, str]], int, int, Glyphs], RunPicture]
     caption: list[tuple[str, str]]
 
 
@@ -177,7 +179,7 @@ class _Row(NamedTuple):
     line: InkLine
 
 
-class Timeline:
+class ClientTimeline:
     """Draws each client's request and replies over time. A dotted line marks the `selected` step."""
 
     def __init__(

@@ -11,7 +11,7 @@ from levels.explain.narrator import Narrator
 from levels.explain.scenes import StoryStep
 from levels.explain.story import Story
 from levels.explain.why.inquiry import Inquiry
-from levels.explain.why.questions import Answer, Awaited, Finding, Part, Question
+from levels.explain.why.questions import Answer, Awaited, Finding, Question, SentencePart
 from tui.view.draw.cells import cell_len
 from tui.view.draw.code_lines import breaks, caption_lines, scroll_marks
 from tui.view.draw.glyphs import Glyphs, spell
@@ -19,12 +19,12 @@ from tui.view.draw.lines import Drawing, InkLine, Span, Spot, width_of
 from tui.view.typed.board.frame import (
     PLAIN_DEEDS,
     TIMERS,
-    Cell,
     ChartRow,
     CodeLine,
     Link,
     Promise,
     Sentence,
+    StateCell,
     is_deed,
     target,
 )
@@ -36,7 +36,7 @@ _OPENING: Final = 3
 
 
 @dataclass(frozen=True)
-class Reading:
+class OpenAnswer:
     """An open answer, on top of those that led to it.
 
     Attributes:
@@ -49,10 +49,10 @@ class Reading:
     line: int = 0
     finding: int = 0
     link: int | None = None
-    previous: Reading | None = None
+    previous: OpenAnswer | None = None
 
     @classmethod
-    def of(cls, answer: Answer, step: int, previous: Reading | None = None) -> Reading:
+    def of(cls, answer: Answer, step: int, previous: OpenAnswer | None = None) -> OpenAnswer:
         """Open an answer. The board stays at `step` if the answer has no step of its own."""
         reading = cls(answer, answer.step or step, answer.line, previous=previous)
         first = next(iter(reading._owners), _OPENING)
@@ -68,7 +68,7 @@ class Reading:
         """For each link, the index of its finding."""
         return [at for at, each in enumerate(self.answer.findings) for part in each.parts if part.question]
 
-    def at_finding(self, index: int) -> Reading:
+    def at_finding(self, index: int) -> OpenAnswer:
         """Move the cursor to the first link of a finding, and the board to what the finding describes."""
         if not self.answer.findings:
             return self
@@ -77,10 +77,10 @@ class Reading:
         link = self._owners.index(index) if index in self._owners else None
         return replace(self, finding=index, link=link, step=finding.step or self.step, line=finding.line)
 
-    def at_link(self, index: int) -> Reading:
+    def at_link(self, index: int) -> OpenAnswer:
         return replace(self.at_finding(self._owners[index]), link=index)
 
-    def at_next_link(self, way: int) -> Reading:
+    def at_next_link(self, way: int) -> OpenAnswer:
         """Move the cursor one link forwards (1) or backwards (-1), wrapping around at the ends."""
         if not (owners := self._owners):
             return self
@@ -96,17 +96,19 @@ class Reading:
 def promise_answer(narrator: Narrator) -> Answer:
     """The summary of a failure, headed by what went wrong, for views that do not show Outcome."""
     summary = narrator.inquiry.summary
-    heading = (Finding((Part(text),)) for text in (upper(narrator.consequence), narrator.conflict) if text)
+    heading = (
+        Finding((SentencePart(text),)) for text in (upper(narrator.consequence), narrator.conflict) if text
+    )
     return summary._replace(findings=(*heading, *summary.findings))
 
 
-def answer_about(narrator: Narrator, step: StoryStep, subject: Cell | ChartRow | CodeLine) -> Answer:
+def answer_about(narrator: Narrator, step: StoryStep, subject: StateCell | ChartRow | CodeLine) -> Answer:
     """Explain a part of the board at a step. A part without a question of its own gets those of the step."""
     inquiry, question = narrator.inquiry, _question(narrator, step, subject)
     return inquiry.answer(question) if question else inquiry.about(step.number)
 
 
-def _question(narrator: Narrator, step: StoryStep, subject: Cell | ChartRow | CodeLine) -> Question | None:
+def _question(narrator: Narrator, step: StoryStep, subject: StateCell | ChartRow | CodeLine) -> Question | None:
     inquiry, story = narrator.inquiry, narrator.story
     match subject:
         case CodeLine(number):
@@ -115,11 +117,11 @@ def _question(narrator: Narrator, step: StoryStep, subject: Cell | ChartRow | Co
             return inquiry.message(step.number)
         case ChartRow(row=row):
             return inquiry.output(step.number, row - 1)
-        case Cell(process, name) if name == TIMERS:
+        case StateCell(process, name) if name == TIMERS:
             return Awaited(process, TIMER, step.number)
-        case Cell(process, name) if not is_deed(name):
+        case StateCell(process, name) if not is_deed(name):
             return inquiry.value(process, name, step.number)
-        case Cell(process, name):
+        case StateCell(process, name):
             for earlier in (each for each in story.steps[step.number - 1 :: -1] if each.process == process):
                 for line, column in reversed(_outputs(story, earlier)):
                     if column == name:
@@ -208,7 +210,7 @@ def outcome(
     return Drawing(lines, [*spots, *(target(Promise(), y, 0, width_of(e)) for y, e in enumerate(lines))])
 
 
-def open_answer(reading: Reading, width: int, height: int, glyphs: Glyphs) -> Drawing:
+def open_answer(reading: OpenAnswer, width: int, height: int, glyphs: Glyphs) -> Drawing:
     """Draw the part of an answer around its cursor, in at most `height` lines."""
     rows = list(_rows(reading.answer.findings, width - _INDENT, glyphs))
     room = height if len(rows) <= height else height - 1

@@ -23,7 +23,7 @@ from tui.view.draw.rows import Rows
 from tui.view.stage.assemble import LazyBoard
 from tui.view.war_room import panels
 from tui.view.war_room.details import Details, Look, details_of
-from tui.view.war_room.picture import Node, Picture
+from tui.view.war_room.picture import ClusterPicture, Node
 
 HELP: Final = KeyText(
     "The cluster runs by itself. {pointing}Select a process, and poke it with the keys below the picture. "
@@ -46,7 +46,7 @@ _POKE_NEWS: Final = 150
 
 
 @dataclass(frozen=True)
-class Buttons(Body):
+class ProcessButtons(Body):
     """What can be done to the selected process: a label for each of `BUTTONS`, or "" if it does not apply."""
 
     name: str
@@ -75,8 +75,8 @@ class Buttons(Body):
 class ClusterExhibit(Exhibit):
     """The cursor selects a process. While the clock waits for the player, `letters` has their choices."""
 
-    picture: Picture
-    buttons: tuple[Buttons, ...]
+    picture: ClusterPicture
+    buttons: tuple[ProcessButtons, ...]
     letters: Rows | None = None
 
     def draw(self, room: RenderContext) -> Drawing:
@@ -93,7 +93,7 @@ class ClusterExhibit(Exhibit):
 class _InWords(Body):
     """A picture in words. Only plain mode reads them, so they are not computed for every frame."""
 
-    picture: Picture
+    picture: ClusterPicture
 
     def text(self) -> tuple[str, ...]:
         return tuple(self.picture.sentences())
@@ -145,11 +145,11 @@ def board(snapshot: Snapshot, model: Model, moment: Moment) -> Board:
     )
 
 
-def picture_of(details: Details) -> Picture:
-    return replace(Picture.of(details), writes=panels.writes(details))
+def picture_of(details: Details) -> ClusterPicture:
+    return replace(ClusterPicture.of(details), writes=panels.writes(details))
 
 
-def _board_picture(details: Details) -> Picture:
+def _board_picture(details: Details) -> ClusterPicture:
     # Imported lazily, because the built-in protocols need none of it.
     from tui.view.war_room.live import BoardPicture
 
@@ -168,7 +168,7 @@ def story_of(details: Details) -> str:
     return (f"Planted bug: {bug}. " if bug else "") + details.story()
 
 
-def _buttons(details: Details, process: int) -> Buttons:
+def _buttons(details: Details, process: int) -> ProcessButtons:
     machine, moment = details.model.machine, details.moment
     up = process not in moment.now.crashed
     requests = machine.current_leader(moment.running(moment.side_of(process))) is not None or any(
@@ -183,7 +183,7 @@ def _buttons(details: Details, process: int) -> Buttons:
         "hold": "hold",
         "heal": "heal" if any(moment.sides) else "",
     }
-    return Buttons(details.model.name(process), tuple(labels[kind] for kind in BUTTONS))
+    return ProcessButtons(details.model.name(process), tuple(labels[kind] for kind in BUTTONS))
 
 
 def _split_label(moment: Moment, process: int) -> str:

@@ -37,11 +37,11 @@ WRITES: Final = 4
 """How many of the latest writes are shown."""
 
 
-class Says(Enum):
+class CommonSentence(Enum):
     NO_QUORUMS = "{sides} each lack a quorum."
 
 
-class Write(NamedTuple):
+class ClientWrite(NamedTuple):
     """A client's request. `note` adds what the client cannot know."""
 
     name: str
@@ -140,7 +140,7 @@ class Details:
         """A message's text in the narrow Messages panel."""
         return self.model.machine.message_text(message.payload)
 
-    def writes(self) -> Sequence[Write]:
+    def writes(self) -> Sequence[ClientWrite]:
         """The latest requests of the client, oldest first."""
         return ()
 
@@ -171,7 +171,7 @@ class Details:
 
     def minority_story(self, sides: list[tuple[int, ...]]) -> str:
         """One sentence for several sides without a quorum, since there is no room for a sentence each."""
-        return self.say(Says.NO_QUORUMS, sides=self.named_sides(sides))
+        return self.say(CommonSentence.NO_QUORUMS, sides=self.named_sides(sides))
 
     def named_sides(self, sides: list[tuple[int, ...]]) -> tuple[str, ...]:
         return tuple(" + ".join(self.named(self.moment.running(side))) for side in sides)

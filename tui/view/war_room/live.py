@@ -20,14 +20,14 @@ from tui.view.draw.code_lines import paragraph_lines
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span
 from tui.view.draw.sketch import Sketch, paste
-from tui.view.typed.board.board import Box, Parts, ProtocolBoard
+from tui.view.typed.board.board import BoardExtras, Box, ProtocolBoard
 from tui.view.typed.board.debugger import recording_of
 from tui.view.typed.board.frame import Flight, Frame, Process, Status, service_deeds, shown_values
 from tui.view.typed.board.network import MIN_HEIGHT, message_list
 from tui.view.typed.board.survey import MAX_FRAMES, Survey
 from tui.view.war_room import panels
 from tui.view.war_room.details import Details
-from tui.view.war_room.picture import Picture
+from tui.view.war_room.picture import ClusterPicture
 
 _FRESH: Final = 40
 """For how many milliseconds a change is marked."""
@@ -123,7 +123,7 @@ def outcome_of(details: Details) -> list[Span]:
 
 def live_parts(
     details: Details, board: ProtocolBoard, frame: Frame, texts: Sequence[Span], lines: int, glyphs: Glyphs
-) -> Parts:
+) -> BoardExtras:
     """The panels Messages and Outcome of a running cluster, and the label of its round.
 
     Outcome shows `texts`, and is always `lines` tall, so that nothing moves.
@@ -135,7 +135,7 @@ def live_parts(
 
     round_ = max(each.round for each in details.states)
     label = "dawn" if round_ > _machine(details.model).setup.rounds else f"round {round_}"
-    return Parts(lower, MIN_HEIGHT, partial(steady_text, texts, lines, glyphs), label if round_ else "")
+    return BoardExtras(lower, MIN_HEIGHT, partial(steady_text, texts, lines, glyphs), label if round_ else "")
 
 
 def steady_text(texts: Sequence[Span], lines: int, glyphs: Glyphs, width: int, _: int) -> list[InkLine]:
@@ -147,8 +147,8 @@ def steady_text(texts: Sequence[Span], lines: int, glyphs: Glyphs, width: int, _
 
 
 @dataclass(frozen=True)
-class BoardPicture(Picture):
-    """The picture of a cluster that runs a typed protocol. Of `Picture`'s fields, it needs only the names."""
+class BoardPicture(ClusterPicture):
+    """The picture of a cluster that runs a typed protocol. Of the inherited fields, it needs only the names."""
 
     details: Details = field(kw_only=True)
     board: ProtocolBoard | None = field(kw_only=True, default=None)

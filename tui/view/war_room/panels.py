@@ -12,7 +12,7 @@ from levels.stage.snapshot import PropertyStatus
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.glyphs import Glyphs
-from tui.view.draw.grid import Cell, GridRow, StateTable
+from tui.view.draw.grid import GridCell, GridRow, StateTable
 from tui.view.draw.lines import Drawing, Line, Tone
 from tui.view.draw.rows import Rows
 from tui.view.stage.presenter import presenter_of
@@ -105,7 +105,8 @@ def votes(details: Details) -> Panel | None:
         return None
     columns = [_cut(details, [own.get(fact, "") for own in facts]) for fact in words]
     rows = tuple(
-        GridRow(name, tuple(Cell(each[at] or "–") for each in columns)) for at, name in enumerate(machine.names)
+        GridRow(name, tuple(GridCell(each[at] or "–") for each in columns))
+        for at, name in enumerate(machine.names)
     )
     used = tuple(tuple(at for at, fact in enumerate(words) if fact in own) for own in facts)
     body = StateTable("", tuple(words.values()), rows, used=used)

@@ -27,7 +27,7 @@ class Node(NamedTuple):
     row: InkLine
 
 
-class Flight(NamedTuple):
+class ClusterFlight(NamedTuple):
     serial: int
     sender: int
     receiver: int
@@ -38,7 +38,7 @@ class Flight(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Picture:
+class ClusterPicture:
     """A cluster at one moment. The cursor position of a process is (its number, 0).
 
     A click on a message reports its serial number as the `node` of its spot.
@@ -51,14 +51,14 @@ class Picture:
 
     nodes: tuple[Node, ...]
     groups: tuple[tuple[int, ...], ...]
-    flights: tuple[Flight, ...]
+    flights: tuple[ClusterFlight, ...]
     legend: str
     writes: tuple[Line, ...] = ()
     large: bool = False
     roads: tuple[tuple[int, int], ...] = ()
 
     @classmethod
-    def of(cls, details: Details) -> Picture:
+    def of(cls, details: Details) -> ClusterPicture:
         moment = details.moment
         nodes = tuple(_node(details, p) for p in range(len(moment.sides)))
         flights = tuple(_flight(details, message) for message in moment.now.wire)
@@ -186,10 +186,10 @@ def _node(details: Details, process: int) -> Node:
     return Node(details.model.name(process), look, timer, details.row(process))
 
 
-def _flight(details: Details, message: Message) -> Flight:
+def _flight(details: Details, message: Message) -> ClusterFlight:
     moment, serial = details.moment, message.serial
     progress, (text, style) = moment.flights[serial].progress(moment.time), details.badge(message.payload)
-    return Flight(serial, message.sender, message.receiver, progress, text, style, serial in moment.lost)
+    return ClusterFlight(serial, message.sender, message.receiver, progress, text, style, serial in moment.lost)
 
 
 def _paint_letters(sketch: Sketch, process: int, point: Point, letters: list[str], tone: str) -> Point:
@@ -237,7 +237,7 @@ def _paint_road(sketch: Sketch, start: Point, end: Point) -> None:
 
 
 def _paint_flight(
-    sketch: Sketch, flight: Flight, centres: dict[int, Point], walls: list[int], size: int, width: int
+    sketch: Sketch, flight: ClusterFlight, centres: dict[int, Point], walls: list[int], size: int, width: int
 ) -> None:
     """A message goes from the edge of its sender to the edge of its receiver. A lost one ends at the cut."""
     start, end = centres[flight.sender], centres[flight.receiver]

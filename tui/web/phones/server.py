@@ -25,7 +25,7 @@ from websockets.frames import CloseCode
 from websockets.http11 import Request, Response
 from websockets.protocol import State
 
-from levels.lecture.room.room import Refused, Room
+from levels.lecture.room.room import RequestRefused, Room
 from tui.web.phones.address import Address, listen
 
 WRONG_CODE: Final = 4001
@@ -179,7 +179,7 @@ class Server:
             phone.token = self.room.join(hello["code"], hello["token"])
         except TimeoutError:
             raise _Disconnect(CloseCode.POLICY_VIOLATION, "no room code") from None
-        except Refused as error:
+        except RequestRefused as error:
             raise _Disconnect(FULL if error.reason == "full" else WRONG_CODE, error.reason) from None
         if previous := self._phones.get(phone.token):
             previous.outdated.set()
@@ -205,7 +205,7 @@ class Server:
                 answer = await phone.read({"step": int, "picks": list}, {})
                 if answer and self._is_current(phone):
                     # An answer may arrive just after its phase ended. The reply shows what counts.
-                    with suppress(Refused):
+                    with suppress(RequestRefused):
                         self.room.answer(phone.token, answer["step"], answer["picks"])
                         self._changed()
         finally:

@@ -12,13 +12,13 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from engine.checker.search.asynchronous.steps import ConflictError, Local, Step, Steps, bits_of
+from engine.checker.search.asynchronous.steps import ConflictError, Local, LocalStep, Steps, bits_of
 from engine.checker.world.acts import Event
 from engine.checker.world.state import Numbering
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import RESTART, START, TIMER
 
-LocalGraph = dict[int, dict[Event, tuple[Step, ...]]]
+LocalGraph = dict[int, dict[Event, tuple[LocalStep, ...]]]
 """State -> each event that it reacts to -> the steps. There are none if `Steps.choices` raises an error."""
 
 _ANY_RUN: Final = 1

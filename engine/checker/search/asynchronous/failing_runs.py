@@ -7,7 +7,7 @@ from typing import Final
 from engine.checker.liveness.fault_free import SHOWN_TIMEOUTS, play
 from engine.checker.liveness.progress import Outcome, Progress
 from engine.checker.search.asynchronous.steps import Locals, Steps
-from engine.checker.world.acts import Act, Event, Replay
+from engine.checker.world.acts import Act, ActReplay, Event
 from engine.checker.world.trace import Trace
 from engine.checker.world.transitions import World
 from engine.language.setup import TIMER
@@ -69,7 +69,7 @@ def _renumbered(steps: Steps, acts: Sequence[Act], left_out: Collection[int]) ->
 
 def unsafe_run(steps: Steps, acts: Sequence[Act]) -> Trace:
     """The shortened trace for acts that break a safety ("never") goal."""
-    return play(steps.world, Replay(steps.world).moves_for(shrunk(steps, acts, steps.violation)[0]))
+    return play(steps.world, ActReplay(steps.world).moves_for(shrunk(steps, acts, steps.violation)[0]))
 
 
 def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Trace:
@@ -79,7 +79,7 @@ def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Tra
         return steps.urgent(locals) is None and progress.failure(locals) is not None
 
     acts, locals = shrunk(steps, acts, fails)
-    found, replay, fault_free = progress.failure(locals), Replay(world := steps.world), list[Act]()
+    found, replay, fault_free = progress.failure(locals), ActReplay(world := steps.world), list[Act]()
     assert found is not None
     progress.outcome(locals, found[0], fault_free)
     replay.moves_for(acts)
@@ -95,7 +95,7 @@ def unfinished_run(steps: Steps, progress: Progress, acts: Sequence[Act]) -> Tra
     return Trace(world, tuple(replay.moves), tuple(replay.states), "loop", undone)
 
 
-def _beginning(world: World, replay: Replay, fault_free: Sequence[Act]) -> Trace:
+def _beginning(world: World, replay: ActReplay, fault_free: Sequence[Act]) -> Trace:
     """An endless run up to its first few timeouts, at a moment when work is undone."""
     timeouts = [at for at, act in enumerate(fault_free) if act.event == TIMER]
     ends = *timeouts[SHOWN_TIMEOUTS:], len(fault_free)

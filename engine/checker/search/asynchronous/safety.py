@@ -13,7 +13,7 @@ from typing import Final, Literal, NamedTuple, get_args
 
 from engine.checker.search.asynchronous.failing_runs import performed
 from engine.checker.search.asynchronous.relevance import Symmetry, local_graph, relevant_messages, symmetries
-from engine.checker.search.asynchronous.steps import Locals, Options, Step, Steps, bits_of, replaced
+from engine.checker.search.asynchronous.steps import Locals, LocalStep, Options, Steps, bits_of, replaced
 from engine.checker.world.acts import Act
 from engine.language.setup import RESTART, START
 
@@ -98,7 +98,7 @@ def _with_prompt_restarts(acts: list[Act]) -> list[Act]:
     return acts
 
 
-class Reach(NamedTuple):
+class LocalReach(NamedTuple):
     """What a process can do with a set of messages.
 
     Attributes:
@@ -110,7 +110,7 @@ class Reach(NamedTuple):
     loud: dict[tuple[int, int], Acts]
 
 
-class _Reach(Reach):
+class _Reach(LocalReach):
     midway: dict[tuple[int, int], Acts]
     """(A state between two outputs of a loud step, the state after that step) -> the acts."""
 
@@ -218,7 +218,7 @@ class Safety:
                     queue.append(step.after)
         return found
 
-    def _steps_from(self, local: int, in_flight: int) -> list[Step]:
+    def _steps_from(self, local: int, in_flight: int) -> list[LocalStep]:
         if self._merged:
             self._spend(len(events := self._merged[local]) // 4)
             due = [(e, own) for e, own in events.items() if isinstance(e, str) or in_flight >> e & 1]

@@ -51,7 +51,7 @@ class Local(NamedTuple):
     posted: int = 0
 
 
-class Step(NamedTuple):
+class LocalStep(NamedTuple):
     """An act in some state, with the next state and the envelopes sent, in order and as a set of bits."""
 
     act: Act
@@ -161,11 +161,11 @@ class Steps:
     def crashes(self, locals: Locals) -> int:
         return sum(self.locals[each].crashes for each in locals)
 
-    def _step(self, local: int, event: Event, crash: int | None) -> Step:
+    def _step(self, local: int, event: Event, crash: int | None) -> LocalStep:
         process, variables, _, running, crashes, down, written, spare, posted = self.locals[local]
         if event == DEATH:
             dead = Local(process, self.world.visible_part(process, variables), crashes=crashes, down=True)
-            return Step(Act(process, event), self.number(dead), (), 0)
+            return LocalStep(Act(process, event), self.number(dead), (), 0)
         variables, sent, timer, _ = self.world.effects((process, variables, event, 0), crash)
         bits, due, sent = 0, "", tuple([each for each in sent if not posted >> each & 1]) if posted else sent
         for envelope in sent:
@@ -182,9 +182,9 @@ class Steps:
         running = running and event != TIMER if timer is None else timer
         posted |= bits if self._optimistic and written else 0
         after = self.number(Local(process, variables, due, running, crashes, down, written, spare, posted))
-        return Step(Act(process, event, crash), after, sent, bits)
+        return LocalStep(Act(process, event, crash), after, sent, bits)
 
-    def _between_outputs(self, local: int, step: Step) -> tuple[AfterOutput, ...]:
+    def _between_outputs(self, local: int, step: LocalStep) -> tuple[AfterOutput, ...]:
         """The moments between the outputs of one step.
 
         A step with a crash needs none, because the same step without the crash has them all.
@@ -194,21 +194,21 @@ class Steps:
             return ()
         return self.world.between_outputs((process, self.locals[local].variables, event, 0))
 
-    def midway(self, local: int, step: Step) -> list[int]:
+    def midway(self, local: int, step: LocalStep) -> list[int]:
         """The states that a process passes through between the outputs of a step. Only goals look at them."""
         own = self.locals[local]
         return [
             self.number(own._replace(variables=each.variables)) for each in self._between_outputs(local, step)
         ]
 
-    def output_order(self, local: int, step: Step) -> tuple[str, ...]:
+    def output_order(self, local: int, step: LocalStep) -> tuple[str, ...]:
         """The names of the outputs that lead to the `midway` states of a step.
 
         With the states before and after the step, they decide what the goals see in between.
         """
         return tuple(each.output for each in self._between_outputs(local, step))
 
-    def taken(self, locals: Locals, step: Step) -> Locals:
+    def taken(self, locals: Locals, step: LocalStep) -> Locals:
         """Everybody's state after a step, or at the moment within it at which a goal is broken."""
         process = step.act.process
         for local in self.midway(locals[process], step):
@@ -242,7 +242,7 @@ class Steps:
         runs = (machine.effects(p, machine.begin(p), message.kind, given)[0] for p in range(machine.processes))
         return f"{message.kind} {sorted({each.line for run in runs for each in run})}"
 
-    def _choices(self, local: int, event: Event) -> tuple[Step, ...]:
+    def _choices(self, local: int, event: Event) -> tuple[LocalStep, ...]:
         """The steps within the bounds that an event can cause, without those that change nothing."""
         own = self.locals[local]
         cause = own.process, own.variables, event, 0
@@ -270,7 +270,7 @@ class Steps:
         messages = [self._contents.values[mark][1] for mark in bits_of(written)]
         return len({(each.kind, _without_words(each.values)) for each in messages}) < len(messages)
 
-    def _is_within_bounds(self, own: Local, step: Step) -> bool:
+    def _is_within_bounds(self, own: Local, step: LocalStep) -> bool:
         new, most = self.locals[step.after].written & ~own.written, self.bounds[own.process]
         kinds = self.writable[own.process].values()
         return all((own.written & ~own.spare & kind).bit_count() < most for kind in kinds if new & kind)

@@ -60,14 +60,14 @@ def hoisted_test(test: ast.expr, survey: Survey) -> tuple[list[ast.stmt], ast.ex
     return lines, flag
 
 
-class Case(NamedTuple):
+class MatchCase(NamedTuple):
     """The condition of a `case`, and the assignment of the names that it captures."""
 
     test: ast.expr | None
     lines: list[ast.stmt]
 
 
-def case_of(pattern: ast.pattern, guard: ast.expr | None, subject: ast.expr) -> Case | None:
+def case_of(pattern: ast.pattern, guard: ast.expr | None, subject: ast.expr) -> MatchCase | None:
     captured: dict[str, ast.expr] = {}
     found = list(_tests(pattern, subject, captured))
     tests = [each for each in found if each]
@@ -81,7 +81,7 @@ def case_of(pattern: ast.pattern, guard: ast.expr | None, subject: ast.expr) -> 
     lines = (
         statements(f"{names} = {', '.join(f'_{at}' for at in range(len(values)))}", *values) if names else []
     )
-    return Case(all_of(tests) if tests else None, lines)
+    return MatchCase(all_of(tests) if tests else None, lines)
 
 
 def _tests(pattern: ast.pattern, value: ast.expr, captured: dict[str, ast.expr]) -> Iterator[ast.expr | None]:

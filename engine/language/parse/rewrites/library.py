@@ -5,7 +5,7 @@ from typing import Any, Final
 
 from engine.language.parse import advice
 from engine.language.parse.rewrites.survey import (
-    Record,
+    RecordType,
     Survey,
     expression,
     is_pure,
@@ -228,7 +228,7 @@ class LibraryRewriter:
                 self._give_up("namedtuple")
         return None
 
-    def _record(self, call: ast.Call, record: Record) -> ast.expr | None:
+    def _record(self, call: ast.Call, record: RecordType) -> ast.expr | None:
         named = {each.arg: each.value for each in call.keywords}
         given = dict(zip(record.fields, call.args, strict=False)) | named
         values = [given.get(name, default) for name, default in record.fields.items()]

@@ -35,16 +35,16 @@ _OWN_METHODS: Final = {
 _ONLY_READ: Final = "len sorted max min sum any all list set tuple frozenset bool enumerate zip print"
 
 
-class Kind(NamedTuple):
+class CollectionKind(NamedTuple):
     """A collection that behaves unlike a plain one. `value` is its default or its `maxlen`."""
 
     name: str
     value: ast.expr
-    inner: Kind | None = None
+    inner: CollectionKind | None = None
     """The kind of its default."""
 
 
-class Record(NamedTuple):
+class RecordType(NamedTuple):
     """A named tuple, a dataclass or an enumeration. `form` is the plain type that takes its place."""
 
     origin: str
@@ -97,7 +97,7 @@ class Survey:
         """All that is assigned to a variable. None is a value that cannot be told."""
         return self._values.get(self._variable(name), [])
 
-    def kind(self, node: ast.AST | None) -> Kind | None:
+    def kind(self, node: ast.AST | None) -> CollectionKind | None:
         match node:
             case ast.Name(_, ast.Load()):
                 return next(filter(None, map(self._made, self.values(node))), None)
@@ -110,7 +110,7 @@ class Survey:
         return self._root(node) not in self._escaped
 
     def _types(self, tree: ast.Module) -> Iterator[tuple[str, str]]:
-        """The player's types, each with what it is made by. One that is no `Record` counts as that."""
+        """The player's types, each with what it is made by. One that is no `RecordType` counts as that."""
         for node in tree.body:
             match node:
                 case ast.ClassDef(name, [mark, *_]) | ast.ClassDef(name, decorator_list=[mark, *_]):
@@ -138,7 +138,7 @@ class Survey:
                 return self._root(self.parents[factory])
         return node
 
-    def _made(self, node: ast.AST | None) -> Kind | None:
+    def _made(self, node: ast.AST | None) -> CollectionKind | None:
         if not isinstance(node, ast.Call):
             return None
         match self.library_name(node.func), node.args, node.keywords:
@@ -146,19 +146,25 @@ class Survey:
                 variables = (each for each in ast.walk(body) if isinstance(each, ast.Name))
                 is_steady = all(e.id.isupper() or e.id in {*_EMPTY, *self._imports} for e in variables)
                 inner = self._made(body)
-                return Kind("defaultdict", body, inner) if is_steady and (inner or is_pure(body)) else None
+                return (
+                    CollectionKind("defaultdict", body, inner)
+                    if is_steady and (inner or is_pure(body))
+                    else None
+                )
             case "collections.defaultdict", [factory, *_], _:
                 name = self.library_name(factory) or getattr(factory, "id", "")
-                inner = Kind("Counter", ast.Constant(0)) if name == "collections.Counter" else None
-                return Kind("defaultdict", expression(_EMPTY[name]), inner) if name in _EMPTY else None
+                inner = CollectionKind("Counter", ast.Constant(0)) if name == "collections.Counter" else None
+                return (
+                    CollectionKind("defaultdict", expression(_EMPTY[name]), inner) if name in _EMPTY else None
+                )
             case "collections.Counter", _, _:
-                return Kind("Counter", ast.Constant(0))
+                return CollectionKind("Counter", ast.Constant(0))
             case ("collections.deque", [_, limit], []) | (
                 "collections.deque",
                 _,
                 [ast.keyword("maxlen", limit)],
             ):
-                return Kind("deque", limit)
+                return CollectionKind("deque", limit)
         return None
 
     def _is_followed(self, node: ast.AST) -> bool:
@@ -187,7 +193,7 @@ class Survey:
                 return getattr(self.parents[parent], "test", None) is parent
         return isinstance(parent, ast.For | ast.comprehension | ast.If | ast.While | ast.UnaryOp)
 
-    def _definition(self, node: ast.AST) -> tuple[str, Record] | None:
+    def _definition(self, node: ast.AST) -> tuple[str, RecordType] | None:
         fields: dict[str, ast.expr | None] = {}
         match node:
             case ast.Assign([ast.Name(name)], ast.Call(maker, [_, given], [])) if (
@@ -196,7 +202,9 @@ class Survey:
                 listed = [getattr(each, "value", None) for each in getattr(given, "elts", [given])]
                 if texts := [each for each in listed if isinstance(each, str)]:
                     fields = dict.fromkeys(" ".join(texts).replace(",", " ").split())
-                return (name, Record("namedtuple", fields, ast.Tuple)) if fields and texts == listed else None
+                return (
+                    (name, RecordType("namedtuple", fields, ast.Tuple)) if fields and texts == listed else None
+                )
             case ast.ClassDef(name, bases, [], body, decorators) if len(marks := bases + decorators) == 1:
                 origin = self.library_name(getattr(marks[0], "func", marks[0])).rpartition(".")[2]
                 options = {e.arg for e in getattr(marks[0], "keywords", ()) if getattr(e.value, "value", True)}
@@ -205,7 +213,9 @@ class Survey:
                     fields = {ast.unparse(each.targets[0]): each.value for each in members}
                     values = [ast.dump(each.value) for each in members if not isinstance(each.value, ast.Call)]
                     return (
-                        (name, Record(origin, fields, ast.Constant)) if len({*values}) == len(values) else None
+                        (name, RecordType(origin, fields, ast.Constant))
+                        if len({*values}) == len(values)
+                        else None
                     )
                 for each in body:
                     match each:
@@ -224,7 +234,7 @@ class Survey:
                 if origin in ("NamedTuple", "dataclass") and options <= {"frozen", "order", "slots"}:
                     is_fixed = origin == "NamedTuple" or "frozen" in options
                     form = ast.Tuple if is_fixed else ast.List if "order" in options else ast.Dict
-                    return name, Record(origin, fields, form)
+                    return name, RecordType(origin, fields, form)
         return None
 
 

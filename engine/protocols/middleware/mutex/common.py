@@ -15,7 +15,7 @@ from engine.model.events import Command, Event, Receive, Send, SetTimer, Start, 
 from engine.model.machine import Machine, Timing
 from engine.model.protocol_spec import CAPTURES, CRASHES, FAIR, FIFO, SEED, Parameter
 from engine.model.transitions import Model
-from engine.model.verdict import Property, Verdict
+from engine.model.verdict import Property, PropertyVerdict
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import with_verb
 
@@ -154,13 +154,15 @@ class CriticalSection(Machine):
             ),
         )
 
-    def _mutual_exclusion(self, model: Model, configuration: Configuration) -> Verdict:
+    def _mutual_exclusion(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if configuration.noted:
             one, other = configuration.noted[0]
-            return Verdict(False, f"{model.name(one)} and {model.name(other)} were on the bridge at once")
-        return Verdict(True, "no two generals were on the bridge at once")
+            return PropertyVerdict(
+                False, f"{model.name(one)} and {model.name(other)} were on the bridge at once"
+            )
+        return PropertyVerdict(True, "no two generals were on the bridge at once")
 
-    def _progress(self, model: Model, configuration: Configuration) -> Verdict:
+    def _progress(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         states = configuration.states
         stuck = [
             model.name(p)
@@ -168,8 +170,8 @@ class CriticalSection(Machine):
             if states[p].entered < self.entries or states[p].stage == "inside"
         ]
         if stuck:
-            return Verdict(False, f"{with_verb(stuck, 'has', 'have')} not crossed")
-        return Verdict(True, "everybody crossed as often as they wanted")
+            return PropertyVerdict(False, f"{with_verb(stuck, 'has', 'have')} not crossed")
+        return PropertyVerdict(True, "everybody crossed as often as they wanted")
 
     def report(self, model: Model, configuration: Configuration) -> dict[str, Any]:
         entries = sum(state.entered for state in configuration.states)

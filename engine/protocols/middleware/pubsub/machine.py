@@ -32,7 +32,7 @@ from engine.model.protocol_spec import (
     Protocol,
 )
 from engine.model.transitions import Model
-from engine.model.verdict import Property, PropertyKind, Verdict
+from engine.model.verdict import Property, PropertyKind, PropertyVerdict
 from engine.protocols.middleware.pubsub.qos import Again, ConnectionState, Hop, MessageId, Packet
 from engine.util.fast_dataclasses import replace
 from engine.util.grammar import join_names
@@ -111,7 +111,7 @@ class _Readers:
         people = [*answerer, *self.service.subscribers]
         return [(p, configuration.states[p]) for p in people if p not in configuration.crashed]
 
-    def least(self, model: Model, configuration: Configuration) -> Verdict:
+    def least(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         service = self.service
         published = [
             (publisher, number)
@@ -128,77 +128,85 @@ class _Readers:
                     why = (
                         "holds it back" if any(each.ident == ident for each in reader.held) else "never got it"
                     )
-                    return Verdict(False, f"{model.name(p)} does not read {service.title(ident)}: he {why}")
-        return Verdict(True, "everybody who subscribed from the start has read every message")
+                    return PropertyVerdict(
+                        False, f"{model.name(p)} does not read {service.title(ident)}: he {why}"
+                    )
+        return PropertyVerdict(True, "everybody who subscribed from the start has read every message")
 
-    def most(self, model: Model, configuration: Configuration) -> Verdict:
+    def most(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         for p, reader in self._live_readers(configuration):
             for ident in reader.read:
                 times = reader.read.count(ident)
                 if times > 1:
                     title = self.service.title(ident)
                     often = "twice" if times == 2 else f"{times} times"
-                    return Verdict(False, f"{model.name(p)} reads {title} {often}")
-        return Verdict(True, "nobody reads anything twice")
+                    return PropertyVerdict(False, f"{model.name(p)} reads {title} {often}")
+        return PropertyVerdict(True, "nobody reads anything twice")
 
-    def newest(self, model: Model, configuration: Configuration) -> Verdict:
+    def newest(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         broker = configuration.states[0]
         for p, reader in self._live_readers(configuration):
             for topic in self.service.follows(p):
                 last = broker.last[topic]
                 if last is not None and last.publisher != p and last.ident not in reader.read:
-                    return Verdict(False, f"{model.name(p)} does not know {self.service.title(last.ident)}")
-        return Verdict(True, "everybody knows the last message on his topic")
+                    return PropertyVerdict(
+                        False, f"{model.name(p)} does not know {self.service.title(last.ident)}"
+                    )
+        return PropertyVerdict(True, "everybody knows the last message on his topic")
 
-    def as_wanted(self, model: Model, configuration: Configuration) -> Verdict:
+    def as_wanted(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         service = self.service
         if not service.wants:
-            return Verdict(True, "nobody has said what they want", stated=False)
+            return PropertyVerdict(True, "nobody has said what they want", stated=False)
         for p, reader in self._live_readers(configuration):
             if p not in service.subscribers:
                 continue
             wanted = service.wanted_by(p)
             for ident in reader.read:
                 if ident[0] not in wanted:
-                    return Verdict(False, f"{model.name(p)} reads {service.title(ident)}, but does not want it")
+                    return PropertyVerdict(
+                        False, f"{model.name(p)} reads {service.title(ident)}, but does not want it"
+                    )
             for publisher in wanted:
                 latest = publisher, configuration.states[publisher].cried
                 if publisher not in configuration.crashed and latest not in reader.read:
-                    return Verdict(False, f"{model.name(p)} never reads {service.title(latest)}")
-        return Verdict(True, "subscribers read what they want, and nothing else")
+                    return PropertyVerdict(False, f"{model.name(p)} never reads {service.title(latest)}")
+        return PropertyVerdict(True, "subscribers read what they want, and nothing else")
 
-    def fifo(self, model: Model, configuration: Configuration) -> Verdict:
+    def fifo(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         for p, reader in self._live_readers(configuration):
             for early, late in combinations(_unique(reader.read), 2):
                 if early[0] == late[0] and early[1] > late[1]:
                     titles = self.service.title(early), self.service.title(late)
-                    return Verdict(False, f"{model.name(p)} reads {titles[0]} before {titles[1]}")
-        return Verdict(True, "everybody reads each publisher's messages in order")
+                    return PropertyVerdict(False, f"{model.name(p)} reads {titles[0]} before {titles[1]}")
+        return PropertyVerdict(True, "everybody reads each publisher's messages in order")
 
-    def causal(self, model: Model, configuration: Configuration) -> Verdict:
+    def causal(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         service = self.service
         if not service.answerer:
-            return Verdict(True, "nobody answers anything", stated=False)
+            return PropertyVerdict(True, "nobody answers anything", stated=False)
         question, answer = (1, 1), (service.answerer, 1)
         for p, reader in self._live_readers(configuration):
             read = _unique(reader.read)
             if answer in read and question not in read[: read.index(answer)]:
-                return Verdict(False, f"{model.name(p)} reads the answer before its question")
-        return Verdict(True, "nobody reads the answer before its question")
+                return PropertyVerdict(False, f"{model.name(p)} reads the answer before its question")
+        return PropertyVerdict(True, "nobody reads the answer before its question")
 
-    def unblocked(self, model: Model, configuration: Configuration) -> Verdict:
+    def unblocked(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         if not self.service.answerer:
-            return Verdict(True, "nobody answers anything", stated=False)
+            return PropertyVerdict(True, "nobody answers anything", stated=False)
         question, answer = (1, 1), (self.service.answerer, 1)
         for p, reader in self._live_readers(configuration):
             if question in reader.read and any(each.ident == answer for each in reader.held):
-                return Verdict(False, f"{model.name(p)} has read the question, but holds back the answer")
-        return Verdict(True, "nobody who has read the question holds back the answer")
+                return PropertyVerdict(
+                    False, f"{model.name(p)} has read the question, but holds back the answer"
+                )
+        return PropertyVerdict(True, "nobody who has read the question holds back the answer")
 
-    def total(self, model: Model, configuration: Configuration) -> Verdict:
+    def total(self, model: Model, configuration: Configuration) -> PropertyVerdict:
         readers = self._live_readers(configuration)
         if len(readers) < 2:
-            return Verdict(True, "there are fewer than two readers", stated=False)
+            return PropertyVerdict(True, "there are fewer than two readers", stated=False)
         for (p, one), (q, other) in combinations(readers, 2):
             mine, theirs = _unique(one.read), _unique(other.read)
             common = [ident for ident in mine if ident in theirs]
@@ -206,8 +214,8 @@ class _Readers:
                 if theirs.index(early) > theirs.index(late):
                     titles = self.service.title(early), self.service.title(late)
                     why = f"{model.name(p)} reads {titles[0]} before {titles[1]}, {model.name(q)} the other way"
-                    return Verdict(False, why)
-        return Verdict(True, "all read in the same order")
+                    return PropertyVerdict(False, why)
+        return PropertyVerdict(True, "all read in the same order")
 
 
 def _unique(read: tuple[tuple[int, int], ...]) -> list[tuple[int, int]]:

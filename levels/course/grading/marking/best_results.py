@@ -13,7 +13,7 @@ from levels.course.grading.marking.lateness import (
     Lateness,
 )
 from levels.course.grading.marking.marks import Mark, MarkEntry, Marks, Person
-from levels.course.grading.marking.results import Case, Result
+from levels.course.grading.marking.results import Result, ReviewCase
 from levels.course.grading.marking.submission_times import SubmissionTimes
 from levels.course.pack import round_points
 
@@ -151,7 +151,7 @@ class _Submissions:
                 kept = [each for each in pool if not any(_disqualifies(case, each) for case in confirmed)]
                 pool = kept if len(kept) < len(pool) else []
 
-    def _joined(self, case: Case) -> Case:
+    def _joined(self, case: ReviewCase) -> ReviewCase:
         """Gives a shared attempt the code of the whole copy, unless the decisions file lists it on its own."""
         if case.attempt is None or not case.row.same_as or case.code in self._own.cases:
             return case
@@ -183,7 +183,7 @@ class _Submissions:
         return Result(rows, _maximum(homework, rows), own, cases, late, self._per_day, homework.due)
 
 
-def _disqualifies(case: Case, entry: MarkEntry) -> bool:
+def _disqualifies(case: ReviewCase, entry: MarkEntry) -> bool:
     """Whether confirming a case takes away points, which the student's next best attempt may earn instead."""
     same = case.attempt is not None and case.attempt.fingerprint == entry.attempt.fingerprint
     return entry.attempt.counts and (same or case.is_about_file(entry.graded.file))
@@ -193,7 +193,7 @@ def _not_counted(row: Mark) -> Mark:
     return replace(row, points=0, reason=f"{row.reason}; too late to raise the mark") if row.points else row
 
 
-def _cases(evidence: Sequence[tuple[Mark, Attempt | None]], own: Decisions) -> Iterator[Case]:
+def _cases(evidence: Sequence[tuple[Mark, Attempt | None]], own: Decisions) -> Iterator[ReviewCase]:
     everything = sorted(attempt.fingerprint for _, attempt in evidence if attempt)
     lost_level = any(row.level and row.verdict == "unreadable" for row, _ in evidence)
     for row, attempt in evidence if everything else ():
@@ -207,14 +207,14 @@ def _cases(evidence: Sequence[tuple[Mark, Attempt | None]], own: Decisions) -> I
         code = _case_code(row.level, row.verdict, *facts)
         # A case stays with its attempt, even if this run lacks what showed it, such as the author's solutions.
         if row.student and (suspect or (attempt is not None and code in own.cases)):
-            yield Case(code, row, attempt)
+            yield ReviewCase(code, row, attempt)
 
 
 def _case_code(*evidence: str) -> str:
     return case_code("case-", evidence)
 
 
-def _apply_decisions(row: Mark, cases: Sequence[Case], decisions: Decisions, homework: Homework) -> Mark:
+def _apply_decisions(row: Mark, cases: Sequence[ReviewCase], decisions: Decisions, homework: Homework) -> Mark:
     """A row with the points of accepted attempts, and without those of confirmed suspicions."""
     for case in cases:
         if decisions.ruling(case.code, case.kind) == "confirmed" and (

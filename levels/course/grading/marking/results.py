@@ -25,7 +25,7 @@ FIELDS: Final = ("decision", "total", "maximum", "total_status", "late_days", "l
 _NOT_REPLAYED: Final = ("other-level", "unreadable")
 
 
-class Case(NamedTuple):
+class ReviewCase(NamedTuple):
     """A suspicion to review. Its code changes with the evidence, so an old decision never covers new work."""
 
     code: str
@@ -62,7 +62,7 @@ class Result:
     rows: Sequence[Mark]
     maximum: float
     decisions: Decisions = field(default_factory=Decisions)
-    cases: Sequence[Case] = ()
+    cases: Sequence[ReviewCase] = ()
     late: Lateness = field(default_factory=Lateness)
     per_day: float = 0
     due: datetime | None = None

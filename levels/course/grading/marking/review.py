@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from engine.util.grammar import join_names
 from levels.course.grading.marking.decisions import KINDS
 from levels.course.grading.marking.decisions_file import DecisionsFile
-from levels.course.grading.marking.results import Case, Result
+from levels.course.grading.marking.results import Result, ReviewCase
 from levels.format.io.sanitize import clean
 from levels.phrases import count
 
@@ -67,7 +67,7 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
     return [*notes, f"{clean(file.path)}: added {count(len(added), 'case')}"] if added else notes
 
 
-def _problem(parts: Sequence[Case]) -> str:
+def _problem(parts: Sequence[ReviewCase]) -> str:
     """Describes a case, which has a part for each level of a copied file."""
     row = parts[0].row
     if row.verdict == "disputed":

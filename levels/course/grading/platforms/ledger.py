@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from levels.course.grading.platforms.uploads import Upload, parse_number
-from levels.course.identity import Identifier, Match, link, names_differ, same_id, values
+from levels.course.identity import BestFit, Identifier, link, names_differ, same_id, values
 from levels.course.pack import round_points
 from levels.course.roster import STATUS_HEADERS, Roster, Student
 from levels.format.io.errors import line_errors
@@ -17,7 +17,7 @@ class Enrollment:
     def __init__(self, roster: Roster, gradebook: Roster) -> None:
         self._gradebook = gradebook
         if roster.students == gradebook.students:
-            self._matches = {id: Match((id,)) for id in roster.by_id}
+            self._matches = {id: BestFit((id,)) for id in roster.by_id}
         else:
             self._matches = link(roster.directory, gradebook.directory)
         claims = Counter(key for match in self._matches.values() for key in match.keys)
@@ -69,7 +69,7 @@ class Enrollment:
         return [] if id in self._rows or self._submitters_row(id, accounts) else self._candidates(id)
 
     def _candidates(self, id: str) -> list[Student]:
-        return [self._gradebook.by_id[key] for key in self._matches.get(id, Match()).keys]
+        return [self._gradebook.by_id[key] for key in self._matches.get(id, BestFit()).keys]
 
     def _submitters_row(self, id: str, accounts: Collection[Identifier]) -> Student | None:
         """Of the rows of namesakes, that of the account from which the work came."""
@@ -113,7 +113,7 @@ class Enrollment:
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class LedgerEntry:
     """What happened to one mark.
 
     Attributes:
@@ -155,15 +155,15 @@ class Ledger:
         self._claims = Counter(rows.values())
         self.entries = tuple(self._entry(id, points, rows[id]) for id, points in totals.items())
 
-    def _entry(self, student: str, points: float, row: Student | str) -> Entry:
+    def _entry(self, student: str, points: float, row: Student | str) -> LedgerEntry:
         if isinstance(row, str):
-            return Entry(student, points, reason=row)
+            return LedgerEntry(student, points, reason=row)
         if self._claims[row] > 1:
-            return Entry(student, points, reason=f"{row.label} submitted the work of several students")
+            return LedgerEntry(student, points, reason=f"{row.label} submitted the work of several students")
         if reason := self.upload.refusal(row, points):
-            return Entry(student, points, reason=reason)
+            return LedgerEntry(student, points, reason=reason)
         current = self.upload.current(row)
-        return Entry(student, points, row.id, "" if parse_number(current) == points else current)
+        return LedgerEntry(student, points, row.id, "" if parse_number(current) == points else current)
 
     def render(self) -> str:
         """The file to import."""

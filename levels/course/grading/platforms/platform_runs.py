@@ -21,7 +21,7 @@ PACK: Final = "homework.pack"
 TABLE: Final = "students.json"
 
 _Score = tuple[str, str, bool, float, float, str]
-"""The fields of the script's `Score`: level, title, passed, points, maximum and reason."""
+"""The fields of the script's `PlatformScore`: level, title, passed, points, maximum and reason."""
 
 _NO_ATTEMPTS: Final = (
     "No attempts at this homework were found. Submit the file that `strategikon export` writes."

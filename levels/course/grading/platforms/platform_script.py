@@ -31,7 +31,7 @@ SECONDS = 540
 """The wall time for everything. By default, Gradescope stops a job after 600 seconds, and gives it 0 points."""
 
 
-class Score(NamedTuple):
+class PlatformScore(NamedTuple):
     """The result for one level. Both platforms call it a test."""
 
     level: str
@@ -65,19 +65,19 @@ def _grade(
     submission: Path,
     accounts: Sequence[str],
     until: float,
-    write: Callable[[Sequence[Score], Sequence[str]], None],
+    write: Callable[[Sequence[PlatformScore], Sequence[str]], None],
 ) -> None:
     """Writes the result after each level, so that there is one even if the platform stops the job."""
     # The game can be imported only after it has been unpacked.
     from levels.course.grading.platforms.platform_runs import grade_submission
 
     def save(scores: Sequence[tuple[str, str, bool, float, float, str]], notes: Sequence[str]) -> None:
-        write([Score(*fields) for fields in scores], notes)
+        write([PlatformScore(*fields) for fields in scores], notes)
 
     save(*grade_submission(here, submission, accounts, until, save))
 
 
-def write_gradescope(root: Path, scores: Sequence[Score], notes: Sequence[str]) -> None:
+def write_gradescope(root: Path, scores: Sequence[PlatformScore], notes: Sequence[str]) -> None:
     tests = [
         {
             "name": score.title,
@@ -94,7 +94,7 @@ def write_gradescope(root: Path, scores: Sequence[Score], notes: Sequence[str]) 
 
 
 def write_classroom50(
-    checkout: Path, scores: Sequence[Score], notes: Sequence[str], environment: Mapping[str, str]
+    checkout: Path, scores: Sequence[PlatformScore], notes: Sequence[str], environment: Mapping[str, str]
 ) -> None:
     """Write `result.json`, and `release-body.md`, because the default release page shows no reasons."""
     tests: list[dict[str, Any]] = [
@@ -131,7 +131,7 @@ def write_classroom50(
     _write(checkout / "release-body.md", f"### Score: {result['score']}/{result['max-score']}\n\n{details}")
 
 
-def _with_rounding(score: Score) -> str:
+def _with_rounding(score: PlatformScore) -> str:
     """The remark goes on the reason's first line. The others describe a failing run."""
     first, newline, rest = score.reason.partition("\n")
     return first + (f" (rounded from {score.points:g} points)" if score.points % 1 else "") + newline + rest
@@ -184,7 +184,9 @@ def main() -> None:
     except Exception as error:
         traceback.print_exc()
         # One failed test, since Classroom 50 treats a result without tests as a pass.
-        failure = Score("autograder-error", "Autograder error", False, 0, 0, f"{type(error).__name__}: {error}")
+        failure = PlatformScore(
+            "autograder-error", "Autograder error", False, 0, 0, f"{type(error).__name__}: {error}"
+        )
         if on_gradescope:
             write_gradescope(root, [failure], [FAILED])
         else:

@@ -19,7 +19,7 @@ from engine.checker.by_hand.decisions import Decision, DecisionError
 from engine.checker.search.verdicts import Verdict
 from engine.language.setup import Handlers
 from levels.cards.task import RUN, StandingOrders
-from levels.course.grading.graded import Claim
+from levels.course.grading.graded import RecordedResult
 from levels.course.grading.replaying.failed_tries import LastTry, last_orders, last_protocol
 from levels.course.night_marks import has_fix
 from levels.format.level import Level
@@ -232,15 +232,15 @@ class PageSearches(Searches):
             found = Ruling(self._page, text, read(self._page, text), verdict=_SKIPPED)
         return KnownResult(text, found)
 
-    def claim(self, stars: int) -> Claim | None:
+    def claim(self, stars: int) -> RecordedResult | None:
         """What the file records, if a judge can have given it. The replay has earned these `stars`."""
         page, own = self._page, [each for each in self._tries if each.text != self._starter]
         if (recorded := self._recorded_stars(self._tries)) > stars:
-            return Claim(recorded, len(page.weathers) - 1)
+            return RecordedResult(recorded, len(page.weathers) - 1)
         saved = max((saved_weathers(page, each) for each in own), default=0)
         if (most := max(map(self._unrecorded_weathers, own), default=0)) > max(saved, self._passed):
-            return Claim(0, most - 1, is_bound=True)
-        return Claim(0, saved - 1) if saved > self._passed and not stars else None
+            return RecordedResult(0, most - 1, is_bound=True)
+        return RecordedResult(0, saved - 1) if saved > self._passed and not stars else None
 
     def explains_stars(self) -> bool:
         """Whether another judge can account for the file's stars."""

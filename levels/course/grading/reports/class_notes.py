@@ -10,7 +10,7 @@ from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.corrections import correction_notes
 from levels.course.grading.replaying.grader import UNCHECKED
 from levels.course.grading.reports.summary import (
-    Diagnosis,
+    CommonFailure,
     class_summary,
     exceptions_summary,
     group_warning,
@@ -31,7 +31,7 @@ class ClassNotes:
 
     def __init__(self, marked: ClassMarks, week: Week | None, new_files: Collection[str]) -> None:
         self._marked, self._week, self._rows, work = marked, week, marked.rows, marked.work
-        diagnosis = Diagnosis(work.homework)
+        diagnosis = CommonFailure(work.homework)
         for graded in marked.files:
             diagnosis.add(graded)
         self.cause = diagnosis.likely_cause(roster=work.options.roster is not None, key=work.given is not None)

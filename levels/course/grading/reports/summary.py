@@ -163,7 +163,7 @@ def outdated_worksheet_warning(enrollment: Enrollment, marks: Marks) -> str:
     return ""
 
 
-class Diagnosis:
+class CommonFailure:
     """Notices when most submissions fail in the same way, which points to a wrong or missing option."""
 
     def __init__(self, homework: Homework) -> None:

@@ -18,7 +18,7 @@ from engine.util.grammar import join_names
 from levels.generals.exam_paper.question import (
     Cast,
     DataTable,
-    Question,
+    ExamQuestion,
     QuestionPart,
     SeededRandom,
     Statements,
@@ -53,7 +53,7 @@ _INCIDENTS: Final = (
 """An incident for each of `FALLACIES`, and the level in which that fallacy comes up."""
 
 
-def flp(draw: SeededRandom) -> Question:
+def flp(draw: SeededRandom) -> ExamQuestion:
     """Two silent servers, of which only one has a limit on its delays."""
     limit, silent = draw.sample(range(2, 10), 2)
     bounded, unbounded = draw.sample(("North", "South"), 2)
@@ -62,7 +62,7 @@ def flp(draw: SeededRandom) -> Question:
         unbounded: f"{unbounded}: it usually comes within a second, but there is no limit.",
     }
     options = ("North", "South", "both", "neither")
-    return Question(
+    return ExamQuestion(
         "Dead or slow?",
         "In two networks, nobody lies and no message is lost, but one server may crash. In each, you have "
         f"waited {silent} seconds for a server to answer.",
@@ -79,14 +79,14 @@ def flp(draw: SeededRandom) -> Question:
     )
 
 
-def signatures(draw: SeededRandom) -> Question:
+def signatures(draw: SeededRandom) -> ExamQuestion:
     """Which chain of seals can three traitors put on an order that no loyal general has sealed?"""
     lieutenants = ("L1", "L2", "L3", "L4", "L5")
     a, b, c, d, e = draw.sample(lieutenants, 5)
     traitors = tuple(sorted((a, b, "C" if draw.below(3) else c)))
     chains = sorted([("C", a, b), ("C", d, a), ("C", c, b), ("C", e, b)])
     possible = ["+".join(chain) for chain in chains if set(chain) <= set(traitors)]
-    return Question(
+    return ExamQuestion(
         "Shared seals",
         "A valid chain has C's seal, then those of the lieutenants who passed it on. A seal is a signature: "
         "it covers the order, and cannot be forged. But traitors lend each other theirs.",
@@ -103,10 +103,10 @@ def signatures(draw: SeededRandom) -> Question:
     )
 
 
-def replay(draw: SeededRandom) -> Question:
+def replay(draw: SeededRandom) -> ExamQuestion:
     """Three gates, each with another check."""
     gates = dict(zip(("gate 1", "gate 2", "gate 3"), draw.sample(_CHECKS, 3), strict=True))
-    return Question(
+    return ExamQuestion(
         "A copied letter",
         "Caesar opens three gates by letter. A spy copies each letter, seal and all, and sends it to the same "
         "gate a minute later, on the same day. No gate restarts.",
@@ -122,9 +122,9 @@ def replay(draw: SeededRandom) -> Question:
     )
 
 
-def fallacy(draw: SeededRandom) -> Question:
+def fallacy(draw: SeededRandom) -> ExamQuestion:
     right, (incident, level) = draw.choice(tuple(zip(FALLACIES, _INCIDENTS, strict=True)))
-    return Question(
+    return ExamQuestion(
         "It worked on my laptop",
         "A program passes all its tests on one machine. Then it meets a real network.",
         "Which fallacy did its authors believe?",
@@ -136,7 +136,7 @@ def fallacy(draw: SeededRandom) -> Question:
     )
 
 
-def middleware(draw: SeededRandom) -> Question:
+def middleware(draw: SeededRandom) -> ExamQuestion:
     """A lost letter or a crash, and middleware that may lack retries, a duplicate filter or a transaction."""
     rules: tuple[the_account.Rule, ...] = ("once", "again", "pays first")
     losses: tuple[the_account.FaultKind, ...] = ("request lost", "receipt lost")
@@ -179,14 +179,14 @@ def _run(generals: int, depth: int, order: Order, lies: Sequence[Says], *traitor
     return play(model, {"traitor": Script.of(lies)})
 
 
-def receipts(draw: SeededRandom) -> Question:
+def receipts(draw: SeededRandom) -> ExamQuestion:
     """A chain of six letters, of which the last few may be decoys."""
     last = draw.between(2, 6)
-    plan = the_letter.Plan(tuple((at % 2, at) for at in range(6)), (last // 2, (last + 1) // 2))
+    plan = the_letter.LetterPlan(tuple((at % 2, at) for at in range(6)), (last // 2, (last + 1) // 2))
     return replace(the_letter.build_question(plan), title="A chain of receipts", level="one-last-letter")
 
 
-def default(draw: SeededRandom) -> Question:
+def default(draw: SeededRandom) -> ExamQuestion:
     """One of three generals lies, so that L1 has a tie."""
     traitor, order = draw.choice(((0, ATTACK), (0, RETREAT), (2, RETREAT), (2, ATTACK), (2, ATTACK)))
     lie = RETREAT if order == ATTACK else ATTACK
@@ -204,7 +204,7 @@ def default(draw: SeededRandom) -> Question:
     else:
         right = "neither" if decided[1] == decided[2] else "agreement"
         why = "Both have a tie and retreat together, and nobody has to obey a traitor."
-    return Question(
+    return ExamQuestion(
         "Three generals",
         "Two lieutenants swap notes about C's order. On a tie, they take the default: RETREAT. Loyal "
         "lieutenants must agree with each other, and must obey C if he is loyal.",
@@ -217,11 +217,11 @@ def default(draw: SeededRandom) -> Question:
     )
 
 
-def majority(draw: SeededRandom) -> Question:
+def majority(draw: SeededRandom) -> ExamQuestion:
     return replace(the_tally.question(draw), level="the-voting-urn")
 
 
-def table(draw: SeededRandom) -> Question:
+def table(draw: SeededRandom) -> ExamQuestion:
     """A lieutenant's table in OM(2), after the commander and one of seven lieutenants have lied."""
     liar, who = draw.sample(_SEVEN, 2)
     loyal = [p for p in _SEVEN if p != liar]
@@ -236,7 +236,7 @@ def table(draw: SeededRandom) -> Question:
         path = (0, *(p for p in (about, row) if p != who))
         return "·" if row != who and about in (row, who) else initial(told[path])
 
-    return Question(
+    return ExamQuestion(
         f"L{who}'s table",
         f"Each row has the notes that one lieutenant says he got. Column L{who} has L{who}'s own order. Each "
         "column gives one vote, and the default is RETREAT.",
@@ -256,12 +256,12 @@ def table(draw: SeededRandom) -> Question:
     )
 
 
-def army(draw: SeededRandom) -> Question:
+def army(draw: SeededRandom) -> ExamQuestion:
     """The generals, rounds and notes that it takes to tolerate some traitors."""
     d = draw.choice((2, 4, 5, 6))  # The level has asked about three.
     n = min_generals("oral-messages", d)
     notes = values_sent(n, 1) - values_sent(n, 0)
-    return Question(
+    return ExamQuestion(
         "Raise an army",
         "Nothing is signed. The loyal lieutenants must agree, and obey C if he is loyal. Use as few generals "
         "and rounds as you can.",
@@ -288,7 +288,7 @@ def army(draw: SeededRandom) -> Question:
 
 # The questions.
 
-GENERATORS: Final[Mapping[str, Callable[[SeededRandom], Question]]] = {
+GENERATORS: Final[Mapping[str, Callable[[SeededRandom], ExamQuestion]]] = {
     "receipts": receipts,
     "default": default,
     "majority": majority,

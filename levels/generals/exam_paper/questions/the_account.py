@@ -8,7 +8,7 @@ from engine.model.day import Fault, day
 from engine.model.faults import Faults
 from engine.model.timing.asynchronous import Asynchronous
 from engine.protocols import machine
-from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements
+from levels.generals.exam_paper.question import ExamQuestion, QuestionPart, SeededRandom, Statements
 
 CLERK: Final = 1
 
@@ -84,7 +84,7 @@ def _paid(rule: Rule, mishap: FaultKind) -> int:
     return -int(report["balance"])
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick a payment, favouring those with the wrong total."""
     while True:
         payment = Payment(draw.choice(tuple(_STYLES)), draw.choice(tuple(_FAULTS)))
@@ -92,7 +92,7 @@ def question(draw: SeededRandom) -> Question:
             return build_question(payment)
 
 
-def build_question(payment: Payment) -> Question:
+def build_question(payment: Payment) -> ExamQuestion:
     rule, paid = payment.rule, payment.answer
     has_list = rule in ("pays first", "notes first")
     memory = "has only his list" if has_list else "remembers nothing"
@@ -104,7 +104,7 @@ def build_question(payment: Payment) -> Question:
         "faints before": "The clerk crashes, misses the first request, and then recovers.",
         "faints between": f"The clerk crashes {_BETWEEN[rule]}. He recovers at once, and {memory}.",
     }[payment.mishap]
-    return Question(
+    return ExamQuestion(
         "A payment",
         f"The treasury writes to its clerk: pay the rider 10. {happens} Nothing else goes wrong.",
         "How much does the rider get in total?",

@@ -9,11 +9,11 @@ from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.protocols import machine
 from engine.protocols.middleware.naming import FIRST_CLIENT
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom, numbers
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart, SeededRandom, numbers
 
 
 @dataclass(frozen=True, slots=True)
-class Move:
+class Relocation:
     """A camp moves on day `moves`, and the directory is updated on the evening of day `told`.
 
     Directory answers are cached for `believed` days.
@@ -47,13 +47,13 @@ def _last(believed: int, moves: int, told: int) -> int:
     return last
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick a move that reaches the directory up to three days later."""
     moves = draw.between(9, 12)
-    return build_question(Move(draw.between(2, 5), moves, moves + draw.below(4)))
+    return build_question(Relocation(draw.between(2, 5), moves, moves + draw.below(4)))
 
 
-def build_question(move: Move) -> Question:
+def build_question(move: Relocation) -> ExamQuestion:
     last = move.answer
     others = (move.moves, move.told, *range(last - 2, last + 5))
     rows = (
@@ -61,7 +61,7 @@ def build_question(move: Move) -> Question:
         ("the directory hears of it", f"on the evening of day {move.told}"),
         ("an answer is cached", f"for the next {move.believed} days"),
     )
-    return Question(
+    return ExamQuestion(
         "The old address",
         "Friends write to a camp every day. They ask a directory where it is, get the answer on the same day, "
         "and ask again when that answer expires.",

@@ -10,7 +10,7 @@ from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.protocols import machine
 from engine.util.grammar import join_names
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart, SeededRandom
 from levels.phrases import shown
 
 ARMY = 4
@@ -63,7 +63,7 @@ def names_of(generals: tuple[int, ...]) -> str:
     return ", ".join(f"G{p + 1}" for p in generals)
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick the answer first and then a matching run, so that rare outcomes come up too."""
     wanted = draw.choice((PARTED, PARTED, ATTACKS, RETREATS))
     while True:
@@ -76,7 +76,7 @@ def question(draw: SeededRandom) -> Question:
             return build_question(fall)
 
 
-def build_question(fall: CrashRun) -> Question:
+def build_question(fall: CrashRun) -> ExamQuestion:
     name = f"G{fall.who + 1}"
     some = join_names([f"G{p + 1}" for p in fall.heard])
     reached = {
@@ -90,7 +90,7 @@ def build_question(fall: CrashRun) -> Question:
         (f"G{p + 1} holds", shown(order), "crashes" if p == fall.who else "")
         for p, order in enumerate(fall.orders)
     )
-    return Question(
+    return ExamQuestion(
         "One crashes",
         f"Each general writes to all others {times}, and names every order he knows. If he then knows only "
         f"one order, he follows it; if both, he retreats. {name} crashes while writing{when}: {reached}.",

@@ -5,13 +5,13 @@ from itertools import permutations
 from typing import Any, Final, Literal
 
 from engine.model.faults import Faults
-from engine.model.network_faults import Cut, NetworkFaults
+from engine.model.network_faults import LinkCut, NetworkFaults
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.protocols import machine
 from engine.util.grammar import with_verb
-from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements
+from levels.generals.exam_paper.question import ExamQuestion, QuestionPart, SeededRandom, Statements
 
 FALLACIES: Final = (
     "the network is reliable",
@@ -81,7 +81,7 @@ class FaultyRun:
         elif self.trouble == "mirrored":
             roads = NetworkFaults(mirrored=(self.letters[0][0],))
         elif self.trouble == "cut":
-            roads = NetworkFaults(cuts=tuple(Cut(*road) for road in self.letters))
+            roads = NetworkFaults(cuts=tuple(LinkCut(*road) for road in self.letters))
         faults = Faults(captures=len(self.letters) if self.trouble == "lost" else 0, roads=roads)
         built = machine("oral-messages", generals=self.generals, depth=1)
         run: Run[Any] = Run(Rounds(built, (ATTACK, *(None,) * (self.generals - 1)), faults))
@@ -101,7 +101,7 @@ class FaultyRun:
         return FALLACY_OF_FAULT[self.trouble]
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick a run in which a loyal general disobeys."""
     trouble = draw.choice(tuple(FALLACY_OF_FAULT))
     while True:
@@ -132,14 +132,14 @@ def _describe_fault(evening: FaultyRun) -> list[str]:
     return [*said, "All other letters arrived on time."]
 
 
-def build_question(evening: FaultyRun) -> Question:
+def build_question(evening: FaultyRun) -> ExamQuestion:
     lieutenants = range(1, evening.generals)
     away = evening.disobeyed
     if len(away) == len(lieutenants):
         done = "All lieutenants retreat."
     else:
         done = f"{with_verb([_name(p) for p in away], 'retreats', 'retreat')}, the others attack."
-    return Question(
+    return ExamQuestion(
         "An order that was not obeyed",
         f"C orders ATTACK to {len(lieutenants)} lieutenants. Each tells the others what he was told, and "
         "follows the majority; silence counts as RETREAT. Nobody lies.",

@@ -12,7 +12,7 @@ from engine.model.timing.synchronous import Rounds
 from engine.oracle.epistemic.possible_traitors import consistent_sets, received_orders
 from engine.protocols import machine
 from engine.util.grammar import join_names
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart, SeededRandom
 from levels.phrases import initial, shown
 
 LIEUTENANTS = range(1, 6)
@@ -45,7 +45,7 @@ class FalseRow:
         return consistent_sets(self.run, self.who, most=1) or ()
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick a table that only one traitor explains."""
     while True:
         liar, who, *about = draw.sample(LIEUTENANTS, 4)
@@ -54,7 +54,7 @@ def question(draw: SeededRandom) -> Question:
             return build_question(row)
 
 
-def build_question(row: FalseRow) -> Question:
+def build_question(row: FalseRow) -> ExamQuestion:
     told = received_orders(row.run, row.who)
     others = [p for p in LIEUTENANTS if p != row.who]
     rows = tuple(
@@ -62,7 +62,7 @@ def build_question(row: FalseRow) -> Question:
         for i in others
     )
     liar, about = f"L{row.liar}", join_names([f"L{p}" for p in row.about])
-    return Question(
+    return ExamQuestion(
         f"L{row.who}'s table",
         "Each row is one lieutenant's report: which order C gave him, and which order the others say "
         "that C gave them. A is ATTACK, R is RETREAT. One of them is a traitor, and two cells are false.",

@@ -8,7 +8,7 @@ from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import SearchLimits
-from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements, numbers
+from levels.generals.exam_paper.question import ExamQuestion, QuestionPart, SeededRandom, Statements, numbers
 from levels.phrases import count
 
 MAX_ARMY: Final = 9
@@ -16,7 +16,7 @@ MAX_ARMY: Final = 9
 
 
 @dataclass(frozen=True, slots=True)
-class Army:
+class ArmyFacts:
     """The assumptions about an army.
 
     Attributes:
@@ -48,12 +48,12 @@ def _min_size(liars: int, sealed: bool) -> int:
     return least
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick one or two traitors, and signed or oral messages."""
-    return build_question(Army(draw.between(1, 2), sealed=draw.below(2) == 1))
+    return build_question(ArmyFacts(draw.between(1, 2), sealed=draw.below(2) == 1))
 
 
-def build_question(army: Army) -> Question:
+def build_question(army: ArmyFacts) -> ExamQuestion:
     liars, right = army.liars, army.answer
     rounds = count(liars, "round")
     if army.sealed:
@@ -75,7 +75,7 @@ def build_question(army: Army) -> Question:
         right + 1,
     )
     may = "One general may lie." if liars == 1 else "Two generals may lie."
-    return Question(
+    return ExamQuestion(
         "The smallest army",
         "At least two generals are loyal. All loyal generals must agree, and obey C if he is loyal. C counts "
         "as a general, and may be a liar.",

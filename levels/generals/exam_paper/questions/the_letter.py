@@ -8,13 +8,13 @@ from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
 from engine.protocols.two_generals.messengers import Bundle, Messengers
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart, SeededRandom
 
 NAMES = ("Belisarius", "Narses")
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class LetterPlan:
     """A protocol for two generals.
 
     Attributes:
@@ -50,7 +50,7 @@ class Plan:
         return calm and len(self.alone) == 1 and {(True, True), (False, False)} <= ends
 
 
-def _plan(draw: SeededRandom) -> Plan:
+def _plan(draw: SeededRandom) -> LetterPlan:
     """A random plan. Belisarius writes first, and each reply waits for a letter addressed to its sender."""
     letters: list[tuple[int, int]] = []
     rounds: list[int] = []
@@ -63,10 +63,10 @@ def _plan(draw: SeededRandom) -> Plan:
         letters.append((1 - letters[after - 1][0] if after else 0, after))
         rounds.append(round_)
     due = [sum(writer != general for writer, _ in letters) for general in (0, 1)]
-    return Plan(tuple(letters), (draw.between(1, max(1, due[0])), draw.between(1, max(1, due[1]))))
+    return LetterPlan(tuple(letters), (draw.between(1, max(1, due[0])), draw.between(1, max(1, due[1]))))
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick a plan of four to six letters, exactly one of which causes a lone march if lost."""
     plan = _plan(draw)
     while not plan.is_nontrivial:
@@ -74,7 +74,7 @@ def question(draw: SeededRandom) -> Question:
     return build_question(plan)
 
 
-def build_question(plan: Plan) -> Question:
+def build_question(plan: LetterPlan) -> ExamQuestion:
     (taken,) = plan.alone
     marches = plan.marching(taken).index(True)
     rows = tuple(
@@ -82,7 +82,7 @@ def build_question(plan: Plan) -> Question:
         for i, (writer, after) in enumerate(plan.letters, 1)
     )
     need, other = plan.needs
-    return Question(
+    return ExamQuestion(
         "A plan of letters",
         "Two armies want to march together. A letter “after letter 1” is sent only if letter 1 arrives. "
         f"Belisarius marches if he receives {need} or more, Narses if he receives {other} or more.",

@@ -10,13 +10,13 @@ from engine.model.faults import Faults
 from engine.model.properties import find_property
 from engine.model.timing.asynchronous import Asynchronous
 from engine.protocols import machine
-from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements
+from levels.generals.exam_paper.question import ExamQuestion, QuestionPart, SeededRandom, Statements
 
 FaultKind = Literal["delay", "capture", "crash"]
 
 
 @dataclass(frozen=True, slots=True)
-class Service:
+class MiddlewareService:
     """A middleware service.
 
     Attributes:
@@ -32,8 +32,8 @@ class Service:
     why: tuple[tuple[FaultKind, str], ...]
 
 
-SERVICES: Final[dict[str, Service]] = {
-    "request to pay, sent once": Service(
+SERVICES: Final[dict[str, MiddlewareService]] = {
+    "request to pay, sent once": MiddlewareService(
         "paid exactly once",
         "remote-call",
         "exactly-once",
@@ -43,7 +43,7 @@ SERVICES: Final[dict[str, Service]] = {
             ("crash", "If the payer crashes, nothing is paid."),
         ),
     ),
-    "request to pay, sent until a receipt": Service(
+    "request to pay, sent until a receipt": MiddlewareService(
         "paid exactly once",
         "remote-call",
         "exactly-once",
@@ -54,7 +54,7 @@ SERVICES: Final[dict[str, Service]] = {
             ("crash", "If the payer crashes, nothing is paid."),
         ),
     ),
-    "news, sent once to each reader": Service(
+    "news, sent once to each reader": MiddlewareService(
         "every reader gets it",
         "publish-subscribe",
         "at-least-once",
@@ -64,7 +64,7 @@ SERVICES: Final[dict[str, Service]] = {
             ("crash", "If the crier crashes, nobody passes the news on."),
         ),
     ),
-    "news, sent until a receipt": Service(
+    "news, sent until a receipt": MiddlewareService(
         "nobody reads it twice",
         "publish-subscribe",
         "at-most-once",
@@ -74,7 +74,7 @@ SERVICES: Final[dict[str, Service]] = {
             ("capture", "If the receipt is lost, the news is sent again, and read twice."),
         ),
     ),
-    "key, lent until it is handed back": Service(
+    "key, lent until it is handed back": MiddlewareService(
         "nobody waits for ever",
         "lock-service",
         "progress",
@@ -84,17 +84,17 @@ SERVICES: Final[dict[str, Service]] = {
             ("crash", "If the holder crashes, the key is never handed back."),
         ),
     ),
-    "key, lent for an hour": Service(
+    "key, lent for an hour": MiddlewareService(
         "no old entry over a newer one",
         "lock-service",
         "no-overwrite",
         (),
         (("delay", "An entry that was written in time can arrive after the next holder's entry."),),
     ),
-    "key to a book, which checks the key's number": Service(
+    "key to a book, which checks the key's number": MiddlewareService(
         "no old entry over a newer one", "lock-service", "no-overwrite", (("fencing", True),), ()
     ),
-    "questions, numbered by their writer": Service(
+    "questions, numbered by their writer": MiddlewareService(
         "no answer before its question",
         "publish-subscribe",
         "causal-order",
@@ -146,7 +146,7 @@ def _single_faults(fault_free: FaultSchedule, happens: FaultKind, built: Any) ->
 
 
 @dataclass(frozen=True, slots=True)
-class Offices:
+class OfficeFacts:
     """Four services, and the kind of fault."""
 
     services: tuple[str, ...]
@@ -157,18 +157,18 @@ class Offices:
         return tuple(service for service in self.services if fails(service, self.happens))
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick four services with at least three different protocols, exactly one of which can fail."""
     while True:
-        offices = Offices(draw.sample(tuple(SERVICES), 4), draw.choice(tuple(FAULTS)))
+        offices = OfficeFacts(draw.sample(tuple(SERVICES), 4), draw.choice(tuple(FAULTS)))
         if len({SERVICES[each].protocol for each in offices.services}) > 2 and len(offices.failing) == 1:
             return build_question(offices)
 
 
-def build_question(offices: Offices) -> Question:
+def build_question(offices: OfficeFacts) -> ExamQuestion:
     (right,) = offices.failing
     notes = tuple(SERVICES[each].promises for each in offices.services)
-    return Question(
+    return ExamQuestion(
         "Four services",
         "Each service is listed with its promise. “Until a receipt” means that it is sent again until a "
         "receipt comes. One crier relays all news and questions.",

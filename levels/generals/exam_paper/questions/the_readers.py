@@ -11,7 +11,7 @@ from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
 from engine.protocols import machine
 from engine.util.grammar import upper
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart, SeededRandom
 
 LETTERS: Final = ("A1", "A2", "B1", "B2")
 """Anna's two letters and Bruno's two, in the order written."""
@@ -64,7 +64,7 @@ def _short_names(read: Sequence[str]) -> tuple[str, ...]:
     return tuple(each.replace("P1.", "A").replace("P2.", "B") for each in read)
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick two reading orders, with all four combinations of answers equally likely."""
     wanted = (draw.below(2) == 1, draw.below(2) == 1)
     while True:
@@ -74,7 +74,7 @@ def question(draw: SeededRandom) -> Question:
             return build_question(read)
 
 
-def build_question(read: ReadingOrders) -> Question:
+def build_question(read: ReadingOrders) -> ExamQuestion:
     fifo, total = read.answer
     rows = tuple(
         (f"{name} reads", "  ".join(told)) for name, told in (("Dora", read.first), ("Emil", read.second))
@@ -82,7 +82,7 @@ def build_question(read: ReadingOrders) -> Question:
     kept = "both read A1 before A2, and B1 before B2"
     swapped = "somebody reads a writer's second letter before the first"
     orders = "both read in the same order" if total else "the two read in different orders"
-    return Question(
+    return ExamQuestion(
         "Two readers",
         "Anna writes A1, then A2. Bruno writes B1, then B2. Dora and Emil each read all four letters, from "
         "left to right.",

@@ -7,7 +7,7 @@ from engine.oracle.epistemic.possible_traitors import Mark, classify_processes, 
 from engine.util.grammar import join_names
 from levels.generals.exam_paper.question import (
     DataTable,
-    Question,
+    ExamQuestion,
     QuestionPart,
     SeededRandom,
     run_from_reports,
@@ -31,7 +31,7 @@ class Suspects:
         return classify_processes(sets, len(self.votes) + 1, self.who) if sets else {}
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick reports for which the answer is not the same for every general."""
     found = draw.below(2) == 1
     while True:
@@ -46,7 +46,7 @@ def _name(general: int) -> str:
     return f"L{general}" if general else "C"
 
 
-def build_question(suspects: Suspects) -> Question:
+def build_question(suspects: Suspects) -> ExamQuestion:
     name, known = _name(suspects.who), suspects.answer
     own = suspects.votes[suspects.who - 1]
     rows = [(f"C told {name}", shown(own))]
@@ -60,7 +60,7 @@ def build_question(suspects: Suspects) -> Question:
         why = f"{join_names(other)} contradict C, and there is only one traitor, so it is C."
     else:
         why = f"C and {other[0]} contradict each other and either may have lied, while all others say the same."
-    return Question(
+    return ExamQuestion(
         f"What {name} knows",
         f"C gave an order, and each lieutenant told the others what he was told. There is at most one traitor, "
         f"and {name} is loyal.",

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from levels.generals.exam_paper.question import (
     DataTable,
-    Question,
+    ExamQuestion,
     QuestionPart,
     SeededRandom,
     run_from_reports,
@@ -14,7 +14,7 @@ from levels.phrases import shown
 
 
 @dataclass(frozen=True, slots=True)
-class Tally:
+class TallyFacts:
     """What lieutenant number `who` heard: the order that each lieutenant reports, starting with L1."""
 
     who: int
@@ -39,17 +39,17 @@ class Tally:
         return self.answer != (ATTACK if 2 * rest.count(ATTACK) > len(rest) else RETREAT)
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick votes among which the lieutenant's own is decisive."""
     wanted = draw.choice(ORDERS)
     while True:
         size = draw.between(4, 6)
-        tally = Tally(draw.between(1, size), tuple(draw.choice(ORDERS) for _ in range(size)))
+        tally = TallyFacts(draw.between(1, size), tuple(draw.choice(ORDERS) for _ in range(size)))
         if tally.answer == wanted and tally.is_nontrivial:
             return build_question(tally)
 
 
-def build_question(tally: Tally) -> Question:
+def build_question(tally: TallyFacts) -> ExamQuestion:
     name, own = f"L{tally.who}", tally.votes[tally.who - 1]
     rows = [(f"C told {name} directly", shown(own))]
     rows += [
@@ -57,7 +57,7 @@ def build_question(tally: Tally) -> Question:
     ]
     votes, size = tally.votes.count(ATTACK), len(tally.votes)
     tie = ", a tie" if 2 * votes == size else ""
-    return Question(
+    return ExamQuestion(
         f"What {name} heard",
         "C gave an order, and each lieutenant told the others what he was told. Some of them may lie. "
         f"{name} follows the majority; a tie is RETREAT.",

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from engine.model.eig_tree import values_sent
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart, SeededRandom, numbers
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart, SeededRandom, numbers
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,13 +23,13 @@ class MessageCount:
         return tuple(after - before for before, after in zip([0, *sums], sums, strict=False))
 
 
-def question(draw: SeededRandom) -> Question:
+def question(draw: SeededRandom) -> ExamQuestion:
     """Pick an army of four to seven generals."""
     sizes = [(n, rounds) for n in range(4, 8) for rounds in (1, 2, 3) if rounds <= n - 2]
     return build_question(MessageCount(*draw.choice(sizes)))
 
 
-def build_question(words: MessageCount) -> Question:
+def build_question(words: MessageCount) -> ExamQuestion:
     n = words.generals
     # A student who forgets the first round, or counts it twice, is off by n - 1.
     others = [words.answer + times * (n - 1) for times in (-4, -3, -2, -1, 1, 2, 3, 4)]
@@ -41,7 +41,7 @@ def build_question(words: MessageCount) -> Question:
     rows += [
         (f"round {i + 1}", f"each passes on every message from round {i}") for i in range(2, words.rounds + 1)
     ]
-    return Question(
+    return ExamQuestion(
         "The price",
         f"There are {n - 1} lieutenants. Each order or note counts as one message per recipient. Nobody "
         "passes a message on to C, or to anyone who has already passed it on.",

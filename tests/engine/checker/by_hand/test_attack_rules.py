@@ -6,7 +6,7 @@ import pytest
 
 from engine.checker.by_hand.decisions import DecisionError, parse_script, script_of
 from engine.checker.by_hand.naming import message_text, parse_message
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.search.rounds.forgery import situations
 from engine.judge.hand_attacks import searched_wins
 from levels.explain.attack_story import AttackStory
@@ -23,7 +23,7 @@ from tests.levels.typed.ids import PAGES
 from tests.soak import soak_except
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import width_of
-from tui.view.typed.board.attack import AttackView, Queue, board_for
+from tui.view.typed.board.attack import AttackQueue, AttackView, board_for
 from tui.view.typed.board.debugger import Debugger
 
 PINGS = """
@@ -202,13 +202,13 @@ def test_a_mistake_in_the_table(table, message):
 def random_attacks(page, text, count):
     program, rng = read(page, tidied(text)), Random(1)
     for weather in page.weathers[1:]:
-        start = Position.start(rng.choice(situations(program, weather.setups)), program.handlers)
+        start = AttackPosition.start(rng.choice(situations(program, weather.setups)), program.handlers)
         yield from (random_attack(page, start, 12, rng) for _ in range(count))
 
 
 def with_first_traitor(page):
     program = read(page, tidied(page.file.page.starter))
-    return Position.start(situations(program, page.weathers[-1].setups)[0], program.handlers)
+    return AttackPosition.start(situations(program, page.weathers[-1].setups)[0], program.handlers)
 
 
 every_page = pytest.mark.parametrize("id", soak_except(PAGES, "treaty", "council", "ticket-office"))
@@ -244,7 +244,7 @@ def test_no_attack_breaks_a_solution_and_each_can_be_drawn_and_told(id):
         assert all(words.label(end, each) for item in every for each in options(end, item))
         story = AttackStory(program, end)
         debugger = Debugger(Narrator(page, story), board, shows_all=True)
-        view = AttackView(debugger, Queue(board.survey, end, every, every[-1]), story.latest())
+        view = AttackView(debugger, AttackQueue(board.survey, end, every, every[-1]), story.latest())
         for width, height in (58, 16), (78, 20), (118, 32):
             lines = view.draw(width, height, UNICODE).lines
             assert len(lines) == height

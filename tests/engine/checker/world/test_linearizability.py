@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.checker.world.history import Entry, History
+from engine.checker.world.history import History, HistoryEvent
 from engine.checker.world.linearizability import Operation, conflict, is_linearizable
 from engine.language.setup import REPLY, REQUEST, Payload
 from tests.levels.typed.service.worlds import PAGE
@@ -102,7 +102,7 @@ def history_of(*events):
     history = History(PAGE.scored)
     for ticket, value in events:
         letter = Payload(REPLY, (ticket, tuple(value))) if isinstance(value, list) else None
-        history = history.after(Entry(0, letter or Payload(REQUEST, (ticket, value))))
+        history = history.after(HistoryEvent(0, letter or Payload(REQUEST, (ticket, value))))
     return history
 
 

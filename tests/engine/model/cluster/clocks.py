@@ -3,7 +3,7 @@
 import tomllib
 from random import Random
 
-from engine.model.cluster.clock import Clock, run_script, without_limits
+from engine.model.cluster.clock import ClusterClock, run_script, without_limits
 from engine.model.cluster.moment import LEADER, Poke, TimedPoke
 from levels.format.build_model import build
 from levels.format.clock_table import parse_poke
@@ -11,11 +11,11 @@ from levels.format.scenario import Scenario
 from levels.war_room import Setting, ready_made
 
 
-def clock_for(protocol, seed=0, **changes) -> Clock:
+def clock_for(protocol, seed=0, **changes) -> ClusterClock:
     """A clock for the protocol's example scenario, with these keys changed."""
     example = ready_made.FOLDER.with_name("scenarios") / f"{protocol}.toml"
     scenario: Scenario = Setting(tomllib.loads(example.read_text())["scenario"] | changes).checked.scenario
-    return Clock(without_limits(build(scenario)), seed)
+    return ClusterClock(without_limits(build(scenario)), seed)
 
 
 def play(clock, end, *cues):

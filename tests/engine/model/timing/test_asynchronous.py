@@ -12,7 +12,7 @@ from engine.model.machine import Timing
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run, indistinguishable
-from engine.model.scripted_agents import Script, ScriptError, Step
+from engine.model.scripted_agents import Script, ScriptError, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
 from tests.engine.machines import Coin, Eavesdropper, FirstVote, Patience
 from tests.engine.worlds import decided, ends, entries, merged_ends, runs
@@ -178,7 +178,7 @@ class TestTraitors:
 class TestCrashes:
     def test_a_crash_drops_the_messages_in_transit_to_the_process(self) -> None:
         model = Asynchronous(FirstVote(), VOTES, Faults(crashes=1))
-        run = play(model, {"scheduler": Script.of(steps=[Step("crash", 1)])})
+        run = play(model, {"scheduler": Script.of(steps=[ScriptStep("crash", 1)])})
         assert run.now.crashed == (1,)
         assert decided(run.now) == "R-R"
         assert len(entries(run, "delivered")) == 4, "his own letters still arrive"
@@ -193,7 +193,7 @@ class TestCrashes:
 
     def test_the_crash_limit_is_enforced(self) -> None:
         model = Asynchronous(FirstVote(), VOTES, Faults(crashes=1))
-        script = Script.of(steps=[Step("crash", 1), Step("crash", 2)])
+        script = Script.of(steps=[ScriptStep("crash", 1), ScriptStep("crash", 2)])
         with pytest.raises(ScriptError, match="step 2, crash 2"):
             play(model, {"scheduler": script})
 
@@ -209,7 +209,7 @@ class TestCrashes:
 
     def test_a_view_ends_with_the_crash(self) -> None:
         model = Asynchronous(FirstVote(), VOTES, Faults(crashes=1))
-        early = play(model, {"scheduler": Script.of(steps=[Step("crash", 1)])})
+        early = play(model, {"scheduler": Script.of(steps=[ScriptStep("crash", 1)])})
         assert early.view(1) == (Start(ATTACK),)
 
 
@@ -225,7 +225,9 @@ class TestTimers:
         assert run.now.states[1] == 2, "the timer still runs out in the end"
 
     def test_a_script_can_fire_a_timer(self) -> None:
-        run = play(Asynchronous(Patience(), (None, None)), {"scheduler": Script.of(steps=[Step("timeout", 1)])})
+        run = play(
+            Asynchronous(Patience(), (None, None)), {"scheduler": Script.of(steps=[ScriptStep("timeout", 1)])}
+        )
         assert decided(run.now) == "AR"
         letter = Receive(Message(0, 0, 1, ATTACK, 0))
         assert run.view(1) == (Start(None), Timeout("t0"), letter)
@@ -233,14 +235,14 @@ class TestTimers:
     def test_views_keep_the_order_of_events(self) -> None:
         model = Asynchronous(Patience(), (None, None))
         late = Run(model).finish_honestly()
-        early = play(model, {"scheduler": Script.of(steps=[Step("timeout", 1)])})
+        early = play(model, {"scheduler": Script.of(steps=[ScriptStep("timeout", 1)])})
         assert not indistinguishable(1, late, early)
         assert indistinguishable(0, late, early)
 
     def test_a_script_fires_the_oldest_of_several_timers(self) -> None:
         model = Asynchronous(Patience(("t1", "t0", "t1")), (None, None))
         assert model.initial().timers == ((1, "t1"), (1, "t0")), "set twice is set once"
-        run = play(model, {"scheduler": Script.of(steps=[Step("timeout", 1)])})
+        run = play(model, {"scheduler": Script.of(steps=[ScriptStep("timeout", 1)])})
         assert [entry.payload for entry in entries(run, "timeout")] == ["t1", "t0"]
 
     def test_timer_options_do_not_reveal_which_is_older(self) -> None:
@@ -252,14 +254,17 @@ class TestTimers:
 
     def test_a_timer_dies_with_its_process(self) -> None:
         model = Asynchronous(Patience(), (None, None), Faults(crashes=1))
-        run = play(model, {"scheduler": Script.of(steps=[Step("crash", 1)])})
+        run = play(model, {"scheduler": Script.of(steps=[ScriptStep("crash", 1)])})
         assert run.now.phase is Phase.OVER
         assert run.now.timers == ()
         assert run.now.steps == 1
 
     def test_a_timer_that_is_not_set_cannot_fire(self) -> None:
         with pytest.raises(ScriptError, match="timeout 0"):
-            play(Asynchronous(Patience(), (None, None)), {"scheduler": Script.of(steps=[Step("timeout", 0)])})
+            play(
+                Asynchronous(Patience(), (None, None)),
+                {"scheduler": Script.of(steps=[ScriptStep("timeout", 0)])},
+            )
 
 
 class TestLossAndCoins:
@@ -291,19 +296,19 @@ class TestLossAndCoins:
         assert [option.label for option in run.pending.options] == [
             "deliver 1", "deliver 3", "deliver 5", "deliver 4", "deliver 2"
         ]  # fmt: skip
-        script = Script.of(steps=[Step("deliver", 7)])
+        script = Script.of(steps=[ScriptStep("deliver", 7)])
         pick = script.pick(run, run.pending)
         assert run.pending.options[pick].label == "deliver 5"
 
 
 class TestScripts:
     def test_deliveries_by_serial_number_then_fair(self) -> None:
-        script = Script.of(steps=[Step("deliver", 6), Step("deliver", 3)])
+        script = Script.of(steps=[ScriptStep("deliver", 6), ScriptStep("deliver", 3)])
         run = play(Asynchronous(FirstVote(), VOTES), {"scheduler": script})
         assert [entry.serial for entry in entries(run, "delivered")] == [6, 3, 1, 2, 4, 5]
 
     def test_only_a_message_in_transit_can_be_delivered(self) -> None:
-        script = Script.of(steps=[Step("deliver", 6), Step("deliver", 6)])
+        script = Script.of(steps=[ScriptStep("deliver", 6), ScriptStep("deliver", 6)])
         with pytest.raises(ScriptError, match="step 2, deliver 6"):
             play(Asynchronous(FirstVote(), VOTES), {"scheduler": script})
 

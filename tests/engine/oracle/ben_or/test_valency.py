@@ -17,7 +17,7 @@ from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous, Crash
-from engine.oracle.ben_or.phase_graph import Graph, Rules
+from engine.oracle.ben_or.phase_graph import PhaseGraph, Rules
 from engine.oracle.ben_or.position import Event, InTransit, apply_events
 from engine.oracle.possible_decisions import valences
 from engine.oracle.question import SearchLimits
@@ -70,7 +70,7 @@ class TestTheTable:
     def test_both_graphs_agree_on_fresh_rounds(self, n: int, f: int, coin: Coin) -> None:
         """This also holds after crashes, so every fresh round has a known valence."""
         rules = Rules(n, n - f, n // 2, f, coin)
-        sure, generous = Graph(rules, False), Graph(rules, True)
+        sure, generous = PhaseGraph(rules, False), PhaseGraph(rules, True)
         for living in range(n - f, n + 1):
             assert sure.table(living) == generous.table(living)
 
@@ -92,14 +92,14 @@ class TestTheTable:
 
     def test_even_rounds_mirror_odd_rounds(self) -> None:
         for n, f in SIZES:
-            table = Graph(Rules(n, n - f, n // 2, f, "parity"), False).table(n)[-1]
+            table = PhaseGraph(Rules(n, n - f, n // 2, f, "parity"), False).table(n)[-1]
             for k in range(n + 1):
                 flipped = {A if order == R else R for order in table[0, n - k]}
                 assert table[1, k] == flipped
 
     def test_mixed_inputs_are_bivalent_with_a_coin_when_n_is_2f_plus_1(self) -> None:
         for n, f in ((3, 1), (5, 2), (7, 3), (9, 4)):
-            table = Graph(Rules(n, n - f, n // 2, f, "fair"), False).table(n)[-1]
+            table = PhaseGraph(Rules(n, n - f, n // 2, f, "fair"), False).table(n)[-1]
             assert ["".join(sorted(v[0] for v in table[-1, k])) for k in range(n + 1)] == [
                 "r",
                 *["ar"] * (n - 1),

@@ -7,7 +7,7 @@ import pytest
 from engine.model.configuration import Configuration
 from engine.model.orders import ATTACK, RETREAT
 from engine.model.transitions import Model
-from engine.oracle.oral.count_by_path import Tables
+from engine.oracle.oral.count_by_path import CostTables
 from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.lemmas import prove
 from engine.protocols.oral.oral_messages import OralMessages
@@ -16,7 +16,7 @@ from tests.engine.oracle.oral.instance import OralInstance
 from tests.soak import soak_except
 
 
-class PathByPath(Tables):
+class PathByPath(CostTables):
     """The explicit tree, without the counting shortcut."""
 
     def _like_any_other(self, node: tuple[int, ...]) -> bool:

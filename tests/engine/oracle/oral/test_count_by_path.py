@@ -13,7 +13,7 @@ from engine.model.configuration import Configuration
 from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.answers import LazyRun
-from engine.oracle.oral.count_by_path import Tables, Violation
+from engine.oracle.oral.count_by_path import CheapestViolation, CostTables
 from engine.oracle.oral.solver import answer, fewest_lies
 from engine.oracle.question import SearchLimitExceeded, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
@@ -21,9 +21,9 @@ from tests.engine.oracle.armies import army, asked
 from tests.engine.oracle.oral.test_count_before_start import path_by_path
 
 
-def fresh(model: Model, traitors: tuple[int, ...]) -> Tables:
+def fresh(model: Model, traitors: tuple[int, ...]) -> CostTables:
     assert isinstance(model.machine, OralMessages)
-    return Tables(model.machine, model.inputs[0], traitors, frozenset(traitors), {})
+    return CostTables(model.machine, model.inputs[0], traitors, frozenset(traitors), {})
 
 
 def somewhere(model: Model, seed: int, words: int) -> list[Configuration]:
@@ -105,7 +105,7 @@ def test_tables_filled_before_the_limit_stay_cached() -> None:
     now = somewhere(model, 4, 12)[-1]
     kept, new = fresh(model, traitors), fresh(model, traitors)
     new.at(now)
-    whole: Violation | None = new.cheapest_violation(False)
+    whole: CheapestViolation | None = new.cheapest_violation(False)
     rounds = 0
     while True:
         kept.at(now)

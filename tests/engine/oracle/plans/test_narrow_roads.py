@@ -9,7 +9,7 @@ from engine.model.network_faults import NetworkFaults
 from engine.model.orders import ATTACK
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.oracle.plans.adversary import Adversary, Case, inputs, placements
+from engine.oracle.plans.adversary import Adversary, AdversaryCase, inputs, placements
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.attacks import SearchBudget, attack
 from engine.oracle.plans.narrow_roads import max_link_load
@@ -27,7 +27,7 @@ def searched(plan: Plan, enemy: Adversary) -> tuple[str, int | None]:
     costs = []
     for seats in placements(plan, enemy):
         for woken in inputs(plan, enemy, seats):
-            found = attack(plan, enemy, Case(seats, woken), SearchBudget(DEFAULT_LIMITS))
+            found = attack(plan, enemy, AdversaryCase(seats, woken), SearchBudget(DEFAULT_LIMITS))
             assert found.verdict != "unknown"
             if found.attack is not None:
                 costs.append(found.attack.cost)

@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from engine.model.agents import Agent, Flip, Loyal, Seeded, Silent, Split, agent_for
 from engine.model.configuration import Configuration
 from engine.model.faults import Faults
-from engine.model.network_faults import Cut, NetworkFaults
+from engine.model.network_faults import LinkCut, NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.run import Run
 from engine.model.scripted_agents import Script, Sealed, Tells
@@ -515,7 +515,7 @@ class TestLimits:
             sm(5, 3, ATTACK, (0, 1), edges=((0, 1), (1, 2), (2, 3), (3, 4))),
             sm(4, 1, ATTACK, (0,), {"captures": 1}),
             sm(4, 1, ATTACK, (0,), {"crashes": 1}),
-            sm(4, 1, ATTACK, (0,), {"roads": NetworkFaults(cuts=(Cut(1, 2),))}),
+            sm(4, 1, ATTACK, (0,), {"roads": NetworkFaults(cuts=(LinkCut(1, 2),))}),
             Run(
                 Rounds(machine("oral-messages", generals=4, depth=1), (ATTACK, None, None, None), Faults((0,)))
             ),

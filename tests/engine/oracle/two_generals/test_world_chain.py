@@ -11,7 +11,7 @@ from engine.model.properties import find_property
 from engine.model.run import indistinguishable
 from engine.model.transitions import Model
 from engine.oracle.question import Unanswerable
-from engine.oracle.two_generals.world_chain import REQUIRED_DECISION, Chain, chain, who_cannot_tell
+from engine.oracle.two_generals.world_chain import REQUIRED_DECISION, WorldChain, chain, who_cannot_tell
 from tests.engine.oracle.armies import army
 from tests.engine.worlds import runs, two
 from tests.soak import scaled
@@ -20,7 +20,7 @@ MARCH = (ATTACK, ATTACK)
 STAY = (RETREAT, RETREAT)
 
 
-def lines(found: Chain) -> list[tuple[str, tuple[int, ...], tuple[str, ...]]]:
+def lines(found: WorldChain) -> list[tuple[str, tuple[int, ...], tuple[str, ...]]]:
     return [(link.title, link.same_to, link.does) for link in found.links]
 
 

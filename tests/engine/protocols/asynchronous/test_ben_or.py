@@ -26,7 +26,7 @@ from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.asynchronous.ben_or import DONE, TOSSING, UNSURE, BenOr, BenOrState, Vote, ben_or
 from tests.engine.worlds import decided, entries, merged_ends
@@ -602,7 +602,7 @@ class TestTheBoundsAreTight:
         run = play(Asynchronous(BenOr(4, 2, "keep", rounds=8), (A,) * 4), {"scheduler": apart})
         assert run.now.decisions == (None,) * 4
         verdict = find_property(run.model, "termination").judge(run.model, run.now)
-        assert verdict == Verdict(False, "G1, G2, G3 and G4 gave up undecided after 8 rounds")
+        assert verdict == PropertyVerdict(False, "G1, G2, G3 and G4 gave up undecided after 8 rounds")
         closer = play(Asynchronous(BenOr(5, 2, "keep", rounds=8), (A,) * 5), {"scheduler": apart})
         assert closer.now.decisions == (A,) * 5
 

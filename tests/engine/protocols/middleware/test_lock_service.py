@@ -10,11 +10,11 @@ from engine.model.faults import Faults
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.scripted_agents import Script, Step
+from engine.model.scripted_agents import Script, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.protocols import PROTOCOLS, machine
-from engine.protocols.middleware.lock_service import WORK, Client, Lease, Lock, LockMessage, Store
+from engine.protocols.middleware.lock_service import WORK, Lease, Lock, LockClient, LockMessage, Store
 from tests.engine.worlds import entries, merged_ends
 from tests.soak import soak
 
@@ -26,12 +26,12 @@ def service(fencing: bool = False, lease: bool = True, clients: int = 2, **fault
     return Asynchronous(lock, (None,) * lock.processes, Faults(**faults))
 
 
-def judged(model: Asynchronous, now: Any, name: str) -> Verdict:
+def judged(model: Asynchronous, now: Any, name: str) -> PropertyVerdict:
     return find_property(model, name).judge(model, now)
 
 
 def told(model: Asynchronous, *steps: tuple[Any, int]) -> Run[Any]:
-    return play(model, {"scheduler": Script.of(steps=[Step(what, number) for what, number in steps])})
+    return play(model, {"scheduler": Script.of(steps=[ScriptStep(what, number) for what, number in steps])})
 
 
 SLEEPER = (
@@ -70,7 +70,7 @@ class TestPausedClient:
         model = service(fencing)
         run = told(model, *SLEEPER)
         verdict = judged(model, run.now, "mutual-exclusion")
-        assert verdict == Verdict(False, "C1 and C2 both thought that they held the lock")
+        assert verdict == PropertyVerdict(False, "C1 and C2 both thought that they held the lock")
 
     def test_no_client_pauses_under_a_fair_scheduler(self) -> None:
         model = service()
@@ -144,10 +144,10 @@ class TestLeases:
     def test_a_crashed_holder_blocks_a_lock_without_a_lease(self) -> None:
         model = service(lease=False, crashes=1)
         run = told(model, *self.CRASH)
-        assert judged(model, run.now, "progress") == Verdict(False, "C2 waits for the lock")
+        assert judged(model, run.now, "progress") == PropertyVerdict(False, "C2 waits for the lock")
         crowd = service(lease=False, clients=3, crashes=1)
         stuck = told(crowd, *(("deliver", number) for number in (1, 2, 3, 4)), ("crash", C1))
-        assert judged(crowd, stuck.now, "progress") == Verdict(False, "C2 and C3 wait for the lock")
+        assert judged(crowd, stuck.now, "progress") == PropertyVerdict(False, "C2 and C3 wait for the lock")
 
     def test_a_lease_passes_the_lock_on(self) -> None:
         model = service(crashes=1)
@@ -185,14 +185,14 @@ class TestSingleSteps:
         """It may write twice with one token, but does not ask for the lock again when it is done."""
         client = machine("lock-service")
         for state, commands in (
-            (Client(), (Send(LOCK, LockMessage("ask")),)),
-            (Client("holding", 33), (SetTimer(WORK),)),
-            (Client("written", 33), ()),
-            (Client("refused", 33), ()),
+            (LockClient(), (Send(LOCK, LockMessage("ask")),)),
+            (LockClient("holding", 33), (SetTimer(WORK),)),
+            (LockClient("written", 33), ()),
+            (LockClient("refused", 33), ()),
         ):
             assert client.step(C1, state, Restart()) == (state, commands)
-        held = client.step(C1, Client(), heard("grant", 33, LOCK, C1))
-        assert held == (Client("holding", 33), (SetTimer(WORK),))
+        held = client.step(C1, LockClient(), heard("grant", 33, LOCK, C1))
+        assert held == (LockClient("holding", 33), (SetTimer(WORK),))
         run = told(service(crashes=1, restarts=1), *SLEEPER[:3], ("crash", C1), ("restart", C1))
         assert run.now.states[STORE].writes == (33, 34)
 
@@ -257,7 +257,7 @@ class TestDisplay:
     def test_three_clients_are_served_in_request_order(self) -> None:
         model = service(clients=3)
         assert model.machine.names == ("C1", "C2", "C3", "Lock", "Store")
-        asked = play(model, {"scheduler": Script.of(steps=[Step("deliver", n) for n in (3, 1, 2)])})
+        asked = play(model, {"scheduler": Script.of(steps=[ScriptStep("deliver", n) for n in (3, 1, 2)])})
         assert asked.now.states[4].writes == (33, 34, 35)
         assert [asked.now.states[p].token for p in range(3)] == [34, 35, 33]
         waiting = asked.configurations[3]

@@ -11,9 +11,9 @@ from engine.model.machine import Machine
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.scripted_agents import Script, Step
+from engine.model.scripted_agents import Script, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.mutex.lamport import LamportState
@@ -27,7 +27,7 @@ def bridge(rule: str, generals: int = 2, each: int = 1, **faults: Any) -> Asynch
     return Asynchronous(crossing, (None,) * generals, Faults(**faults))
 
 
-def judged(model: Asynchronous, now: Any, name: str = "mutual-exclusion") -> Verdict:
+def judged(model: Asynchronous, now: Any, name: str = "mutual-exclusion") -> PropertyVerdict:
     return find_property(model, name).judge(model, now)
 
 
@@ -143,10 +143,12 @@ class TestTheRunThatBreaksLamport:
         """G0 asks, then answers G1. The answer arrives first, so G1 does not know of the older request."""
         model = bridge("lamport-mutex")
         steps = [
-            Step("timeout", 0),  # G0 asks at 1: message 1
-            Step("timeout", 1),  # G1 asks at 1 too, which counts as later: message 2
-            Step("deliver", 2),  # G0 has now heard something later from G1: he crosses, and replies: message 3
-            Step("deliver", 3),  # the reply overtakes message 1, and G1 crosses as well
+            ScriptStep("timeout", 0),  # G0 asks at 1: message 1
+            ScriptStep("timeout", 1),  # G1 asks at 1 too, which counts as later: message 2
+            ScriptStep(
+                "deliver", 2
+            ),  # G0 has now heard something later from G1: he crosses, and replies: message 3
+            ScriptStep("deliver", 3),  # the reply overtakes message 1, and G1 crosses as well
         ]
         run = play(model, {"scheduler": Script.of(steps=steps)})
         assert not judged(model, run.now).holds
@@ -172,7 +174,7 @@ class TestWhatNeitherSurvives:
     @pytest.mark.parametrize("rule", BOTH)
     def test_one_crash_blocks_everybody(self, rule: str) -> None:
         model = bridge(rule, 3, crashes=1)
-        run = play(model, {"scheduler": Script.of(steps=[Step("crash", 2)])})
+        run = play(model, {"scheduler": Script.of(steps=[ScriptStep("crash", 2)])})
         assert judged(model, run.now).holds
         assert judged(model, run.now, "progress").why == "G0 and G1 have not crossed"
 
@@ -203,7 +205,12 @@ class TestDisplay:
     def test_state_facts_for_lamport(self) -> None:
         model = bridge("lamport-mutex", 3, 2)
         run = play(
-            model, {"scheduler": Script.of(steps=[Step("timeout", 0), Step("timeout", 1), Step("timeout", 2)])}
+            model,
+            {
+                "scheduler": Script.of(
+                    steps=[ScriptStep("timeout", 0), ScriptStep("timeout", 1), ScriptStep("timeout", 2)]
+                )
+            },
         )
         asked, four, full = (model.machine.facts(0, run.configurations[k].states[0]) for k in (1, 6, 9))
         assert asked == (("clock", "1"), ("bridge", "asked at 1"), ("crossed", "0 of 2"), ("queue", "G0@1"))
@@ -216,11 +223,11 @@ class TestDisplay:
     def test_state_facts_for_ricart_agrawala(self) -> None:
         model = bridge("ricart-agrawala", 3, 2)
         steps = [
-            Step("timeout", 0),
-            Step("timeout", 1),
-            Step("deliver", 1),
-            Step("deliver", 3),
-            Step("deliver", 4),
+            ScriptStep("timeout", 0),
+            ScriptStep("timeout", 1),
+            ScriptStep("deliver", 1),
+            ScriptStep("deliver", 3),
+            ScriptStep("deliver", 4),
         ]
         run = play(model, {"scheduler": Script.of(steps=steps)})
         shown = [

@@ -14,10 +14,10 @@ from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
 from engine.model.scripted_agents import Crashes, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
-from engine.protocols.middleware.naming import NO_ADDRESS, Client, Directory, NamingMessage
+from engine.protocols.middleware.naming import NO_ADDRESS, Directory, NamingClient, NamingMessage
 from tests.engine.worlds import entries
 from tests.soak import soak
 
@@ -29,7 +29,7 @@ def country(captures: int | None = 0, crashes: int = 0, **parameters: Any) -> Ro
     return Rounds(service, (None,) * service.processes, Faults(captures=captures, crashes=crashes))
 
 
-def judged(model: Rounds, now: Any, name: str) -> Verdict:
+def judged(model: Rounds, now: Any, name: str) -> PropertyVerdict:
     return find_property(model, name).judge(model, now)
 
 
@@ -171,7 +171,7 @@ class TestLosses:
 
 
 class TestProperties:
-    def clients(self, model: Rounds, round_: int, *clients: Client, directory: Directory) -> Any:
+    def clients(self, model: Rounds, round_: int, *clients: NamingClient, directory: Directory) -> Any:
         """The configuration at the end of a tick with these clients and this directory."""
         start = model.initial()
         camps = start.states[OLD : NEW + 1]
@@ -183,22 +183,26 @@ class TestProperties:
         for directory, knew in ((Directory(NEW, 12, 12), 12), (Directory(OLD, 7), 13)):
             for late in (0, 1):
                 now = self.clients(
-                    model, 24, Client(NEW), Client(NEW, wrote_old=knew + 5 + late), directory=directory
+                    model,
+                    24,
+                    NamingClient(NEW),
+                    NamingClient(NEW, wrote_old=knew + 5 + late),
+                    directory=directory,
                 )
                 last = f"tick {knew}; the last request to it: {knew + 5}"
                 assert judged(model, now, "staleness") == (
-                    Verdict(
+                    PropertyVerdict(
                         False,
                         f"R2 wrote to the old camp in tick {knew + 6}; the directory named it until {knew}",
                     )
                     if late
-                    else Verdict(True, f"the directory named the old camp until {last}")
+                    else PropertyVerdict(True, f"the directory named the old camp until {last}")
                 )
 
     @pytest.mark.parametrize(("moves", "round_", "stated"), [(0, 24, False), (9, 8, False), (9, 9, True)])
     def test_before_the_move_nothing_can_be_stale(self, moves: int, round_: int, stated: bool) -> None:
         model = country(moves=moves)
-        now = self.clients(model, round_, Client(OLD), directory=Directory(OLD, 7))
+        now = self.clients(model, round_, NamingClient(OLD), directory=Directory(OLD, 7))
         verdict = judged(model, now, "staleness")
         assert (verdict.holds, verdict.stated) == (True, stated)
         assert (verdict.why == "the server has not moved") is not stated
@@ -207,11 +211,11 @@ class TestProperties:
         model = country(clients=2)
         directory = Directory(NEW, 9, 9)
         for first, second, verdict in (
-            (NEW, NEW, Verdict(True, "everybody writes to the new camp")),
-            (NEW, OLD, Verdict(False, "R2 does not write to the right camp")),
-            (OLD, NO_ADDRESS, Verdict(False, "R1 and R2 do not write to the right camp")),
+            (NEW, NEW, PropertyVerdict(True, "everybody writes to the new camp")),
+            (NEW, OLD, PropertyVerdict(False, "R2 does not write to the right camp")),
+            (OLD, NO_ADDRESS, PropertyVerdict(False, "R1 and R2 do not write to the right camp")),
         ):
-            now = self.clients(model, 24, Client(first), Client(second), directory=directory)
+            now = self.clients(model, 24, NamingClient(first), NamingClient(second), directory=directory)
             assert judged(model, now, "found") == verdict
 
     def test_the_goals_name_the_ttl(self) -> None:
@@ -225,7 +229,7 @@ class TestDisplay:
         service = machine("naming")
         assert service.names == ("Directory", "Old camp", "New camp", "R1")
         assert service.facts(DIRECTORY, Directory()) == (("server at", "nowhere"), ("good until", "-"))
-        assert service.facts(R1, Client()) == (
+        assert service.facts(R1, NamingClient()) == (
             ("server at", "nowhere"),
             ("good until", "0"),
             ("lookups", "0"),

@@ -9,12 +9,12 @@ from engine.model.faults import Faults
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run, indistinguishable
-from engine.model.scripted_agents import Script, Step
+from engine.model.scripted_agents import Script, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
-from engine.protocols.middleware.remote_call import RetryTimer, RpcMessage, Server, Task
+from engine.protocols.middleware.remote_call import CallServer, RetryTimer, RpcMessage, Task
 from tests.engine.worlds import entries, merged_ends
 
 STYLES = ("at-least-once", "at-most-once", "no-retry")
@@ -41,7 +41,7 @@ def least(model: Asynchronous, gold: int, owners: tuple[str, ...] = ("network",)
 
 
 def told(model: Asynchronous, *steps: tuple[str, int], capture: tuple[int, ...] = ()) -> Run[Any]:
-    script = Script.of(steps=[Step(what, number) for what, number in steps], capture=capture)
+    script = Script.of(steps=[ScriptStep(what, number) for what, number in steps], capture=capture)
     return play(model, {"scheduler": script, "network": script})
 
 
@@ -72,7 +72,7 @@ class TestNothingGoesWrong:
 class TestTheServer:
     """What the server does at once and what it leaves for later. It can crash in between."""
 
-    def heard(self, table: str, state: Server, event: Receive | Timeout) -> Any:
+    def heard(self, table: str, state: CallServer, event: Receive | Timeout) -> Any:
         """A server for two requests, so that requests have numbers."""
         return machine("remote-call", style="at-most-once", requests=2, table=table).step(1, state, event)
 
@@ -81,32 +81,33 @@ class TestTheServer:
 
     @pytest.mark.parametrize("table", ["volatile", "atomic"])
     def test_atomic_mode_debits_and_logs_before_the_receipt(self, table: str) -> None:
-        after = Server((0, 1), (2,))
-        assert self.heard(table, Server((0, 0)), self.call(2)) == (after, (SetTimer(Task(2, "receipt")),))
+        after = CallServer((0, 1), (2,))
+        assert self.heard(table, CallServer((0, 0)), self.call(2)) == (after, (SetTimer(Task(2, "receipt")),))
         receipt = (Send(0, RpcMessage("receipt", 2)),)
         assert self.heard(table, after, Timeout(Task(2, "receipt"))) == (after, receipt)
         assert self.heard(table, after, self.call(2)) == (after, receipt)
 
     @pytest.mark.parametrize(
-        ("table", "half"), [("act-first", Server((0, 1), (), (2,))), ("note-first", Server((0, 0), (2,), (2,)))]
+        ("table", "half"),
+        [("act-first", CallServer((0, 1), (), (2,))), ("note-first", CallServer((0, 0), (2,), (2,)))],
     )
-    def test_non_atomic_mode_takes_two_steps(self, table: str, half: Server) -> None:
+    def test_non_atomic_mode_takes_two_steps(self, table: str, half: CallServer) -> None:
         """Repeated calls in between are ignored, since the work is already under way."""
-        assert self.heard(table, Server((0, 0)), self.call(2)) == (half, (SetTimer(Task(2, "finish")),))
+        assert self.heard(table, CallServer((0, 0)), self.call(2)) == (half, (SetTimer(Task(2, "finish")),))
         assert self.heard(table, half, self.call(2)) == (half, ())
         done = self.heard(table, half, Timeout(Task(2, "finish")))
-        assert done == (Server((0, 1), (2,)), (Send(0, RpcMessage("receipt", 2)),))
+        assert done == (CallServer((0, 1), (2,)), (Send(0, RpcMessage("receipt", 2)),))
 
     @pytest.mark.parametrize("table", ["act-first", "note-first"])
     def test_two_half_finished_requests_are_independent(self, table: str) -> None:
         """A call that the client gave up may arrive late. Finishing one request does not finish the other."""
-        state, _ = self.heard(table, Server((0, 0)), self.call(2))
+        state, _ = self.heard(table, CallServer((0, 0)), self.call(2))
         state, _ = self.heard(table, state, self.call(1))
         assert state.working == (1, 2)
         state, _ = self.heard(table, state, Timeout(Task(1, "finish")))
         assert state.working == (2,)
         state, _ = self.heard(table, state, Timeout(Task(2, "finish")))
-        assert state == Server((1, 1), (1, 2))
+        assert state == CallServer((1, 1), (1, 2))
 
 
 class TestLosses:
@@ -230,7 +231,7 @@ class TestTheCrash:
 
 
 class TestProperties:
-    def judged(self, model: Asynchronous, now: Any, name: str) -> Verdict:
+    def judged(self, model: Asynchronous, now: Any, name: str) -> PropertyVerdict:
         return find_property(model, name).judge(model, now)
 
     def test_a_lost_request(self) -> None:
@@ -238,20 +239,22 @@ class TestProperties:
         for requests, lost, which in ((1, 1, "the request"), (2, 3, "request 2"), (2, 1, "request 1")):
             model = calls("no-retry", requests=requests, captures=1)
             now = play(model, {"network": Script.of(capture=[lost])}).now
-            never = Verdict(False, f"{which} was never carried out")
+            never = PropertyVerdict(False, f"{which} was never carried out")
             assert self.judged(model, now, "exactly-once") == never
             assert self.judged(model, now, "at-least-once") == never
-            assert self.judged(model, now, "at-most-once") == Verdict(
+            assert self.judged(model, now, "at-most-once") == PropertyVerdict(
                 True, f"the account is charged {10 * (requests - 1)} in total"
             )
-            assert self.judged(model, now, "receipt") == Verdict(
+            assert self.judged(model, now, "receipt") == PropertyVerdict(
                 False, f"the client has no receipt for 1 of {requests} requests, and cannot know why"
             )
 
     def test_nothing_is_required_of_a_crashed_client(self) -> None:
         model = calls("no-retry", crashes=1)
         run = told(model, ("crash", 0))
-        assert self.judged(model, run.now, "receipt") == Verdict(True, "the client is down", stated=False)
+        assert self.judged(model, run.now, "receipt") == PropertyVerdict(
+            True, "the client is down", stated=False
+        )
 
 
 class TestDisplay:
@@ -267,10 +270,10 @@ class TestDisplay:
     def test_the_servers_table_is_shown(self) -> None:
         tables = {
             style: dict(machine("remote-call", style=style, requests=2).facts(1, state))["list"]
-            for style, state in (("at-most-once", Server((0, 0))), ("no-retry", Server((1, 1))))
+            for style, state in (("at-most-once", CallServer((0, 0))), ("no-retry", CallServer((1, 1))))
         }
         assert tables == {"at-most-once": "empty", "no-retry": "none kept"}
-        both = machine("remote-call", style="at-most-once", requests=2).facts(1, Server((1, 1), (1, 2)))
+        both = machine("remote-call", style="at-most-once", requests=2).facts(1, CallServer((1, 1), (1, 2)))
         assert both == (("account", "-20"), ("list", "1 2"))
 
     def test_names_timer_priorities_and_defaults(self) -> None:

@@ -18,7 +18,7 @@ from engine.model.agents import Agent, Flip, Seeded, Silent, Split
 from engine.model.configuration import Choice, Configuration
 from engine.model.events import Message, RoundEnd
 from engine.model.faults import Faults
-from engine.model.network_faults import Cut, NetworkFaults
+from engine.model.network_faults import LinkCut, NetworkFaults
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.play_out import play
 from engine.model.properties import find_property
@@ -313,10 +313,10 @@ class TestVectors:
     @pytest.mark.parametrize("cut", [1, 2, 3])
     def test_a_link_fails_while_the_order_is_in_transit(self, cut: int) -> None:
         """Generals beyond the cut retreat if the link goes down before the order has passed."""
-        roads = NetworkFaults(edges=LINE, cuts=(Cut(cut, cut + 1, since=cut + 1),))
+        roads = NetworkFaults(edges=LINE, cuts=(LinkCut(cut, cut + 1, since=cut + 1),))
         run = Run(sm(5, 3, edges=LINE, roads=roads)).finish_honestly()
         assert decided(run.now)[1:] == "A" * cut + "R" * (4 - cut)
-        behind = NetworkFaults(edges=LINE, cuts=(Cut(cut, cut + 1, since=cut + 2),))
+        behind = NetworkFaults(edges=LINE, cuts=(LinkCut(cut, cut + 1, since=cut + 2),))
         assert decided(Run(sm(5, 3, edges=LINE, roads=behind)).finish_honestly().now)[1:] == "AAAA"
 
     @settings(max_examples=scaled(40), deadline=None)

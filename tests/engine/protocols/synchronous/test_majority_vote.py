@@ -17,7 +17,7 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.scripted_agents import Says, Script
 from engine.model.timing.synchronous import Rounds
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.explore import explore
 from engine.protocols import machine
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote, Signal
@@ -189,8 +189,8 @@ class TestDisplay:
         model = shuttle()
         for name in ("majority", "healthy-stay"):
             verdict = find_property(model, name).judge(model, model.initial())
-            assert verdict == Verdict(True, "the outputs have not been compared", stated=False)
-        assert find_property(model, "validity").judge(model, model.initial()) == Verdict(
+            assert verdict == PropertyVerdict(True, "the outputs have not been compared", stated=False)
+        assert find_property(model, "validity").judge(model, model.initial()) == PropertyVerdict(
             True, "MDM is faulty", stated=False
         )
 

@@ -13,7 +13,7 @@ from engine.model.journal import Entry
 from engine.model.run import Run
 from levels.format.level import Stage
 from levels.format.task_tables import TaskTables
-from levels.stage.task import Hint, Judgement, Task, Tier
+from levels.stage.task import Judgement, OracleHint, Task, Tier
 
 Picks = tuple[int, ...]
 """How many copies are written, then how many are read."""
@@ -67,5 +67,5 @@ class Quorum(Task[Picks]):
             return Judgement(None, "nothing was tried")
         return Judgement(sum(now) > self.copies, f"{now[0]} written and {now[1]} read, of {self.copies}")
 
-    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> Hint:
-        return Hint(tier, f"The two numbers must come to more than {self.copies}.")
+    def hint(self, run: Run[Picks], drafts: Mapping[int, str], tier: Tier) -> OracleHint:
+        return OracleHint(tier, f"The two numbers must come to more than {self.copies}.")

@@ -6,16 +6,16 @@ from engine.model.orders import ATTACK as A
 from engine.model.orders import RETREAT as R
 from levels.generals.exam_paper.question import SeededRandom
 from levels.generals.exam_paper.questions.the_account import Payment
-from levels.generals.exam_paper.questions.the_address import Move
+from levels.generals.exam_paper.questions.the_address import Relocation
 from levels.generals.exam_paper.questions.the_fall import ATTACKS, PARTED, RETREATS, CrashRun
 from levels.generals.exam_paper.questions.the_fallacy import FaultyRun
 from levels.generals.exam_paper.questions.the_false_row import FalseRow
-from levels.generals.exam_paper.questions.the_least_army import Army
-from levels.generals.exam_paper.questions.the_letter import Plan, _plan
-from levels.generals.exam_paper.questions.the_office import Offices
+from levels.generals.exam_paper.questions.the_least_army import ArmyFacts
+from levels.generals.exam_paper.questions.the_letter import LetterPlan, _plan
+from levels.generals.exam_paper.questions.the_office import OfficeFacts
 from levels.generals.exam_paper.questions.the_readers import ReadingOrders
 from levels.generals.exam_paper.questions.the_suspects import Suspects
-from levels.generals.exam_paper.questions.the_tally import Tally
+from levels.generals.exam_paper.questions.the_tally import TallyFacts
 from levels.generals.exam_paper.questions.the_words import MessageCount
 
 CHAIN = ((0, 0), (1, 1), (0, 2), (1, 3))
@@ -24,18 +24,18 @@ CHAIN = ((0, 0), (1, 1), (0, 2), (1, 3))
 @pytest.mark.parametrize(
     ("plan", "alone"),
     [
-        (Plan(((0, 0), (0, 0), (1, 2), (0, 3)), (1, 2)), 3),
-        (Plan(CHAIN, (1, 1)), 2),
-        (Plan(CHAIN, (1, 2)), 3),
+        (LetterPlan(((0, 0), (0, 0), (1, 2), (0, 3)), (1, 2)), 3),
+        (LetterPlan(CHAIN, (1, 1)), 2),
+        (LetterPlan(CHAIN, (1, 2)), 3),
     ],
 )
-def test_one_letter_makes_one_army_march_alone(plan: Plan, alone: int) -> None:
+def test_one_letter_makes_one_army_march_alone(plan: LetterPlan, alone: int) -> None:
     assert plan.alone == (alone,)
     assert plan.is_nontrivial
 
 
 def test_a_plan_that_no_lost_letter_splits_is_not_used() -> None:
-    assert not Plan(((0, 0), (1, 1)), (1, 2)).is_nontrivial
+    assert not LetterPlan(((0, 0), (1, 1)), (1, 2)).is_nontrivial
 
 
 @pytest.mark.parametrize(
@@ -67,9 +67,13 @@ def test_who_disobeys_under_each_fallacy(evening: FaultyRun, disobeyed: tuple[in
 
 @pytest.mark.parametrize(
     ("tally", "done"),
-    [(Tally(3, (A, R, R, R, A, A)), R), (Tally(5, (A, R, A, R, A)), A), (Tally(3, (A, A, R, R)), R)],
+    [
+        (TallyFacts(3, (A, R, R, R, A, A)), R),
+        (TallyFacts(5, (A, R, A, R, A)), A),
+        (TallyFacts(3, (A, A, R, R)), R),
+    ],
 )
-def test_a_lieutenants_decision_from_the_votes(tally: Tally, done: str) -> None:
+def test_a_lieutenants_decision_from_the_votes(tally: TallyFacts, done: str) -> None:
     assert tally.answer == done
     assert tally.is_nontrivial
 
@@ -95,9 +99,9 @@ def test_only_the_liar_can_explain_the_false_row(row: FalseRow) -> None:
 
 @pytest.mark.parametrize(
     ("army", "least"),
-    [(Army(1), 4), (Army(2), 7), (Army(1, sealed=True), 3), (Army(2, sealed=True), 4)],
+    [(ArmyFacts(1), 4), (ArmyFacts(2), 7), (ArmyFacts(1, sealed=True), 3), (ArmyFacts(2, sealed=True), 4)],
 )
-def test_the_oracle_breaks_every_smaller_army(army: Army, least: int) -> None:
+def test_the_oracle_breaks_every_smaller_army(army: ArmyFacts, least: int) -> None:
     assert army.answer == least
 
 
@@ -135,7 +139,7 @@ FIRM = "key to a book, which checks the key's number"
     ("offices", "failing"),
     [
         (
-            Offices(
+            OfficeFacts(
                 (
                     FIRM,
                     "news, sent until a receipt",
@@ -147,7 +151,7 @@ FIRM = "key to a book, which checks the key's number"
             "news, sent until a receipt",
         ),
         (
-            Offices(
+            OfficeFacts(
                 (
                     "request to pay, sent until a receipt",
                     "key, lent for an hour",
@@ -159,7 +163,7 @@ FIRM = "key to a book, which checks the key's number"
             "request to pay, sent until a receipt",
         ),
         (
-            Offices(
+            OfficeFacts(
                 (
                     "news, sent once to each reader",
                     "request to pay, sent once",
@@ -172,7 +176,7 @@ FIRM = "key to a book, which checks the key's number"
         ),
     ],
 )
-def test_one_of_four_services_can_fail(offices: Offices, failing: str) -> None:
+def test_one_of_four_services_can_fail(offices: OfficeFacts, failing: str) -> None:
     assert offices.failing == (failing,)
 
 
@@ -190,9 +194,9 @@ def test_which_orderings_were_preserved(first: str, second: str, kept: tuple[boo
 
 
 @pytest.mark.parametrize(
-    ("move", "last"), [(Move(2, 11, 13), 15), (Move(5, 12, 12), 17), (Move(3, 10, 12), 15)]
+    ("move", "last"), [(Relocation(2, 11, 13), 15), (Relocation(5, 12, 12), 17), (Relocation(3, 10, 12), 15)]
 )
-def test_the_last_day_of_the_old_address(move: Move, last: int) -> None:
+def test_the_last_day_of_the_old_address(move: Relocation, last: int) -> None:
     assert move.answer == last
 
 
@@ -200,7 +204,7 @@ def test_the_last_day_of_the_old_address(move: Move, last: int) -> None:
 def test_the_engine_captures_the_letter_in_the_question() -> None:
     """Recomputed without the engine: a letter arrives if it is not captured and its predecessor arrived."""
 
-    def marches(plan: Plan, taken: int) -> tuple[bool, ...]:
+    def marches(plan: LetterPlan, taken: int) -> tuple[bool, ...]:
         came, got = set(), [0, 0]
         for number, (writer, after) in enumerate(plan.letters, 1):
             if number != taken and (not after or after in came):

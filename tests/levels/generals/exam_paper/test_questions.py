@@ -10,7 +10,7 @@ from levels.format.campaign import shipped
 from levels.format.exam_file import QUESTIONS, exam_id
 from levels.game.opening import open_session
 from levels.generals.exam_paper.paper import GROUPS, generators, make_question, questions
-from levels.generals.exam_paper.question import Question, QuestionPart, SeededRandom, Statements, rotated
+from levels.generals.exam_paper.question import ExamQuestion, QuestionPart, SeededRandom, Statements, rotated
 from levels.generals.exam_paper.questions.the_office import FAULTS, SERVICES, FaultKind, fails
 from tests.soak import soak, times_scale
 from tui.view.draw.body import RenderContext, drawn
@@ -29,7 +29,7 @@ class Places:
         self._found: Counter[int] = Counter()
         self._expected: defaultdict[int, float] = defaultdict(float)
 
-    def add(self, question: Question) -> None:
+    def add(self, question: ExamQuestion) -> None:
         """Count the first answer of a question; others can depend on it."""
         ask = question.asks[0]
         self._found[ask.options.index(ask.right)] += 1
@@ -86,10 +86,10 @@ def test_right_answers_are_evenly_placed_and_notes_follow_their_options() -> Non
     options, places = ("a", "b", "c", "d", "e"), Places()
     ask = QuestionPart(options, "b", notes=tuple(f"note {option}" for option in options))
     rows = (ask, replace(ask, right="e"), replace(ask, ordered=True))
-    question = Question("", "", "", rows, "", "", exhibit=Statements(()))
+    question = ExamQuestion("", "", "", rows, "", "", exhibit=Statements(()))
     for seed in range(1_000):
         first, second, ordered = rotated(question, SeededRandom(str(seed))).asks
-        places.add(Question("", "", "", (first,), "", "", exhibit=Statements(())))
+        places.add(ExamQuestion("", "", "", (first,), "", "", exhibit=Statements(())))
         assert (first.right, first.notes) == ("b", tuple(f"note {option}" for option in first.options))
         assert (second.options, ordered.options) == (first.options, options)
     assert not places.far

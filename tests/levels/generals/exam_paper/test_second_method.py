@@ -7,19 +7,19 @@ from itertools import product
 import pytest
 
 from levels.generals.exam_paper.paper import make_question
-from levels.generals.exam_paper.question import DataTable, Question, Statements
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, Statements
 from tests.soak import times_scale
 
 Answers = list[str]
 
 
-def rows(question: Question) -> list[tuple[str, ...]]:
+def rows(question: ExamQuestion) -> list[tuple[str, ...]]:
     """The cells of a list."""
     assert isinstance(question.exhibit, DataTable)
     return list(question.exhibit.rows)
 
 
-def lines(question: Question) -> list[str]:
+def lines(question: ExamQuestion) -> list[str]:
     """The sentences that belong to the text."""
     assert isinstance(question.exhibit, Statements)
     return list(question.exhibit.sentences)
@@ -30,7 +30,7 @@ def numbers(text: str) -> list[int]:
     return [int(number) for number in re.findall(r"\d+", text)]
 
 
-def the_fall(question: Question) -> Answers:
+def the_fall(question: ExamQuestion) -> Answers:
     """Each writes all that he knows, once or twice."""
     knows = {cells[0][:2]: {cells[1]} for cells in rows(question)}
     (fallen,) = (cells[0][:2] for cells in rows(question) if cells[2])
@@ -45,7 +45,7 @@ def the_fall(question: Question) -> Answers:
     return ["not all do the same" if len(done) == 2 else f"all {done.pop().lower()}"]
 
 
-def the_fallacy(question: Question) -> Answers:
+def the_fallacy(question: ExamQuestion) -> Answers:
     """What was seen names the fallacy; who retreats is counted again."""
     *seen, done = lines(question)
     army = [f"L{i + 1}" for i in range(numbers(question.text)[0])]
@@ -70,13 +70,13 @@ def the_fallacy(question: Question) -> Answers:
     ]
 
 
-def the_tally(question: Question) -> Answers:
+def the_tally(question: ExamQuestion) -> Answers:
     """Most voices, with his own."""
     voices = [order for _, order in rows(question)]
     return ["ATTACK" if 2 * voices.count("ATTACK") > len(voices) else "RETREAT"]
 
 
-def the_suspects(question: Question) -> Answers:
+def the_suspects(question: ExamQuestion) -> Answers:
     """Everybody who can be the traitor: the words of all others then fit together."""
     (_, own), *others = rows(question)
     said = {cells[0][:2]: cells[1] for cells in others}
@@ -92,7 +92,7 @@ def the_suspects(question: Question) -> Answers:
     ]  # fmt: skip
 
 
-def the_false_row(question: Question) -> Answers:
+def the_false_row(question: ExamQuestion) -> Answers:
     """The one row in which two cells differ from what those men say themselves."""
     assert isinstance(question.exhibit, DataTable)
     names = [column[3:] for column in question.exhibit.headings[1:]]
@@ -104,7 +104,7 @@ def the_false_row(question: Question) -> Answers:
     return [name for name in own if [row for row, _ in false] == [name, name]]
 
 
-def the_least_army(question: Question) -> Answers:
+def the_least_army(question: ExamQuestion) -> Answers:
     """The bounds of the theorems, which need as many rounds as there are liars."""
     may, after, how = lines(question)
     liars = 1 if may.startswith("One") else 2
@@ -112,7 +112,7 @@ def the_least_army(question: Question) -> Answers:
     return [str(liars + 2 if how.startswith("Everybody seals") else 3 * liars + 1)]
 
 
-def the_words(question: Question) -> Answers:
+def the_words(question: ExamQuestion) -> Answers:
     """Every word, one after the other, with the men through whom it has gone."""
     lieutenants = range(numbers(question.text)[0])
     sent = 0
@@ -123,7 +123,7 @@ def the_words(question: Question) -> Answers:
     return [str(sent)]
 
 
-def the_account(question: Question) -> Answers:
+def the_account(question: ExamQuestion) -> Answers:
     """Each request that reaches the clerk, and whether he faints in the middle of it."""
     how, happens = " ".join(lines(question)), question.text
     faints = "The clerk crashes after" in happens
@@ -157,33 +157,33 @@ CAN_FAIL = {
 }
 
 
-def the_office(question: Question) -> Answers:
+def the_office(question: ExamQuestion) -> Answers:
     """What was found on paper for each service."""
     (mishap,) = lines(question)
     (broken,) = (services for sign, services in CAN_FAIL.items() if sign in mishap)
     return [option for option in question.asks[0].options if option in broken]
 
 
-def the_readers(question: Question) -> Answers:
+def the_readers(question: ExamQuestion) -> Answers:
     """What stands before what."""
     read = [letters.split() for _, letters in rows(question)]
     own = all(told.index(f"{name}1") < told.index(f"{name}2") for told in read for name in "AB")
     return ["yes" if kept else "no" for kept in (own, read[0] == read[1])]
 
 
-def the_address(question: Question) -> Answers:
+def the_address(question: ExamQuestion) -> Answers:
     """Who asks on the day on whose evening the directory hears of it still gets the old answer."""
     (_, _), (_, told), (_, believed) = rows(question)
     return [f"day {numbers(told)[0] + numbers(believed)[0]}"]
 
 
-METHODS: tuple[Callable[[Question], Answers], ...] = (
+METHODS: tuple[Callable[[ExamQuestion], Answers], ...] = (
     the_fall, the_fallacy, the_tally, the_suspects, the_false_row, the_least_army,
     the_words, the_account, the_office, the_readers, the_address,
 )  # fmt: skip
 
 
-def check(method: Callable[[Question], Answers], seeds: range) -> None:
+def check(method: Callable[[ExamQuestion], Answers], seeds: range) -> None:
     """Compare the answers of the generator with the same name."""
     for seed in seeds:
         question = make_question(method.__name__, seed)
@@ -191,11 +191,13 @@ def check(method: Callable[[Question], Answers], seeds: range) -> None:
 
 
 @pytest.mark.parametrize("method", METHODS, ids=lambda method: method.__name__)
-def test_a_second_method_finds_the_same_answers(method: Callable[[Question], Answers]) -> None:
+def test_a_second_method_finds_the_same_answers(method: Callable[[ExamQuestion], Answers]) -> None:
     check(method, range(15))
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("method", METHODS, ids=lambda method: method.__name__)
-def test_a_second_method_finds_the_same_answers_over_many_seeds(method: Callable[[Question], Answers]) -> None:
+def test_a_second_method_finds_the_same_answers_over_many_seeds(
+    method: Callable[[ExamQuestion], Answers],
+) -> None:
     check(method, range(15, times_scale(60)))

@@ -6,7 +6,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.lecture.room.lecture import Lecture, restore, save
-from levels.lecture.room.room import Refused, Room
+from levels.lecture.room.room import RequestRefused, Room
 from tui.view.hall.show import Show
 from tui.web.phones.polling import Polling
 
@@ -51,7 +51,7 @@ def test_raised_hands_add_to_phone_votes_and_a_last_moment_change_counts() -> No
     polling.show.forward()
     room.answer(first, room.step, [0])
     assert result(polling) == "12 of 13 of you marched alone"
-    with pytest.raises(Refused):
+    with pytest.raises(RequestRefused):
         room.answer(first, room.step, [1])
 
 

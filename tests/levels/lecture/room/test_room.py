@@ -7,14 +7,14 @@ from random import Random
 import pytest
 
 from levels.lecture.room.army import PHASES
-from levels.lecture.room.room import MAX_PLAYERS, Refused, Result
+from levels.lecture.room.room import MAX_PLAYERS, RequestRefused, RoomResult
 from tests.levels.lecture.room.halls import answer_at_random, finish, hall
 
 
 def refusal(room, action, *arguments):
     """Why a request is refused. Checks that it changed nothing."""
     before = deepcopy((room.revision, room.players))
-    with pytest.raises(Refused) as refused:
+    with pytest.raises(RequestRefused) as refused:
         action(*arguments)
     assert (room.revision, room.players) == before
     return refused.value.reason
@@ -51,8 +51,8 @@ def test_everyone_has_a_seat_a_question_in_each_phase_and_a_result(players, size
     ],
 )
 def test_headlines(armies, fell, text):
-    assert Result(3, False, armies, fell, 1).headline == text
-    assert Result(3, False, armies, 1, fell).protocol_headline == text
+    assert RoomResult(3, False, armies, fell, 1).headline == text
+    assert RoomResult(3, False, armies, 1, fell).protocol_headline == text
 
 
 def test_joining_needs_the_code_or_a_known_token():

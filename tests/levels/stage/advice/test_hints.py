@@ -14,7 +14,7 @@ from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
 from levels.generals.tasks.cases import Cases
 from levels.generals.tasks.law import law_hint, law_labels
-from levels.stage.advice.hints import Hint
+from levels.stage.advice.hints import OracleHint
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from tests.earlier_levels import earlier_level, number_claim_pack
@@ -36,7 +36,7 @@ def opened(level: str | Level, record: Callable[[dict[str, Any]], None] | None =
     return session
 
 
-def asked(session: LevelSession) -> tuple[Hint, Hint, Hint]:
+def asked(session: LevelSession) -> tuple[OracleHint, OracleHint, OracleHint]:
     """The three hints of a position, as data."""
     for _ in range(3):
         session.hint()

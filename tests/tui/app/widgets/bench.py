@@ -4,7 +4,7 @@ from textual.app import App, ComposeResult
 
 from tui.app.look.theme import NIGHT, themes
 from tui.app.widgets.board import BoardView
-from tui.app.widgets.footer import KeyLine
+from tui.app.widgets.footer import FooterLine
 from tui.app.widgets.header import HeaderLine
 from tui.app.widgets.panel import PanelView
 from tui.app.widgets.status import StatusLine
@@ -31,7 +31,7 @@ class BoardApp(App[None]):
         yield HeaderLine()
         yield BoardView()
         yield StatusLine()
-        yield KeyLine()
+        yield FooterLine()
 
     def on_mount(self) -> None:
         self.view.show(self.board)

@@ -4,11 +4,11 @@ import pytest
 
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import ASCII, UNICODE
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import plain
 
 MARKS = ("fixed", "wrong", "right", "own", "lie", "blank")
-ROW = tuple(Cell("A" if mark != "blank" else "", at, ("A",), mark) for at, mark in enumerate(MARKS))
+ROW = tuple(GridCell("A" if mark != "blank" else "", at, ("A",), mark) for at, mark in enumerate(MARKS))
 
 
 @pytest.mark.parametrize(

@@ -11,10 +11,10 @@ from tests.tui.boards import BOARDS, NEXT_STAGE, after
 from tests.tui.view.generals.panels.reading import panel
 from tui.view.draw.body import RenderContext, Row, drawn
 from tui.view.draw.chronicle import Chronicle, Event
-from tui.view.draw.field import Camp, Field, Road
+from tui.view.draw.field import Camp, Field, FieldRoad
 from tui.view.draw.glyphs import ASCII, UNICODE
 from tui.view.draw.goal import Goal
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import plain
 from tui.view.draw.pair import ComparisonLine, Pair
 from tui.view.draw.rows import Rows
@@ -147,7 +147,7 @@ def test_votes_table():
 
 
 def test_a_note_that_does_not_fit_goes_below_its_row():
-    table = Grid("", ("L1",), (GridRow("L1", (Cell("A"),), "3:3 RETREAT"),))
+    table = Grid("", ("L1",), (GridRow("L1", (GridCell("A"),), "3:3 RETREAT"),))
     assert text(table, 14)[1:] == ["L1 A", "   3:3 RETREAT"]
 
 
@@ -172,14 +172,16 @@ def test_the_law_marks_the_cell_that_failed():
 
 
 def test_checked_cells_are_marked_with_a_symbol():
-    grid = Grid("", ("a", "b"), (GridRow("x", (Cell("A", mark="right"), Cell("R", mark="wrong"))),))
+    grid = Grid("", ("a", "b"), (GridRow("x", (GridCell("A", mark="right"), GridCell("R", mark="wrong"))),))
     assert text(grid, 20) == ["   a    b", "x  A✓   R×"]
-    assert text(Grid("", ("a",), (GridRow("x", (Cell("A", mark="fixed"),)),)), 20)[1] == "x  A!"
+    assert text(Grid("", ("a",), (GridRow("x", (GridCell("A", mark="fixed"),)),)), 20)[1] == "x  A!"
 
 
 def test_wide_table_wraps_instead_of_being_truncated():
     wide = Grid(
-        "", tuple(f"L{n}" for n in range(12)), (GridRow("all", tuple(Cell("A") for _ in range(12)), "12:0"),)
+        "",
+        tuple(f"L{n}" for n in range(12)),
+        (GridRow("all", tuple(GridCell("A") for _ in range(12)), "12:0"),),
     )
     lines = text(wide, 24)
     assert sum(line.count("A") for line in lines) == 12
@@ -274,8 +276,10 @@ def test_camp_names_are_shown_in_full_at_every_size(count, width, height):
 
 def test_a_captured_messenger_is_marked_at_the_gate():
     camps = (Camp("C", "loyal"), Camp("L1", "loyal"), Camp("L2", "loyal"))
-    assert any("×" in line for line in text(Field(camps, (Road(0, 1, "ATTACK", "captured"),)), 40, 13)[:-1])
-    two = Field((Camp("B", "loyal"), Camp("N", "loyal")), (Road(0, 1, "ATTACK", "captured"),))
+    assert any(
+        "×" in line for line in text(Field(camps, (FieldRoad(0, 1, "ATTACK", "captured"),)), 40, 13)[:-1]
+    )
+    two = Field((Camp("B", "loyal"), Camp("N", "loyal")), (FieldRoad(0, 1, "ATTACK", "captured"),))
     assert "×" in "".join(text(two, 40, 13))
 
 
@@ -290,7 +294,7 @@ def test_kinds_of_generals_have_different_symbols():
 
 def test_a_crowd_of_messengers_is_counted_not_drawn():
     camps = tuple(Camp(f"L{n}", "loyal") for n in range(6))
-    roads = tuple(Road(a, b, "ATTACK") for a in range(6) for b in range(6) if a != b)
+    roads = tuple(FieldRoad(a, b, "ATTACK") for a in range(6) for b in range(6) if a != b)
     lines = text(Field(camps, roads), 50, 16)
     assert any("30 messengers are on the roads." in line for line in lines)
 

@@ -6,7 +6,7 @@ from levels.format.campaign import shipped
 from levels.game.session import LevelSession
 from levels.war_room import example, open_war_room
 from tui.view.board.model import Board
-from tui.view.draw.body import RenderContext, Table, drawn
+from tui.view.draw.body import RenderContext, TextTable, drawn
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.growth import Growth
 from tui.view.draw.lines import plain
@@ -49,7 +49,7 @@ def test_charts_are_side_by_side_in_a_wide_panel() -> None:
 
 def test_text_marks_the_current_value() -> None:
     table = ARMY.text()[0]
-    assert isinstance(table, Table)
+    assert isinstance(table, TextTable)
     assert table.heads == ("generals", "letters")
     assert ("7 (now)", "156") in table.rows
 

@@ -18,7 +18,7 @@ from tests.engine.model.cluster.clocks import clock_for, play
 from tests.soak import soak
 from tests.tui.view.protocols.runs import calm_steps, check_run, random_run
 from tui.view.draw.lines import plain
-from tui.view.protocols.paxos import Says
+from tui.view.protocols.paxos import PaxosSentence
 from tui.view.war_room import details, panels
 from tui.view.war_room.details import details_of
 
@@ -51,7 +51,7 @@ class History:
             if entry.kind == "restarted" and entry.process in self.machine.acceptors:
                 old, new = before.states[entry.process], moment.now.states[entry.process]
                 if not new.promised and not new.accepted[0]:
-                    yield Says.FORGOT, {"who": entry.process, "promised": old.promised}
+                    yield PaxosSentence.FORGOT, {"who": entry.process, "promised": old.promised}
             elif entry.kind == "delivered":
                 old, new = before.states[entry.peer], moment.now.states[entry.peer]
                 for kind, facts in self._receipt(entry.process, entry.peer, entry.payload, old, new):
@@ -61,36 +61,36 @@ class History:
         match payload:
             case Prepare(ballot) if new.promised == ballot:
                 if ballot < old.promised:
-                    yield Says.LOWERED, {"promised": old.promised, "ballot": ballot}
+                    yield PaxosSentence.LOWERED, {"promised": old.promised, "ballot": ballot}
                 for (earlier, value), voters in self.voters.items():
                     if who in voters and old.accepted[0] < earlier < ballot:
-                        yield Says.HID, {"promised": ballot, "ballot": earlier, "value": value.upper()}
+                        yield PaxosSentence.HID, {"promised": ballot, "ballot": earlier, "value": value.upper()}
                 self.promised[who] = max(self.promised[who], ballot)
             case Accept(ballot, value) if new.accepted == (ballot, value):
                 voters, facts = self.voters[ballot, value], {"ballot": ballot, "value": value.upper()}
                 voters.add(who)
-                yield Says.VOTED, facts
+                yield PaxosSentence.VOTED, facts
                 if ballot < self.promised[who]:
-                    yield Says.BROKE, facts | {"promised": self.promised[who]}
+                    yield PaxosSentence.BROKE, facts | {"promised": self.promised[who]}
                 if len(voters) == self.total // 2 + 1:
-                    yield Says.CHOSE, facts | {"who": tuple(sorted(voters))}
+                    yield PaxosSentence.CHOSE, facts | {"who": tuple(sorted(voters))}
             case Promise(ballot, accepted, value) if (old.ballot, old.phase) == (ballot, "prepare"):
                 self.reports[ballot][sender] = accepted, value
                 yield from self._proposal(self.reports[ballot], new) if new.value else ()
             case Accepted(ballot, value) if (old.ballot, old.phase) == (ballot, "accept"):
                 self.votes[ballot].add(sender)
                 if new.phase == "learned" and 2 * (count := len(self.votes[ballot])) <= self.total:
-                    yield Says.FEW_VOTES, {"value": value.upper(), "count": count, "total": self.total}
+                    yield PaxosSentence.FEW_VOTES, {"value": value.upper(), "count": count, "total": self.total}
 
     def _proposal(self, reports, state):
         facts, (ballot, other) = {"value": state.value.upper()}, max(reports.values())
         if 2 * len(reports) <= self.total:
-            yield Says.FEW_PROMISES, {"count": len(reports), "total": self.total}
+            yield PaxosSentence.FEW_PROMISES, {"count": len(reports), "total": self.total}
         if not ballot and state.value == state.own:
-            yield Says.OWN, facts
+            yield PaxosSentence.OWN, facts
         for whom in (a for a in reports if reports[a][0] == ballot > 0):
             assert whom in self.voters[ballot, other]
-            kind = Says.ADOPTED if other == state.value else Says.IGNORED
+            kind = PaxosSentence.ADOPTED if other == state.value else PaxosSentence.IGNORED
             yield kind, facts | {"whom": whom, "ballot": ballot, "other": other.upper()}
 
     def holds(self, claim, at):
@@ -200,19 +200,21 @@ def seen_with_planted_bug(mutant):
 
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_every_claim_holds_in_random_runs(mutant):
-    assert {Says.OWN, Says.PREPARES, Says.CHOSE} <= seen_in_random_runs(mutant, range(2))
+    assert {PaxosSentence.OWN, PaxosSentence.PREPARES, PaxosSentence.CHOSE} <= seen_in_random_runs(
+        mutant, range(2)
+    )
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize(
     ("mutant", "kind"),
     [
-        ("ignore-accepted", Says.IGNORED),
-        ("accept-below-promise", Says.BROKE),
-        soak("lowest-accepted", Says.IGNORED),
-        soak("small-quorum", Says.FEW_PROMISES),
-        soak("forget-at-restart", Says.FORGOT),
-        soak("lower-promise", Says.LOWERED),
+        ("ignore-accepted", PaxosSentence.IGNORED),
+        ("accept-below-promise", PaxosSentence.BROKE),
+        soak("lowest-accepted", PaxosSentence.IGNORED),
+        soak("small-quorum", PaxosSentence.FEW_PROMISES),
+        soak("forget-at-restart", PaxosSentence.FORGOT),
+        soak("lower-promise", PaxosSentence.LOWERED),
     ],
 )
 def test_the_run_that_exposes_a_planted_bug_tells_what_it_did(mutant, kind):
@@ -222,7 +224,7 @@ def test_the_run_that_exposes_a_planted_bug_tells_what_it_did(mutant, kind):
 @pytest.mark.soak
 def test_every_kind_of_claim_is_seen_in_many_runs():
     seen = set().union(*(seen_in_random_runs(mutant, range(2, 32)) for mutant in MUTANTS))
-    assert set(Says) <= seen
+    assert set(PaxosSentence) <= seen
     assert {("waiting", "but chosen"), ("confirmed", "but not chosen"), ("lost", "")} <= seen
 
 
@@ -234,8 +236,10 @@ def test_a_value_is_chosen_before_its_proposer_knows():
     clock = clock_for("paxos", proposers=1, inputs=["retreat"])
     chosen = next(moment for moment in random_run(clock, script=()) if moment.now.noted)
     view = details_of(clock.model, chosen)
-    assert [claim.kind for claim in view.sentences()][-2:] == [Says.CHOSE, Says.UNAWARE]
-    assert [change for change in chosen.changes if Says.CHOSE in kinds_of(view, change)] == [chosen.changes[-1]]
+    assert [claim.kind for claim in view.sentences()][-2:] == [PaxosSentence.CHOSE, PaxosSentence.UNAWARE]
+    assert [change for change in chosen.changes if PaxosSentence.CHOSE in kinds_of(view, change)] == [
+        chosen.changes[-1]
+    ]
     assert view.writes() == [("P1's RETREAT", "waiting", "but chosen")]
     assert details_of(clock.model, play(clock, 500)).writes() == [("P1's RETREAT", "confirmed", "")]
 
@@ -243,7 +247,7 @@ def test_a_value_is_chosen_before_its_proposer_knows():
 def test_a_proposer_that_is_cut_off_cannot_finish():
     clock = clock_for("paxos")
     script = [TimedPoke(0, parse_poke("split P1 A1", clock.model.machine.names))]
-    assert {Says.CUT_OFF, Says.KNOWS} <= checked(clock, script=script, end=500)
+    assert {PaxosSentence.CUT_OFF, PaxosSentence.KNOWS} <= checked(clock, script=script, end=500)
 
 
 def test_the_votes_panel_has_each_accepted_value_and_its_ballot():

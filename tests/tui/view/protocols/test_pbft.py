@@ -18,7 +18,7 @@ from levels.war_room.ready_made import situation
 from tests.engine.model.cluster.clocks import clock_for, play
 from tests.soak import soak, times_scale
 from tests.tui.view.protocols.runs import calm_steps, check_run, random_run, recent_steps
-from tui.view.protocols.pbft import Says
+from tui.view.protocols.pbft import PbftSentence
 from tui.view.war_room.details import details_of
 
 
@@ -219,7 +219,7 @@ def test_every_claim_holds_in_random_runs(mutant, traitor, seeds):
         keys = {"traitors": [seed % 2] if traitor else [], "rules": 4 if seed % 5 == 4 else 5}
         clock = pbft(seed, mutant=mutant, generals=7 if seed % 8 == 7 else 4, **keys)
         seen |= checked(clock, end=2_000 if seed else 1_000, gap=70)
-    assert {Says.PREPARES, Says.WAITS, "waiting"} <= seen
+    assert {PbftSentence.PREPARES, PbftSentence.WAITS, "waiting"} <= seen
 
 
 def scripted(clock, *cues):
@@ -229,7 +229,14 @@ def scripted(clock, *cues):
 
 def test_a_crashed_primary_is_missed_only_after_a_write():
     seen = scripted(pbft(traitors=[]), (200, "crash R0"), (400, "write R1"))
-    assert {Says.GONE, Says.LEAVES, Says.ASKS, Says.TAKES_OVER, Says.IDLE, "confirmed"} <= seen
+    assert {
+        PbftSentence.GONE,
+        PbftSentence.LEAVES,
+        PbftSentence.ASKS,
+        PbftSentence.TAKES_OVER,
+        PbftSentence.IDLE,
+        "confirmed",
+    } <= seen
 
 
 def test_a_write_is_committed_before_any_replica_knows_it():
@@ -261,4 +268,4 @@ def test_every_kind_of_claim_is_seen_and_every_planted_bug_is_told():
     for seed in range(6):
         seen |= checked(pbft(seed, traitors=[]))
         seen |= checked(pbft(seed, traitors=[0, 1], mutant="small-quorum"), gap=500)
-    assert {*Says, "waiting", "confirmed", "lost"} <= seen
+    assert {*PbftSentence, "waiting", "confirmed", "lost"} <= seen

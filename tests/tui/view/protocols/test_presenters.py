@@ -12,9 +12,9 @@ from engine.protocols import PROTOCOLS
 from levels.war_room import Sandbox, example
 from tests.engine.protocols.added.first_reply import FirstReply
 from tui.view.board.glossary import meanings
-from tui.view.draw.grid import Cell, Grid, GridRow, StateTable
+from tui.view.draw.grid import Grid, GridCell, GridRow, StateTable
 from tui.view.protocols.flood_set import FloodSetPresenter
-from tui.view.protocols.raft import Says
+from tui.view.protocols.raft import RaftSentence
 from tui.view.stage.presenter import Presenter, presenter_of
 from tui.view.war_room.details import Claim
 
@@ -73,11 +73,11 @@ def test_facts_are_worded_for_a_table_and_for_a_sentence(id, name, cell, spoken)
 
 @pytest.mark.parametrize(("kind", "meaning"), [(StateTable, "no value"), (Grid, "no letter came")])
 def test_a_dash_in_a_table_of_states_is_not_a_missing_letter(kind, meaning):
-    table = kind("", ("voted for",), (GridRow("S1", (Cell("–"),)),))
+    table = kind("", ("voted for",), (GridRow("S1", (GridCell("–"),)),))
     assert meanings([(table, [(("S1  –", "plain"),)])]) == [("–", meaning)]
 
 
 @pytest.mark.parametrize(("count", "subject"), [(1, "a1 is"), (2, "a1 and a2 are"), (3, "a1 to a3 are")])
 def test_a_verb_agrees_with_a_shortened_log(count, subject):
-    claim = Claim.of(Says.LEARNS, ["S1"], {"who": 0, "entries": ("a1", "a2", "a3")[:count]})
+    claim = Claim.of(RaftSentence.LEARNS, ["S1"], {"who": 0, "entries": ("a1", "a2", "a3")[:count]})
     assert claim == f"S1 learns that {subject} committed."

@@ -12,7 +12,7 @@ from levels.war_room.ready_made import situation
 from tests.engine.model.cluster.clocks import clock_for
 from tests.soak import soak, times_scale
 from tests.tui.view.protocols.runs import calm_steps, check_run, random_run, recent_steps
-from tui.view.protocols.raft import Says
+from tui.view.protocols.raft import RaftSentence
 from tui.view.war_room.details import details_of
 
 
@@ -222,7 +222,7 @@ def test_every_claim_holds_in_random_runs(mutant, seeds):
     seen = set()
     for seed in seeds:
         seen |= checked(clock_for("raft", seed, servers=3 + 2 * (seed % 2), mutant=mutant), gap=50)
-    assert {Says.WINS, Says.ASKS_UNHEARD, Says.LEADS} <= seen
+    assert {RaftSentence.WINS, RaftSentence.ASKS_UNHEARD, RaftSentence.LEADS} <= seen
 
 
 def scripted(clock, *cues):
@@ -231,7 +231,7 @@ def scripted(clock, *cues):
 
 
 def test_a_leader_among_several_minorities_is_named():
-    assert Says.STILL_LEADS in scripted(clock_for("raft", servers=5), (500, "split leader | S1 | S2"))
+    assert RaftSentence.STILL_LEADS in scripted(clock_for("raft", servers=5), (500, "split leader | S1 | S2"))
 
 
 def test_a_write_that_was_committed_is_not_called_open_when_its_leader_crashes():
@@ -239,8 +239,8 @@ def test_a_write_that_was_committed_is_not_called_open_when_its_leader_crashes()
     written = random_run(clock, 600, script=[TimedPoke(500, parse_poke("write leader", ()))])
     time = next(each.time for each in written if any(map(known, each.now.states)))
     seen = scripted(clock, (500, "write leader"), (time, "crash leader"), (time + 600, "heal"))
-    assert {Says.COMMITS, Says.UNAWARE} <= seen
-    assert Says.NEEDS_WRITE not in seen
+    assert {RaftSentence.COMMITS, RaftSentence.UNAWARE} <= seen
+    assert RaftSentence.NEEDS_WRITE not in seen
 
 
 def test_overwriting_a_committed_entry_is_told_as_such():
@@ -250,7 +250,7 @@ def test_overwriting_a_committed_entry_is_told_as_such():
     run = random_run(clock, 500, script=[*script, TimedPoke(300, parse_poke("write leader", ()))])
     history = History(clock, run)
     told = [(claim, at) for at, each in enumerate(run) for claim in details_of(clock.model, each).news()]
-    overwritten = [each for each in told if each[0].kind is Says.OVERWRITES_COMMITTED]
+    overwritten = [each for each in told if each[0].kind is RaftSentence.OVERWRITES_COMMITTED]
     assert overwritten
     assert all(history.holds(*each) for each in overwritten)
     assert details_of(clock.model, run[-1]).writes()[0] == ("A1", "confirmed", "but erased everywhere")
@@ -258,10 +258,10 @@ def test_overwriting_a_committed_entry_is_told_as_such():
 
 @pytest.mark.soak
 def test_every_kind_of_claim_is_seen_and_every_planted_bug_is_told():
-    seen = {Says.STILL_LEADS, Says.OVERWRITES_COMMITTED}  # These two have tests of their own.
+    seen = {RaftSentence.STILL_LEADS, RaftSentence.OVERWRITES_COMMITTED}  # These two have tests of their own.
     for mutant in MUTANTS[1:]:
         game = ClusterGame(find_bug(situation("raft-cluster").setting, mutant, DEFAULT_LIMITS).setting)
         seen |= checked(game.clock, script=game.script, end=game.script[-1].time + 1_000)
         for seed in range(30):
             seen |= checked(clock_for("raft", seed, servers=3, mutant=mutant), gap=30)
-    assert set(Says) <= seen
+    assert set(RaftSentence) <= seen

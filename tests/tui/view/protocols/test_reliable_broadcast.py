@@ -10,11 +10,11 @@ from engine.model.agents import Seeded
 from engine.model.cluster.moment import Poke, TimedPoke
 from tests.engine.model.cluster.clocks import clock_for
 from tests.tui.view.protocols.runs import check_run, random_run
-from tui.view.protocols.reliable_broadcast import Says
+from tui.view.protocols.reliable_broadcast import BroadcastSentence
 from tui.view.war_room import details
 from tui.view.war_room.board import story_of
 from tui.view.war_room.details import details_of
-from tui.view.war_room.picture import Picture
+from tui.view.war_room.picture import ClusterPicture
 
 ARMIES = {
     "loyal": {"traitors": []},
@@ -49,7 +49,9 @@ class History:
             arrived = [m for m in gone if m.serial not in before.lost and m.receiver not in after.now.crashed]
             self.told.append([event for message in arrived for event in self._receive(message)])
             for who in set(before.now.crashed) - set(after.now.crashed):
-                self.told[-1].append((Says.RETURNED, {"who": who, "order": self.done.get((who, "deliver"))}))
+                self.told[-1].append(
+                    (BroadcastSentence.RETURNED, {"who": who, "order": self.done.get((who, "deliver"))})
+                )
             self.stages.append(dict(self.done))
 
     def _send(self, who, kind, order):
@@ -64,19 +66,19 @@ class History:
         enough = 2 * len(echoes) > self.n + self.f or len(readies) > self.f
         if (who, "echo") not in self.done and (enough or kind == "send"):
             self._send(who, "echo", order)
-            yield from [(Says.TOLD, facts)] if (kind, message.sender) == ("send", 0) else ()
+            yield from [(BroadcastSentence.TOLD, facts)] if (kind, message.sender) == ("send", 0) else ()
         if (who, "ready") not in self.done and len(readies) > self.f:
-            yield Says.JOINED, facts | {"whom": tuple(sorted(readies))}
+            yield BroadcastSentence.JOINED, facts | {"whom": tuple(sorted(readies))}
             self._send(who, "ready", order)
         if (who, "ready") not in self.done and 2 * len(echoes) > self.n + self.f:
-            yield Says.ECHO_QUORUM, facts | {"echoes": len(echoes)}
+            yield BroadcastSentence.ECHO_QUORUM, facts | {"echoes": len(echoes)}
             self._send(who, "ready", order)
         if (who, "deliver") not in self.done and len(readies) > 2 * self.f:
-            yield Says.READY_QUORUM, facts | {"whom": tuple(sorted(readies))}
+            yield BroadcastSentence.READY_QUORUM, facts | {"whom": tuple(sorted(readies))}
             self._send(who, "deliver", order)
 
     def holds(self, claim, at):
-        if claim.kind is details.Says.NO_QUORUMS:
+        if claim.kind is details.CommonSentence.NO_QUORUMS:
             return all(2 * len(side.split(" + ")) <= self.n + self.f for side in claim.facts["sides"])
         moment, done, who = self.run[at], self.stages[at], claim.facts["who"]
         if isinstance(who, int):
@@ -85,10 +87,12 @@ class History:
             return who in self.loyal and any(facts.items() <= claim.facts.items() for facts in events)
         if not set(who) <= self.loyal - set(moment.now.crashed):
             return False
-        if claim.kind is Says.STUCK:
+        if claim.kind is BroadcastSentence.STUCK:
             coming = {m.receiver for m in moment.now.wire if m.serial not in moment.lost}
             return all(p not in coming and moment.now.decisions[p] is None for p in who)
-        stage = {Says.READY: "ready", Says.DELIVERED: "deliver"}.get(claim.kind, "echo")
+        stage = {BroadcastSentence.READY: "ready", BroadcastSentence.DELIVERED: "deliver"}.get(
+            claim.kind, "echo"
+        )
         return all(done.get((p, stage)) == claim.facts.get("order") for p in who)
 
 
@@ -100,14 +104,14 @@ def checked(clock, **options):
 @pytest.mark.parametrize("army", ARMIES)
 def test_every_claim_holds_in_random_runs(army):
     seen = set().union(*(checked(clock_with(army, seed), gap=30) for seed in range(3)))
-    assert {Says.TOLD, Says.ECHOED} <= seen
+    assert {BroadcastSentence.TOLD, BroadcastSentence.ECHOED} <= seen
 
 
 @pytest.mark.soak
 def test_every_kind_of_claim_is_seen_in_many_runs():
     runs = product(ARMIES, range(3, 60))
     seen = set().union(*(checked(clock_with(army, seed), gap=10 + seed % 3 * 20) for army, seed in runs))
-    assert set(Says) - {Says.RETURNED} <= seen
+    assert set(BroadcastSentence) - {BroadcastSentence.RETURNED} <= seen
 
 
 def test_a_restart_that_reveals_a_disagreement_is_told():
@@ -123,7 +127,7 @@ def test_a_restart_that_reveals_a_disagreement_is_told():
     at = next(at for at, moment in enumerate(run) if moment.violations)
     view = details_of(clock.model, run[at])
     (claim,) = view.news()
-    assert (claim.kind, claim.facts["who"]) == (Says.RETURNED, who)
+    assert (claim.kind, claim.facts["who"]) == (BroadcastSentence.RETURNED, who)
     assert History(clock, run).holds(claim, at)
     assert claim in story_of(view)
 
@@ -131,7 +135,7 @@ def test_a_restart_that_reveals_a_disagreement_is_told():
 def test_the_picture_says_delivered_and_shows_no_state_of_a_traitor():
     clock = clock_with("lying lieutenant", 0)
     view = details_of(clock.model, random_run(clock, script=())[-1])
-    nodes = Picture.of(view).nodes
+    nodes = ClusterPicture.of(view).nodes
     assert view.states[2].delivered
     assert [node.look[:2] for node in nodes[1:3]] == [("delivered", "ATTACK"), ("traitor", "")]
     assert (nodes[2].row, view.facts(2)) == ((("can send anything", "muted"),), {})
@@ -140,4 +144,6 @@ def test_the_picture_says_delivered_and_shows_no_state_of_a_traitor():
 
 def test_a_partition_with_many_sides_is_told_briefly():
     script = [TimedPoke(0, Poke("split", groups=((1,), (2,), (3,))))]
-    assert {Says.STUCK, details.Says.NO_QUORUMS} <= checked(clock_with("loyal", 0), script=script)
+    assert {BroadcastSentence.STUCK, details.CommonSentence.NO_QUORUMS} <= checked(
+        clock_with("loyal", 0), script=script
+    )

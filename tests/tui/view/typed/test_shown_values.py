@@ -11,7 +11,7 @@ from tui.view.typed.board.columns import Painter, entry_labels, vote_labels
 from tui.view.typed.board.debugger import recording_of
 from tui.view.typed.board.fitted_chart import FittedChart
 from tui.view.typed.board.survey import Vote
-from tui.view.typed.board.tables import Fit, Table, fitted
+from tui.view.typed.board.tables import Fit, VariableTable, fitted
 
 
 @pytest.mark.parametrize(
@@ -39,7 +39,7 @@ def test_values_that_differ_in_the_middle_look_different_in_a_small_table(first,
     told = calm(f"{code}    box = {value}\n", "treaty")
     survey, frame = recording_of(told).survey, recording_of(told).frame(told.story.steps[-1])
     drawn = [Painter(survey, frame, None, UNICODE).drawn(e) for e in survey.variables if e.name == "box"]
-    fit = fitted(Fit(Table(frame, 60, UNICODE), None, ["box"]), drawn, 4)
+    fit = fitted(Fit(VariableTable(frame, 60, UNICODE), None, ["box"]), drawn, 4)
     rows = map(plain, fit.state.draw(fit.in_state).lines[1:])
     assert len({row[fit.state.margin :].strip(" *") for row in rows}) == 3
 

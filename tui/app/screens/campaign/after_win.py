@@ -37,7 +37,7 @@ from tui.view.campaign.tracks import is_on_page_track, level_after_win, next_pag
 from tui.view.draw.glyphs import spell
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Chapter, Pack
+    from levels.format.campaign import Chapter, LevelCollection
     from levels.store.progress import Progress
 
 
@@ -195,7 +195,7 @@ class LessonEnd(Notice):
     KEYS = (("enter", "continue"), ("up down", "scroll"))
     BINDINGS = [("enter", "continue", "continue")]
 
-    def __init__(self, pack: "Pack", lesson: tuple[str, ...], next_level: str = "") -> None:
+    def __init__(self, pack: "LevelCollection", lesson: tuple[str, ...], next_level: str = "") -> None:
         super().__init__(LESSON_TITLE, ())
         self._pack, self._lesson, self._next = pack, lesson, next_level
 

@@ -10,7 +10,7 @@ from tui.view.campaign.navigation import counted_in, track_ids
 from tui.view.draw.cells import cell_len
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Pack
+    from levels.format.campaign import LevelCollection
     from levels.store.progress import Progress
 
 # A row is a list of (text, tone) pairs. A tone is a theme variable, or "" for the default colour.
@@ -130,7 +130,7 @@ _MAX_PADDING = 3
 class TrackTabs:
     """Each tab has a track's title and, if all fit, the number of levels won. The row is centred in `width`."""
 
-    def __init__(self, pack: "Pack", progress: "Progress", width: int) -> None:
+    def __init__(self, pack: "LevelCollection", progress: "Progress", width: int) -> None:
         labels = {}
         for track in Track:
             ids, own = track_ids(pack, track), counted_in(pack, progress, track)

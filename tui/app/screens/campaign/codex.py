@@ -9,7 +9,7 @@ from textual.content import Content
 from textual.geometry import Offset, Region
 from textual.widgets import Static
 
-from levels.codex import Entry, ShownEntry, entries, level_titles, lines, page, search, wrapped
+from levels.codex import CodexEntry, ShownEntry, entries, level_titles, lines, page, search, wrapped
 from levels.format.io.sanitize import clean
 from levels.store.progress import on_path
 from tui.app.input.keymap import bindings
@@ -26,7 +26,7 @@ MAX_QUERY_LENGTH = 40
 
 
 def list_lines(
-    found: tuple[Entry, ...], cursor: int, ascii: bool, parts: bool
+    found: tuple[CodexEntry, ...], cursor: int, ascii: bool, parts: bool
 ) -> tuple[list[Content], list[int]]:
     """Render the entry list, and return each entry's line number too. `parts` adds section headings."""
     shown: list[Content] = []

@@ -25,7 +25,7 @@ from tui.view.campaign.search import find_levels
 from tui.view.campaign.summaries import LESSON_TITLE, lesson_won
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card
+    from levels.format.campaign import LevelCard
 
 _BY_ID: Final = 3_000
 _BY_NAME: Final = 2_000
@@ -77,7 +77,7 @@ class Commands(Provider):
         if exam is not None:
             yield exam.title, "Ten questions on the lecture, different each time.", game.open_exam
 
-    def _level(self, card: "Card") -> tuple[str, str, IgnoreReturnCallbackType]:
+    def _level(self, card: "LevelCard") -> tuple[str, str, IgnoreReturnCallbackType]:
         game = cast("GameApp", self.app)
         number, dot, chapter = chapter_name(game.pack, card.id).partition(" · ")
         if number.isdecimal() and int(number) < len(NUMERALS):

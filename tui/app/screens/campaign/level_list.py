@@ -23,7 +23,7 @@ from tui.view.campaign.cards import (
 from tui.view.campaign.tracks import level_order
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card, Chapter, Pack
+    from levels.format.campaign import Chapter, LevelCard, LevelCollection
     from levels.store.progress import Progress
 
 NUMERALS = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X")
@@ -41,30 +41,30 @@ class ListLine:
     optional levels.
     """
 
-    level: "Card | None" = None
+    level: "LevelCard | None" = None
     chapter: "Chapter | None" = None
     words: str = ""
     folded: bool = False
     toggle: bool = False
 
 
-def _is_large(pack: "Pack") -> bool:
+def _is_large(pack: "LevelCollection") -> bool:
     return len(pack.ids) > MAX_EXPANDED_LEVELS
 
 
-def foldable_ids(pack: "Pack") -> frozenset[str]:
+def foldable_ids(pack: "LevelCollection") -> frozenset[str]:
     """The optional levels that can be hidden. In homework, a chapter without a main path hides none."""
     chapters = [each for each in pack.chapters if pack.exams or main_ids(each)] if _is_large(pack) else ()
     return frozenset(id for each in chapters for id in each.names if id in optional_ids(each))
 
 
-def list_lines(pack: "Pack", here: str = "", show_optional: bool = True) -> list[ListLine]:
+def list_lines(pack: "LevelCollection", here: str = "", show_optional: bool = True) -> list[ListLine]:
     """The lines of the list. In a large pack, only the chapter with the level `here` is expanded."""
     return _lines_without(pack, here, frozenset() if show_optional else foldable_ids(pack))
 
 
 def _lines_without(
-    pack: "Pack", here: str, hidden: frozenset[str], absent: frozenset[str] = frozenset()
+    pack: "LevelCollection", here: str, hidden: frozenset[str], absent: frozenset[str] = frozenset()
 ) -> list[ListLine]:
     """The `hidden` levels are counted, unless they are `absent` from this list."""
     folds = _is_large(pack)
@@ -83,7 +83,7 @@ def _lines_without(
 
 
 def _level_lines(
-    pack: "Pack", chapter: "Chapter", hidden: frozenset[str], absent: frozenset[str]
+    pack: "LevelCollection", chapter: "Chapter", hidden: frozenset[str], absent: frozenset[str]
 ) -> list[ListLine]:
     """The lines under a chapter's heading. A last line counts the hidden levels."""
     shown = [card for card in chapter.cards if card.id not in hidden]
@@ -123,7 +123,7 @@ class Road(Static):
 
     def __init__(
         self,
-        pack: "Pack",
+        pack: "LevelCollection",
         progress: "Progress",
         next_id: str,
         ascii: bool,
@@ -148,7 +148,7 @@ class Road(Static):
         self._absent = absent_from_lecture(self._pack, progress)
 
     @property
-    def card(self) -> "Card":
+    def card(self) -> "LevelCard":
         card = card_of(self._pack, self.ids[self.cursor]) or self._exam_line
         assert card is not None
         return card

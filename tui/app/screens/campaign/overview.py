@@ -27,7 +27,7 @@ from tui.view.campaign.navigation import (
 from tui.view.campaign.tracks import SCORES_LEGEND, pages_of, recommended
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card, Chapter
+    from levels.format.campaign import Chapter, LevelCard
     from levels.store.progress import Progress, Unfinished
     from tui.view.draw.lines import Tone
 
@@ -100,7 +100,7 @@ class Overview:
         """The chapter of a level, or None for the exam."""
         return next((each for each in self._game.pack.chapters if id in each.names), None)
 
-    def about(self, level: "Card", height: int) -> Content:
+    def about(self, level: "LevelCard", height: int) -> Content:
         """The details of a level, for a screen of this height."""
         chapter, progress, key = self.chapter(level.id), self.progress, self._game.keyring.key
         parts = [Content.styled(level.title, "bold")]
@@ -209,7 +209,7 @@ class Overview:
         return INTRODUCTIONS.get(track, ""), "muted"
 
 
-def only_once(level: "Card") -> bool:
+def only_once(level: "LevelCard") -> bool:
     """Whether a level is an assigned exam, which cannot be restarted."""
     return level.role == "student" and level.id != EXAM
 
@@ -221,7 +221,7 @@ def _chapter_label(chapter: "Chapter | None") -> str:
     return f"{number} · {chapter.title}" if number else chapter.title
 
 
-def _teaser(level: "Card", length: int) -> str:
+def _teaser(level: "LevelCard", length: int) -> str:
     """The first paragraph of the briefing, shortened to about this length."""
     text = " ".join(prose(with_names(level.before)).plain.strip().split("\n\n")[0].split())
     if len(text) <= length:

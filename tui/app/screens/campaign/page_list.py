@@ -15,7 +15,7 @@ from tui.view.campaign.tracks import pages_of, score_cells
 from tui.view.draw.lines import wrap
 
 if TYPE_CHECKING:
-    from levels.format.campaign import Card, Pack
+    from levels.format.campaign import LevelCard, LevelCollection
     from levels.game.best_scores import Best
     from levels.store.home import Home
     from levels.store.progress import Progress
@@ -36,7 +36,7 @@ class PageList(Road):
 
     def __init__(
         self,
-        pack: "Pack",
+        pack: "LevelCollection",
         home: "Home",
         progress: "Progress",
         ascii: bool,
@@ -63,7 +63,7 @@ class PageList(Road):
                 lines.append(ListLine(card, words="goal"))
         return lines
 
-    def _goal_lines(self, card: "Card") -> tuple[str, str]:
+    def _goal_lines(self, card: "LevelCard") -> tuple[str, str]:
         """The part of a goal that fits beside its title, and the rest."""
         if listing_of(self._pack, card.id).origin:
             return "", card.goal
@@ -77,25 +77,25 @@ class PageList(Road):
         width = min(_WIDTH, self.app.size.width - 2)
         return line.pad_right(max(0, width - line.cell_length)).stylize("on $chosen") if on else line
 
-    def _below(self, card: "Card") -> Content:
+    def _below(self, card: "LevelCard") -> Content:
         if self._progress.won(card.id):
             return self._scores(card)
         return Content.styled(
             self._earlier_stars(card).ljust(_GOAL_COLUMN) + self._goal_lines(card)[1], "$muted"
         )
 
-    def _topic(self, card: "Card") -> tuple[str, str]:
+    def _topic(self, card: "LevelCard") -> tuple[str, str]:
         """The text beside a title, and its style."""
         if self._progress.won(card.id):
             return pages_of(self._pack)[card.id], "$gold"
         return self._goal_lines(card)[0], "$muted"
 
-    def _earlier_stars(self, card: "Card") -> str:
+    def _earlier_stars(self, card: "LevelCard") -> str:
         """The stars of a retired page that this one replaces, or ""."""
         earned = max(map(self._progress.stars, self._pack.versions(card.id)[1:]), default=0)
         return f"     {stars(earned, self.ascii)} in the old version" if earned else ""
 
-    def _heading(self, card: "Card", on: bool) -> Content:
+    def _heading(self, card: "LevelCard", on: bool) -> Content:
         open, done, here = "o@>" if self.ascii else "○●›"
         if self._progress.won(card.id):
             mark = done, "$holds"
@@ -111,7 +111,7 @@ class PageList(Road):
             return Content.assemble(start, (bug.origin.ljust(_ORIGIN_WIDTH), "$gold"), bug.about)
         return Content.assemble(start, self._topic(card))
 
-    def _scores(self, card: "Card") -> Content:
+    def _scores(self, card: "LevelCard") -> Content:
         best, indent = self._best.get(card.id), " " * 5
         if best is None:
             text = "Open it, and run it for a score." if card.id in self._best else "Loading your scores..."
@@ -173,10 +173,10 @@ class SecondPath(PageList):
     def _stops(self) -> list[ListLine]:
         return [ListLine(card_of(self._pack, id), words=words) for id in self.ids for words in ("", "why")]
 
-    def _topic(self, card: "Card") -> tuple[str, str]:
+    def _topic(self, card: "LevelCard") -> tuple[str, str]:
         return card.subtitle, "$gold"
 
-    def _below(self, card: "Card") -> Content:
+    def _below(self, card: "LevelCard") -> Content:
         return Content.styled(" " * 5 + with_names(card.before), "$muted")
 
     def load_scores(self) -> None:

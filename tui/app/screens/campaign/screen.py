@@ -41,7 +41,7 @@ from tui.view.campaign.new_levels import mark_seen, unseen
 if TYPE_CHECKING:
     from textual.worker import Worker as Job
 
-    from levels.format.campaign import Card
+    from levels.format.campaign import LevelCard
     from levels.format.level import Level
     from levels.store.progress import Progress, Unfinished
     from tui.app.screens.worker import Worker
@@ -191,7 +191,7 @@ class CampaignScreen(GameScreen):
     def _tabs(self) -> TrackTabs:
         return TrackTabs(self.game.pack, self._progress, self.size.width)
 
-    def _level(self) -> "Card":
+    def _level(self) -> "LevelCard":
         return self.road.card
 
     @property
@@ -408,13 +408,13 @@ class CampaignScreen(GameScreen):
             self.announce("The question of the day is only available in the campaign.", "muted")
             return
         from levels.game.fooled import FriendMessage
-        from levels.game.today import Result, result_of, today
+        from levels.game.today import DayResult, result_of, today
         from tui.app.screens.friend import ToFriend
         from tui.app.screens.worker import Wait, Worker
 
         level, home = self.game.pack.level(today_id(today())), self.game.home
 
-        def show(result: Result | None) -> None:
+        def show(result: DayResult | None) -> None:
             if result is None:
                 self.game.open_exam(level.id)
             else:

@@ -14,7 +14,7 @@ from engine.checker.world.trace import Trace
 from engine.language.parse.syntax import CodeError
 from engine.oracle.question import SearchLimits
 from levels.cards.attack_edits import with_lie_replaced
-from levels.cards.lie_form import LieForm, Part
+from levels.cards.lie_form import FormRow, LieForm
 from levels.cards.outcome_table import Toggle
 from levels.cards.task import Action
 from levels.cards.tricks import Trick, nearest, why_not
@@ -34,7 +34,7 @@ from tui.view.draw.glyphs import spell
 from tui.view.draw.lines import Place, fit
 
 if TYPE_CHECKING:
-    from levels.stage.tree import Entry
+    from levels.stage.tree import TreeNode
 
 TRICKS: Final = {"remove": "capture", "delay": "delay", "interrupt": "crash"}
 """Command id -> the kind of trick that it makes."""
@@ -44,7 +44,7 @@ COMMANDS: Final = (*TRICKS, "cycle", "delete-line", EARLIER, LATER)
 class Attacking(OrdersMode):
     """An edit changes the letters on the board at once, but only enter shows how the run ends."""
 
-    tried: "Entry | None" = None
+    tried: "TreeNode | None" = None
     """The position whose attack the player has run in vain. That is no move, so the game does not know."""
 
     @property
@@ -269,7 +269,7 @@ class LieDialog(Dialog[Trick | None]):
         if self._preview and self.is_current:
             self._preview(self.lie)
 
-    def _lines(self, row: int, part: Part, width: int, top: int) -> list[Content]:
+    def _lines(self, row: int, part: FormRow, width: int, top: int) -> list[Content]:
         glyphs, here = self.game.glyphs, row == self.row
         indent = self._indent
         label = spell(f"{'›' if here else ' '} {part.label:<{indent}}", glyphs)

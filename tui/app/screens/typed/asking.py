@@ -13,8 +13,18 @@ from tui.app.screens.base import GameScreen
 from tui.app.screens.dialogs import Menu
 from tui.app.widgets.choice_list import Choices
 from tui.view.typed.board.board import ProtocolBoard
-from tui.view.typed.board.frame import Cell, ChartRow, CodeLine, Link, Pins, Promise, Sentence, Subject, cycle
-from tui.view.typed.why import Reading, answer_about, promise_answer
+from tui.view.typed.board.frame import (
+    ChartRow,
+    CodeLine,
+    Link,
+    Pins,
+    Promise,
+    Sentence,
+    StateCell,
+    Subject,
+    cycle,
+)
+from tui.view.typed.why import OpenAnswer, answer_about, promise_answer
 
 
 class Asking:
@@ -23,7 +33,7 @@ class Asking:
     def __init__(self, screen: GameScreen, narrator: Narrator, show: Callable[[int, int], None]) -> None:
         self._screen, self._narrator, self._inquiry, self._show = screen, narrator, narrator.inquiry, show
         self._fails = narrator.story.trace.failure is not None
-        self.reading: Reading | None = None
+        self.reading: OpenAnswer | None = None
         self._origin = 0
         """The step at which the first question was asked."""
         self._overview: Answer | None = None
@@ -61,7 +71,7 @@ class Asking:
                 self._read(self.reading.at_finding(place))
             case Promise() if self._fails:
                 self._open(promise_answer(self._narrator), step)
-            case Cell() | ChartRow() | CodeLine():
+            case StateCell() | ChartRow() | CodeLine():
                 self._open(answer_about(self._narrator, step, subject), step)
 
     def move(self, by: int) -> None:
@@ -97,15 +107,15 @@ class Asking:
         else:
             self._screen.announce("This sentence has nothing to ask about. Links are underlined.")
 
-    def _open(self, answer: Answer, step: StoryStep) -> Reading:
+    def _open(self, answer: Answer, step: StoryStep) -> OpenAnswer:
         if self.reading is None:
             self._origin = step.number
         is_open = self.reading and self.reading.answer == answer
         previous = self.reading.previous if self.reading and is_open else self.reading
-        self._read(reading := Reading.of(answer, step.number, previous))
+        self._read(reading := OpenAnswer.of(answer, step.number, previous))
         return reading
 
-    def _read(self, reading: Reading) -> None:
+    def _read(self, reading: OpenAnswer) -> None:
         self.reading = reading
         self._show(reading.step, reading.line)
 

@@ -13,7 +13,7 @@ from textual.widgets import Static
 
 from levels.format.page.page import page_of
 from levels.game.session import Session
-from levels.store.drafts import Draft
+from levels.store.drafts import DraftFile
 from levels.typed.briefing import sections
 from levels.typed.caveats import warning_text
 from levels.typed.completion import completion
@@ -69,7 +69,7 @@ class PageScreen(GameScreen):
     edits_text = True
     session: Session
 
-    def __init__(self, session: Session, draft: Draft | None = None) -> None:
+    def __init__(self, session: Session, draft: DraftFile | None = None) -> None:
         super().__init__()
         assert session.level is not None
         self.session, self._level, self._page = session, session.level, page_of(session.level)

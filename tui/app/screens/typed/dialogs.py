@@ -14,7 +14,7 @@ from textual.widgets import Static
 
 from engine.oracle.question import Result, SearchLimits
 from engine.util.grammar import upper
-from levels.explain.edits import Edit
+from levels.explain.edits import LastEdit
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.game.session import Session
@@ -188,7 +188,7 @@ class Victory(Reading[Next]):
         is_finale_due: bool,
         ends_path: bool = False,
         has_next: bool = True,
-        edit: Edit | None = None,
+        edit: LastEdit | None = None,
     ) -> None:
         super().__init__()
         self._cured, self._shows_details = edit.cured if edit else "", False

@@ -8,7 +8,7 @@ from textual.app import ComposeResult
 
 from engine.checker.world.trace import Trace
 from engine.util.grammar import upper
-from levels.explain.edits import Edit
+from levels.explain.edits import LastEdit
 from levels.explain.facts import short
 from levels.explain.narrator import Narrator
 from levels.explain.scenes import StoryStep
@@ -64,7 +64,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
         self._ruling, self._title, self._note = ruling, title, note
         self._steps_at: dict[int, int] = {}
         self._drawing = Drawing([])
-        self._edit: Edit | None = None
+        self._edit: LastEdit | None = None
         self._view = _BOARD
         self.line = 0
         self._worker = Worker(self)
@@ -386,7 +386,7 @@ class RunScreen(GameScreen, ClosesOnce[None]):
 class FailureScreen(RunScreen):
     """The enemy's attack on the player's protocol."""
 
-    def __init__(self, level: Level, ruling: Ruling, trace: Trace, edit: Edit | None = None) -> None:
+    def __init__(self, level: Level, ruling: Ruling, trace: Trace, edit: LastEdit | None = None) -> None:
         title = f"{ruling.weather.title}: your protocol fails"
         stars = ["Only a longer search found this run, so you keep your stars."] if effort_note(ruling) else []
         super().__init__(ruling, trace, title, " ".join((*stars, *warning_texts(ruling))))

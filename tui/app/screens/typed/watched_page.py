@@ -9,7 +9,7 @@ from levels.cards.text.file import read_text
 from levels.format.io.errors import LevelErrors
 from levels.format.io.sanitize import clean
 from levels.game.session import Session
-from levels.store.drafts import Draft
+from levels.store.drafts import DraftFile
 from levels.typed.rulings import Ruling
 from tui.app.screens.typed.blank_page import PageScreen
 from tui.app.screens.typed.dialogs import Next
@@ -24,7 +24,7 @@ class WatchedPage(PageScreen):
 
     def __init__(self, session: Session, file: str) -> None:
         # `do_try_protocol` reports a file that cannot be read.
-        super().__init__(session, Draft(Path(file), warn=lambda _: None))
+        super().__init__(session, DraftFile(Path(file), warn=lambda _: None))
         self._file, self._problem = file, ""
         self.editor.load_text(self._draft.text or "")
         self.editor.read_only = True

@@ -6,7 +6,7 @@ from textual import on
 from textual.app import ComposeResult
 from textual.widgets import Static
 
-from levels.war_room.bugs import CORRECT, Finding, bugs_of, find_bug
+from levels.war_room.bugs import CORRECT, BugFinding, bugs_of, find_bug
 from levels.war_room.setting import Setting
 from tui.app.look.rich_text import keys_line, prose
 from tui.app.screens.window import Dialog, titled_box
@@ -71,7 +71,7 @@ class FindBug(Dialog[Setting | None]):
             self._worker.start(partial(find_bug, self._setting, self._mutant), self._finished, wait)
             self._show("Searching.")
 
-    def _finished(self, finding: Finding) -> None:
+    def _finished(self, finding: BugFinding) -> None:
         self._found = finding.setting
         self._show(finding.note)
         if not finding.note:

@@ -31,7 +31,7 @@ _PLAYER_LABELS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class FormLine:
     """One line of the form.
 
     Attributes:
@@ -132,22 +132,22 @@ class FormState:
     # Lines.
 
     @property
-    def lines(self) -> tuple[Line, ...]:
+    def lines(self) -> tuple[FormLine, ...]:
         form = self.form
-        lines = [Line("heading", "Setting")]
+        lines = [FormLine("heading", "Setting")]
         if form.asynchronous:
             lines.append(_clock(self.timed, form.no_clock))
         fields = [f for f in form.fields if not f.fixed and (f.error or not (f.untimed and self.timed))]
         lines += [_field(field) for field in fields if not field.network]
         if form.parts:
-            lines.append(Line("heading", "Who plays what"))
+            lines.append(FormLine("heading", "Who plays what"))
             lines += [_part(part) for part in form.parts]
         network = [_field(field) for field in fields if field.network]
         if network:
-            lines += [Line("heading", "The network"), *network]
+            lines += [FormLine("heading", "The network"), *network]
         ready = form.setting is not None
         note = "Start the game." if ready else form.error or "Fix the settings above first."
-        lines.append(Line("begin", "Begin", note=note, error="" if ready else note))
+        lines.append(FormLine("begin", "Begin", note=note, error="" if ready else note))
         return tuple(lines)
 
     @property
@@ -164,7 +164,7 @@ class FormState:
         return self.form.sentence if example is None else example.sentence
 
     @property
-    def here(self) -> Line:
+    def here(self) -> FormLine:
         return self.lines[self.cursor]
 
     def at(self, place: int) -> FormState:
@@ -175,7 +175,7 @@ class FormState:
             place += 1
         return replace(self, cursor=place)
 
-    def _current(self, line: Line) -> Line:
+    def _current(self, line: FormLine) -> FormLine:
         """The current version of a line, or the line itself if it no longer exists."""
         return next((now for now in self.lines if now.key == line.key), line)
 
@@ -222,7 +222,7 @@ class FormState:
         setting = replace(self.setting, plays={**self.setting.plays, part.owner: who})
         return self._changed(self.values, setting)
 
-    def cycled(self, by: int, line: Line | None = None) -> FormState:
+    def cycled(self, by: int, line: FormLine | None = None) -> FormState:
         """Change a line to its next (1) or previous (-1) value, if it has one.
 
         `line` defaults to the selected line, and may come from an earlier state of the form.
@@ -254,7 +254,7 @@ def _next_number(field: Field, by: int) -> int:
     return max(least, min(most, int(shown) + by))
 
 
-def _field(field: Field) -> Line:
+def _field(field: Field) -> FormLine:
     bounds = ""
     if field.least is not None and field.most is not None and field.least != field.most:
         bounds = f" ({field.least:,} to {field.most:,})" if field.kind in ("number", "numbers") else ""
@@ -263,19 +263,21 @@ def _field(field: Field) -> Line:
         note += " Names work too."
     elif field.name == "cuts":
         note += " Write both ends, then the first and last round (0: no end)."
-    return Line("field", field.name, field.shown, not field.text, note, field.advice, field=field)
+    return FormLine("field", field.name, field.shown, not field.text, note, field.advice, field=field)
 
 
-def _clock(on: bool, why_not: str) -> Line:
+def _clock(on: bool, why_not: str) -> FormLine:
     note = "You pick each step. With the clock, the cluster runs by itself."
     if on:
         note = "The clock delivers messages and fires timers, with no limits on crashes, losses or terms."
-    return Line("clock", "Run by the clock", "yes" if on else "no", note=format_sentence(why_not or note))
+    return FormLine("clock", "Run by the clock", "yes" if on else "no", note=format_sentence(why_not or note))
 
 
-def _part(part: PartField) -> Line:
+def _part(part: PartField) -> FormLine:
     note = f"{upper(part.name)}: {_PLAYER_LABELS[part.who]}."
-    return Line("part", part.name, _PLAYER_LABELS[part.who], part.who == "loyal", note, part.error, part=part)
+    return FormLine(
+        "part", part.name, _PLAYER_LABELS[part.who], part.who == "loyal", note, part.error, part=part
+    )
 
 
 # Applies changes to the war room form in order, off the UI thread: validating a large army takes a second.

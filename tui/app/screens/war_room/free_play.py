@@ -10,7 +10,7 @@ from textual.binding import Binding
 from engine.oracle.question import SearchLimits
 from levels.game.position import Position
 from levels.game.session import Session
-from levels.war_room.challenges import Army, Challenge, best_streak, deal, save_streak
+from levels.war_room.challenges import Challenge, ChallengeArmy, best_streak, deal, save_streak
 from levels.war_room.free_play import CHALLENGES, TITLE, Dials, Value
 from tui.app.game_app import GameApp
 from tui.app.input.keymap import BY_ID, bindings
@@ -161,7 +161,7 @@ class FreePlayScreen(GameScreen):
 # Deals the challenges of free play, one after another. Leaving one ends the streak.
 
 
-def open_challenge(game: GameApp, streak: int = 0, last: Army | None = None) -> None:
+def open_challenge(game: GameApp, streak: int = 0, last: ChallengeArmy | None = None) -> None:
     def make(limits: SearchLimits) -> Session:
         return Session(position=deal(Random(), streak, best_streak(game.home), last, limits).start(TITLE))
 

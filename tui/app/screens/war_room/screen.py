@@ -21,7 +21,7 @@ from levels.war_room import PROTOCOLS, Field, Setting, Verb
 from levels.war_room.typed import protocol_title
 from tui.app.input.keymap import bindings
 from tui.app.look.rich_text import keys_line, prose
-from tui.app.screens.war_room.form import Change, Changes, FormState, Line
+from tui.app.screens.war_room.form import Change, Changes, FormLine, FormState
 from tui.app.screens.war_room.situations import Lines, WarRoomBase
 from tui.app.screens.window import Dialog, steady, titled_box
 from tui.app.widgets.choice_list import Choices
@@ -74,7 +74,7 @@ def render_protocol_list(names: Sequence[str], chosen: int, focused: bool, ascii
     return Content("\n").join(lines)
 
 
-def render_form(lines: Sequence[Line], cursor: int, focused: bool, width: int, ascii: bool) -> Content:
+def render_form(lines: Sequence[FormLine], cursor: int, focused: bool, width: int, ascii: bool) -> Content:
     """Render the form: each field's name, value and error marker."""
     here, wrong = (">", "!") if ascii else ("›", "✗")
     left, right = ("<", ">") if ascii else ("‹", "›")

@@ -9,7 +9,7 @@ from tui.view.draw.sketch import Sketch
 from tui.view.generals.arguments import CaseView, Sketched
 from tui.view.generals.arguments.sketches import axis, bar, column, hour_targets, moments, submitted
 from tui.view.generals.exhibits import valley
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 
 _NOTICE_WIDTH: Final = 39
 _TONES: Final = ("retreat", "plain", "retreat")
@@ -23,7 +23,9 @@ class NoticeView(Sketched, CaseView[Contract]):
         played = submitted(self)
         y = sketch.height - 3
         if sketch.width >= 2 * _NOTICE_WIDTH:
-            valley.paint(sketch, y - 1, (Camp("You"), Camp("The tower", sprite=valley.TOWER)), city=None)
+            valley.paint(
+                sketch, y - 1, (HillCamp("You"), HillCamp("The tower", sprite=valley.TOWER)), city=None
+            )
         self._notice(sketch, max(0, (y - 7) // 2))
         axis(sketch, y, "tonight")
         hour_targets(self, sketch, "none is safe")

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from engine.model.orders import Ballot
-from levels.generals.arguments.mixtures import FIXES, TIES, Armies, Army, splits
+from levels.generals.arguments.mixtures import FIXES, TIES, Armies, MixedArmy, splits
 from tui.view.draw.sketch import TENT, Sketch
 from tui.view.generals.arguments import CaseView, Sketched
 from tui.view.generals.plans import props
@@ -16,7 +16,7 @@ _PITCH = 6
 
 @dataclass(frozen=True)
 class ArmiesView(Sketched, CaseView[Armies]):
-    def _armies(self) -> list[tuple[Army, tuple[Ballot, ...]]]:
+    def _armies(self) -> list[tuple[MixedArmy, tuple[Ballot, ...]]]:
         """The armies after the marked fixes, with their ballots once a possible plan is submitted."""
         judged = self.verdict != "open" and self.case.affordable(self.marks)
         shown = []

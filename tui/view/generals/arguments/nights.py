@@ -3,12 +3,20 @@
 from dataclasses import dataclass, replace
 
 from engine.util.grammar import upper
-from levels.generals.arguments.nights import Night, Story
+from levels.generals.arguments.nights import SuspectsCase, SuspectStory
 from levels.phrases import shown
 from tui.view.draw.lines import wrap
 from tui.view.draw.sketch import Sketch, paste
 from tui.view.generals.arguments import CaseView, Sketched
-from tui.view.generals.exhibits.camps import TRAITOR, Camp, Label, Map, Road, nameplate, own_note
+from tui.view.generals.exhibits.camps import (
+    TRAITOR,
+    CampMap,
+    CampRoad,
+    Label,
+    LabelledCamp,
+    nameplate,
+    own_note,
+)
 
 _QUESTION = "The safe decision is"
 _BUTTON, _LETTER = 16, 24
@@ -16,7 +24,7 @@ _BUTTON, _LETTER = 16, 24
 
 
 @dataclass(frozen=True)
-class NightView(Sketched, CaseView[Night]):
+class NightView(Sketched, CaseView[SuspectsCase]):
     def paint(self, sketch: Sketch) -> None:
         height = sketch.height - bool(self.rows)
         if self.verdict == "open":
@@ -62,7 +70,7 @@ class NightView(Sketched, CaseView[Night]):
         for y in range(height):
             sketch.put(width, y, sketch.glyphs.wall, "line")
 
-    def _map(self, story: Story | None) -> Map:
+    def _map(self, story: SuspectStory | None) -> CampMap:
         """The three camps, as you see them or as they are in a story."""
         case, (c, you, other) = self.case, self.case.names
         if story is None:
@@ -77,12 +85,12 @@ class NightView(Sketched, CaseView[Night]):
             styles = ["loyal", "gold", "lie"] if story.traitor else ["lie", "gold", "loyal"]
             told = self._order(story.told)
         camps = [
-            Camp((nameplate(name, name == you), word), style)
+            LabelledCamp((nameplate(name, name == you), word), style)
             for name, word, style in zip((c, you, other), words, styles, strict=True)
         ]
         report = None if story is None and self._letter() else self._report()
-        roads = Road(0, 1, self._order(case.order)), Road(0, 2, told, "muted"), Road(2, 1, report)
-        return Map(tuple(camps), roads if case.signed else (*roads, own_note(1, 2, case.order)))
+        roads = CampRoad(0, 1, self._order(case.order)), CampRoad(0, 2, told, "muted"), CampRoad(2, 1, report)
+        return CampMap(tuple(camps), roads if case.signed else (*roads, own_note(1, 2, case.order)))
 
     def _order(self, order: str) -> Label:
         quoted = f"“{shown(order)}”"

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from engine.model.orders import Order
 from engine.util.grammar import join_names, with_verb
-from levels.generals.arguments.rounds import Attack, Step
+from levels.generals.arguments.rounds import AttackCase, AttackStep
 from levels.phrases import initial, shown
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing
@@ -18,7 +18,7 @@ _WIDE = 16
 
 
 @dataclass(frozen=True)
-class AttackView(CaseView[Attack]):
+class RoundsView(CaseView[AttackCase]):
     @property
     def _lines(self) -> int:
         """The lines below the names: the plans, and each step's heading, votes, letters and result."""
@@ -115,7 +115,7 @@ def _phrase(verb: str, orders: Sequence[Order], width: int, always: bool = False
     return f"{verb} {initial(orders[0])}" if always else what
 
 
-def _letters(sheet: Sheet, step: Step, lanes: Sequence[int], y: int) -> None:
+def _letters(sheet: Sheet, step: AttackStep, lanes: Sequence[int], y: int) -> None:
     """Draw the letters that arrive from the king or from the general who crashes, or else everybody's."""
     if step.sender is None:
         alive = [x for x, orders in zip(lanes, step.after, strict=True) if orders]

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from levels.generals.arguments.splicing import PARTS, Letter, Letters, Strip
+from levels.generals.arguments.splicing import PARTS, CopiedLetter, SplicingCase, Strip
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.arguments import CaseView, Sketched
 from tui.view.generals.plans import props
@@ -14,7 +14,7 @@ _CARD = 3
 
 
 @dataclass(frozen=True)
-class LettersView(Sketched, CaseView[Letters]):
+class LettersView(Sketched, CaseView[SplicingCase]):
     def paint(self, sketch: Sketch) -> None:
         letters, width = self.case.letters, min(_WIDTH, sketch.width)
         gap = max(1, min(3, (sketch.height - _CARD - 1) // len(letters)))
@@ -51,9 +51,9 @@ class LettersView(Sketched, CaseView[Letters]):
         return [f"{letter.day}: {_ciphers(letter)}. {_effect(letter)}" for letter in self.case.letters]
 
 
-def _ciphers(letter: Letter) -> str:
+def _ciphers(letter: CopiedLetter) -> str:
     return ", ".join(strip.cipher for strip in letter.strips)
 
 
-def _effect(letter: Letter) -> str:
+def _effect(letter: CopiedLetter) -> str:
     return f"What the army did: {letter.effect}." if letter.effect else "This is today's letter."

@@ -8,7 +8,7 @@ from tui.view.draw.sketch import Sketch
 from tui.view.generals.arguments import CaseView, Sketched
 from tui.view.generals.arguments.sketches import axis, bar, column, hour_targets, moments, submitted
 from tui.view.generals.exhibits import valley
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 
 
 @dataclass(frozen=True)
@@ -17,10 +17,10 @@ class TowerView(Sketched, CaseView[Timeout]):
 
     def paint(self, sketch: Sketch) -> None:
         wait, played, y = self.case.wait, submitted(self), sketch.height - 3
-        crashed, tower = CRASH in self.marks, Camp("You", "working", sprite=valley.TOWER)
+        crashed, tower = CRASH in self.marks, HillCamp("You", "working", sprite=valley.TOWER)
         if crashed:
-            tower = Camp("You", "crashed", sprite=valley.RUIN)
-        valley.paint(sketch, y - 1, (Camp("The watcher", self._watcher()), tower), city=None)
+            tower = HillCamp("You", "crashed", sprite=valley.RUIN)
+        valley.paint(sketch, y - 1, (HillCamp("The watcher", self._watcher()), tower), city=None)
         axis(sketch, y, "tonight")
         hour_targets(self, sketch, "crash")
         sketch.centre(

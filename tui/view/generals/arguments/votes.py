@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from engine.model.orders import ORDERS, Ballot
 from engine.util.grammar import join_names
-from levels.generals.arguments.votes import Plan
+from levels.generals.arguments.votes import VotesCase
 from levels.phrases import initial, shown
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import Drawing
@@ -18,7 +18,7 @@ _COLUMN = 26
 
 
 @dataclass(frozen=True)
-class PlannedVotes(CaseView[Plan]):
+class PlannedVotes(CaseView[VotesCase]):
     """After a right answer, the picture shows the real letters instead of the planned ones."""
 
     def draw(self, room: RenderContext) -> Drawing:

@@ -10,7 +10,7 @@ from engine.model.machine import Machine
 from engine.model.nicknames import label_of
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.util.grammar import upper
-from levels.game.answers import Answer
+from levels.game.answers import ChoiceAnswer
 from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import (
@@ -128,7 +128,7 @@ def world_of(sight: Visibility, messages: Sequence[Message], tables: Sequence[Ta
 # Turns a stage's choices into what the cursor can change: letters, dials and switches.
 
 
-def cycling(name: str, answer: Answer) -> Row:
+def cycling(name: str, answer: ChoiceAnswer) -> Row:
     """A row that space gives its next label."""
     labels = answer.choice.labels
     following = labels[(labels.index(answer.label) + cycle_direction(answer.choice)) % len(labels)]
@@ -140,9 +140,9 @@ def switch(name: str, place: int | None, label: str) -> Row:
     return Row((name,), place, turns=label, state="open")
 
 
-def shown_answer(snapshot: Snapshot, choice: Choice, default: str = "") -> Answer:
+def shown_answer(snapshot: Snapshot, choice: Choice, default: str = "") -> ChoiceAnswer:
     """The answer to a task's only choice: the draft, or else the one that enter would give."""
-    return Answer(choice, snapshot.drafts.get(0) or default or choice.labels[0], 0, 0)
+    return ChoiceAnswer(choice, snapshot.drafts.get(0) or default or choice.labels[0], 0, 0)
 
 
 def dial_line(title: str, value: str, at: Place | None) -> OrderLine:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from engine.model.configuration import Configuration
-from engine.model.day import FaultSchedule, Line
+from engine.model.day import DayMessage, FaultSchedule
 from engine.model.orders import ORDERS
 from engine.model.transitions import Model
 from levels.phrases import shown
@@ -173,7 +173,7 @@ class Step:
     process: int
     before: Any
     after: Any
-    line: Line | None = None
+    line: DayMessage | None = None
     payload: Any = None
 
 

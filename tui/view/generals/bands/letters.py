@@ -8,7 +8,7 @@ from engine.model.actions import Capture, Delay, Resend, Rewrite, Say
 from engine.model.orders import ORDERS
 from engine.model.signatures.chain import TODAY
 from engine.util.grammar import quantity
-from levels.game.answers import Answer, Key
+from levels.game.answers import ChoiceAnswer, Key
 from levels.phrases import BOTH, amount, order_of, shown
 from tui.view.board.description import (
     SILENCE,
@@ -83,7 +83,7 @@ def _sent(sight: Visibility, message: VisibleMessage, is_run: bool) -> Message:
     return Message(message.sender, kind, (letter,), remark, tone, weight, arrives=message.round)
 
 
-def _open(sight: Visibility, key: Key, answer: Answer, is_run: bool) -> Message:
+def _open(sight: Visibility, key: Key, answer: ChoiceAnswer, is_run: bool) -> Message:
     """A letter that the player writes, or can interfere with."""
     subject, action, sender = (
         answer.choice.subject,
@@ -123,7 +123,7 @@ def rows_of(
     sight: Visibility,
     messages: Iterable[VisibleMessage],
     is_run: bool,
-    answers: Mapping[Key, Answer] | None = None,
+    answers: Mapping[Key, ChoiceAnswer] | None = None,
 ) -> tuple[Message, ...]:
     """The rows for these messages. The player's `answers` replace the messages that they make."""
     answers = answers or {}
@@ -137,7 +137,7 @@ def rows_of(
     return tuple(_joined([*rows, *_unpaid(sight, answers)]))
 
 
-def _unpaid(sight: Visibility, answers: Mapping[Key, Answer]) -> Iterator[Message]:
+def _unpaid(sight: Visibility, answers: Mapping[Key, ChoiceAnswer]) -> Iterator[Message]:
     """The letters that were never sent because the gold had run out, apart from the player's own controls."""
     own = {key[1:4] for key in answers}
     for entry in sight.run.journal if sight.viewers is None else ():

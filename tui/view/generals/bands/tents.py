@@ -7,7 +7,7 @@ from typing import Any
 from engine.model.actions import Choose, Delay
 from engine.model.run import Run
 from engine.model.transitions import Model
-from levels.game.answers import Answer, Answers, Key
+from levels.game.answers import Answers, ChoiceAnswer, Key
 from levels.option_text import option_text
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
@@ -26,7 +26,7 @@ from tui.view.stage.visibility import Visibility, full_visibility, run_visibilit
 
 _LETTERS = ("word", "fate", "replay")
 
-_Open = Mapping[Key, Answer]
+_Open = Mapping[Key, ChoiceAnswer]
 
 
 @dataclass

@@ -64,14 +64,14 @@ def nameplate(name: str, you: bool = False) -> Label:
 
 
 @dataclass(frozen=True)
-class Camp:
+class LabelledCamp:
     labels: tuple[Label, ...]
     style: str = "plain"
     marches: bool = False
 
 
 @dataclass(frozen=True)
-class Road:
+class CampRoad:
     """A road between two camps. `label` is shown only with three camps; `letter` is animated along it.
 
     If it runs `back` along another road, its label goes below the other one, provided that there is room.
@@ -88,11 +88,11 @@ class Road:
 
 
 @dataclass(frozen=True)
-class Map:
+class CampMap:
     """`card` is evidence for the centre, where the city gives way to it, and `note` is for the top left."""
 
-    camps: tuple[Camp, ...]
-    roads: tuple[Road, ...] = ()
+    camps: tuple[LabelledCamp, ...]
+    roads: tuple[CampRoad, ...] = ()
     city_falls: bool = False
     title: str = ""
     card: tuple[Label, ...] = ()
@@ -207,7 +207,9 @@ class Map:
         return sketch.drawing()
 
 
-def _draw_camp(sketch: Siege, camp: Camp, top: Point, tent: Sequence[str], width: int, progress: float) -> None:
+def _draw_camp(
+    sketch: Siege, camp: LabelledCamp, top: Point, tent: Sequence[str], width: int, progress: float
+) -> None:
     (x, y), name = top, camp.labels[0].within(width)
     style = "plain" if progress < ARRIVAL_PROGRESS and camp.style != "gold" else camp.style
     sketch.sprite(x, y, tent, style)
@@ -310,7 +312,7 @@ def by_order(orders: Mapping[str, Any]) -> list[Label]:
     ]
 
 
-def view(sight: Visibility, general: int, world: Run[Any] | None = None) -> Map:
+def view(sight: Visibility, general: int, world: Run[Any] | None = None) -> CampMap:
     """Map a general's received messages. `world` adds the liars."""
     commanded = sight.model.machine.has_commander
     triangle = commanded and len(sight.processes) == 3 and general != 0
@@ -329,10 +331,10 @@ def view(sight: Visibility, general: int, world: Run[Any] | None = None) -> Map:
             letters = [t for t in inbox(sight, general) if t.sender == p]
             on_road = quote(sight.model, [t.payload for t in letters]) if said[1:] else said[0]
             mark = initial(letters[0].order) if letters else ""
-            roads.append(Road(p, general, on_road if triangle else None, letter=mark, visible=triangle))
+            roads.append(CampRoad(p, general, on_road if triangle else None, letter=mark, visible=triangle))
             labels += [] if triangle else said
         style = "gold" if p in sight.seats else "lie" if p in traitors else "loyal" if world else "plain"
-        camps.append(Camp(tuple(labels), style))
+        camps.append(LabelledCamp(tuple(labels), style))
     if triangle:
         roads.append(
             _other_lieutenant_road(sight.model, 3 - general, world or (None if sight.viewers else sight.run))
@@ -341,23 +343,23 @@ def view(sight: Visibility, general: int, world: Run[Any] | None = None) -> Map:
         roads += [
             own_note(general, 3 - general, note.order) for note in notes if note.order and len(notes) == 1
         ]
-    return Map(tuple(camps), tuple(roads), card=legend(sight, general))
+    return CampMap(tuple(camps), tuple(roads), card=legend(sight, general))
 
 
-def own_note(general: int, other: int, order: str) -> Road:
+def own_note(general: int, other: int, order: str) -> CampRoad:
     """The road with the player's note to the other lieutenant, who decides by it."""
     form = "← {}" if general < other else "{} →"
     label = Label(form.format(f"your note: “{shown(order)}”"), form.format(f"“{shown(order)}”"))
-    return Road(general, other, label, visible=False, back=True)
+    return CampRoad(general, other, label, visible=False, back=True)
 
 
-def _other_lieutenant_road(model: Model, other: int, world: Run[Any] | None) -> Road:
+def _other_lieutenant_road(model: Model, other: int, world: Run[Any] | None) -> CampRoad:
     """The road from the commander to the other lieutenant."""
     if world is None:
-        return Road(0, other, Label("hidden from you", "hidden", "gold"), "muted")
+        return CampRoad(0, other, Label("hidden from you", "hidden", "gold"), "muted")
     payloads = [payload for key, (payload, _, _) in messages_by_key(world).items() if key[1:3] == (0, other)]
     letter = initial(order_of(payloads[0])) if payloads else ""
-    return Road(0, other, replace(quote(model, payloads), late=True), "gold", letter)
+    return CampRoad(0, other, replace(quote(model, payloads), late=True), "gold", letter)
 
 
 @dataclass(frozen=True)
@@ -366,8 +368,8 @@ class TwoWorlds(Animated, Exhibit):
 
     MIN_WIDTH: ClassVar[int] = 70
 
-    left: Map
-    right: Map
+    left: CampMap
+    right: CampMap
     caption: str
 
     def draw(self, room: RenderContext) -> Drawing:

@@ -36,7 +36,7 @@ _AT_THE_WALL: Final = 0.6
 
 
 @dataclass(frozen=True)
-class Camp:
+class HillCamp:
     """A camp on a hill. `marches` is None before dawn, or if the player cannot know."""
 
     name: str
@@ -49,7 +49,9 @@ def summits(width: int) -> tuple[int, int]:
     return width // 7, width - 1 - width // 7
 
 
-def paint(sheet: Sketch, lines: int, camps: Sequence[Camp], dawn: float = 1.0, city: str | None = "") -> None:
+def paint(
+    sheet: Sketch, lines: int, camps: Sequence[HillCamp], dawn: float = 1.0, city: str | None = ""
+) -> None:
     """Draw the landscape in the top `lines`. `dawn` runs from 0 to 1. `city` is a label; None hides it."""
     ground, middle = lines - 1, sheet.width // 2
     rise = max(

@@ -6,7 +6,7 @@ from typing import Any
 
 from engine.model.run import Run
 from engine.util.grammar import upper
-from levels.generals.judges import Judge, Outcome, Setting
+from levels.generals.judges import Judge, Outcome, PlanSetting
 from tui.view.draw.body import Body
 from tui.view.draw.lines import Line
 from tui.view.generals.plans.draft import Draft
@@ -30,7 +30,7 @@ class JudgeView:
 
     knobs: Callable[[Any, tuple[str, ...], bool], Body | None] = lambda judge, labels, open_: None
     result: Callable[[Any, Outcome], Body | None] = lambda details, outcome: None
-    history: Callable[[Any, Sequence[Setting]], Body | None] = lambda judge, settings: None
+    history: Callable[[Any, Sequence[PlanSetting]], Body | None] = lambda judge, settings: None
     space: Callable[[Any], tuple[int, int]] = lambda judge: (38, 4)
     build: Callable[[Draft], PlanView | None] = lambda draft: None
     facts: Callable[[Any], Sequence[str]] = lambda judge: ()

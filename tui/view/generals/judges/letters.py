@@ -7,13 +7,13 @@ from typing import Any
 from engine.model.run import Run
 from engine.util.grammar import join_names, upper
 from levels.generals.judges import Outcome
-from levels.generals.judges.letters import MARCH, STAY, Letters, Trial
+from levels.generals.judges.letters import MARCH, STAY, LettersJudge, RuleTrial
 from tui.view.board.letter_keys import choice_row
 from tui.view.draw.body import Body, Row
 from tui.view.draw.rows import Rows
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 from tui.view.generals.judges import JudgeView
 from tui.view.generals.plans.draft import Dial, Draft
 from tui.view.generals.plans.knobs import PlanView
@@ -53,7 +53,7 @@ class Evenings(PlanView):
         shown = next((evening for evening in self.evenings if evening.wrong), self.evenings[0])
         rule = self.tested or [dial.value for dial in self.dials]
         camps = [
-            Camp(name, marches=None if shown.wrong is None else rule[place] == MARCH)
+            HillCamp(name, marches=None if shown.wrong is None else rule[place] == MARCH)
             for name, place in zip(self.names, shown.places, strict=True)
         ]
         city = f"evening {self.evenings.index(shown) + 1}" if shown.wrong else ""
@@ -94,7 +94,7 @@ class Evenings(PlanView):
 
 def build(draft: Draft) -> Evenings | None:
     judge = draft.task.judge_
-    if not isinstance(judge, Letters):
+    if not isinstance(judge, LettersJudge):
         return None
     wrong = judge.wrong(draft.setting.labels)
     evenings = evenings_of(judge, wrong if draft.judged or draft.snapshot.claimed else None)
@@ -113,7 +113,7 @@ def build(draft: Draft) -> Evenings | None:
     return Evenings(names=names, evenings=evenings, **fields)
 
 
-def evenings_of(judge: Letters, wrong: Collection[int] | None) -> tuple[Evening, ...]:
+def evenings_of(judge: LettersJudge, wrong: Collection[int] | None) -> tuple[Evening, ...]:
     """The evenings to draw. `wrong` is None while the player may not know the verdicts."""
     boxes = list(judge.boxes)
     return tuple(
@@ -138,11 +138,11 @@ def _brief(run: Run[Any], general: int) -> str:
     return "has no answer" if any(entry.kind == "sent" for entry in run.journal) else "sent nothing"
 
 
-def space(judge: Letters) -> tuple[int, int]:
+def space(judge: LettersJudge) -> tuple[int, int]:
     return (72, len(judge.worlds) + 1)
 
 
-def knobs(judge: Letters, labels: tuple[str, ...], open_: bool) -> Body:
+def knobs(judge: LettersJudge, labels: tuple[str, ...], open_: bool) -> Body:
     """A row for each case of the rule, with the evenings that it applies to."""
     rows = []
     for place, (text, _) in enumerate(judge.boxes.values()):
@@ -154,7 +154,7 @@ def knobs(judge: Letters, labels: tuple[str, ...], open_: bool) -> Body:
     return Rows((), tuple(rows))
 
 
-def result(trial: Trial, outcome: Outcome) -> Body:
+def result(trial: RuleTrial, outcome: Outcome) -> Body:
     rows, name, wrong = [], trial.model.name, trial.wrong
     for number, (actions, world) in enumerate(zip(trial.actions, trial.worlds, strict=True)):
         same = join_names([name(p) for p in world.same_to])
@@ -166,7 +166,7 @@ def result(trial: Trial, outcome: Outcome) -> Body:
     return Rows(("", "evening", name(0), name(1), ""), tuple(rows))
 
 
-def facts(judge: Letters) -> list[str]:
+def facts(judge: LettersJudge) -> list[str]:
     return [f"Evening {number}: {world.title}." for number, world in enumerate(judge.worlds, 1)]
 
 

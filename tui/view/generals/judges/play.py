@@ -7,7 +7,7 @@ from engine.model.run import Run
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accepted, Proposer, chosen, voters
 from engine.util.grammar import join_names, upper
-from levels.generals.judges import Outcome, Setting
+from levels.generals.judges import Outcome, PlanSetting
 from levels.generals.judges.play import Acceptors, Play
 from levels.generals.tasks.plan import Plan
 from levels.phrases import shown
@@ -73,7 +73,7 @@ class Council(PlanView):
         props.controls(sheet, bottom, self.dials)
 
 
-def _seat(judge: Play, setting: Setting) -> tuple[Run[Any], int] | None:
+def _seat(judge: Play, setting: PlanSetting) -> tuple[Run[Any], int] | None:
     """The run and the player's process, if the player's single knob is the proposal of one Paxos proposer."""
     seats = setting.scenario.get("mutants", ())
     if not isinstance(judge.stage.scenario.machine, Paxos) or len(seats) != 1 or len(setting.labels) != 1:

@@ -16,7 +16,7 @@ from levels.generals.judges.silence import (
 )
 from levels.phrases import NOTHING, format_sentence, initial, shown
 from tui.view.draw.body import Body, Prose
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line, Place
 from tui.view.draw.sketch import Sketch, between, columns
 from tui.view.generals.judges import JudgeView
@@ -98,7 +98,7 @@ def knobs(judge: SilenceJudge, labels: tuple[str, ...], open_: bool) -> Body:
         for column, other in enumerate(HEARD):
             place = row * len(HEARD) + column
             cells.append(
-                Cell(
+                GridCell(
                     initial(labels[place]),
                     place=place if open_ else None,
                     options=ORDERS if open_ else (),

@@ -1,7 +1,7 @@
 """The view of the judge "tolls": the bill of each army."""
 
 from levels.generals.judges import Outcome
-from levels.generals.judges.tolls import Ledger, Tolls
+from levels.generals.judges.tolls import TollLedger, Tolls
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.generals.judges import JudgeView
@@ -11,7 +11,7 @@ def space(judge: Tolls) -> tuple[int, int]:
     return (64, len(judge.task.worlds) + 1)
 
 
-def result(ledger: Ledger, outcome: Outcome) -> Body:
+def result(ledger: TollLedger, outcome: Outcome) -> Body:
     lines = []
     for bill in ledger.bills:
         text = f"{bill.army} owes {bill.due:,} and has {bill.purse:,}: it"

@@ -3,15 +3,15 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from levels.generals.judges import Setting
-from levels.generals.judges.watch import HOURS, Watch, latest_hour, rider_hour
+from levels.generals.judges import PlanSetting
+from levels.generals.judges.watch import HOURS, WatchJudge, latest_hour, rider_hour
 from levels.phrases import amount
 from tui.view.draw.body import Body, Row
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 from tui.view.generals.judges import JudgeView
 from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.knobs import PlanView
@@ -32,12 +32,12 @@ class Night(PlanView):
         timeout = min(HOURS, int(dial.value))
         now = 0 if self.rider is None else self.progress * (self.rider or timeout)
         known = self.rider is not None and self.progress == 1
-        tower = Camp("The tower", "crashed or slow?", sprite=valley.TOWER)
+        tower = HillCamp("The tower", "crashed or slow?", sprite=valley.TOWER)
         if known and self.rider:
-            tower = Camp(tower.name, "still standing", sprite=valley.TOWER)
+            tower = HillCamp(tower.name, "still standing", sprite=valley.TOWER)
         elif known:
-            tower = Camp(tower.name, "has crashed", sprite=valley.RUIN)
-        you = Camp("You", "gave up" if timeout <= now and timeout < HOURS else "waiting")
+            tower = HillCamp(tower.name, "has crashed", sprite=valley.RUIN)
+        you = HillCamp("You", "gave up" if timeout <= now and timeout < HOURS else "waiting")
         valley.paint(sheet, y - 2, (you, tower), city=None)
         west, east = valley.summits(sheet.width)
         sheet.stamp(west, y - 2, "∙ " * ((east - west) // 2 + 1), "line")
@@ -83,7 +83,7 @@ def build(draft: Draft) -> Night | None:
     return Night(rider=rider, promise=promise, **fields)
 
 
-def history(judge: Watch, settings: Sequence[Setting]) -> Body | None:
+def history(judge: WatchJudge, settings: Sequence[PlanSetting]) -> Body | None:
     """One row for each timeout that the player has tried."""
     if not settings:
         return None
@@ -92,7 +92,7 @@ def history(judge: Watch, settings: Sequence[Setting]) -> Body | None:
     return Rows(("hour", hours, "the tower"), rows[-MAX_NIGHTS:], below=(Line(LEGEND, "muted"),))
 
 
-def _night(night: int, setting: Setting) -> Row:
+def _night(night: int, setting: PlanSetting) -> Row:
     lost, rider = int(setting.labels[0]), rider_hour(setting)
     marks = ["X" if hour == lost < HOURS else "!" if hour == rider else "." for hour in range(1, HOURS + 1)]
     return Row((f"night {night}", " ".join(marks), "is fine" if rider else "has crashed"))

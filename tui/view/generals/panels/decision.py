@@ -13,7 +13,7 @@ from levels.stage.snapshot import NOTES, SUSPICIONS
 from tui.view.board.letter_keys import option_row
 from tui.view.board.model import Panel, Slot
 from tui.view.draw.body import Row
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.messages import OPEN
 from tui.view.draw.rows import Rows
@@ -209,11 +209,11 @@ def _table(sight: Visibility, general: int) -> Panel:
     }
     others = [p for p in sight.processes if p not in (0, general)]
 
-    def cell(path: tuple[int, ...]) -> Cell:
+    def cell(path: tuple[int, ...]) -> GridCell:
         if len(set(path)) < len(path):
-            return Cell("", mark="self")
+            return GridCell("", mark="self")
         order = said.get(path, "")
-        return Cell(initial(order) if order else initial(None), why=_why(sight, path, order))
+        return GridCell(initial(order) if order else initial(None), why=_why(sight, path, order))
 
     rows = [GridRow("he says", tuple(cell((0, p)) for p in others))]
     rows += [GridRow(f"{sight.name(p)} says", tuple(cell((0, about, p)) for about in others)) for p in others]

@@ -159,7 +159,7 @@ ACTION_LABELS = ("stays", "marches")
 
 
 @dataclass(frozen=True, slots=True)
-class Results(Rows):
+class GateResults(Rows):
     """The table of outcomes. Its plain text uses words instead of symbols."""
 
     def text(self) -> Sequence[str]:
@@ -188,7 +188,7 @@ def outcomes_panel(sight: Visibility) -> Panel:
     names = ("", *(sight.name(p) for p in sight.processes), "")
     below = [Line(f"Your bet: “{sight.scene.bet}”", "muted")] if sight.scene.bet else []
     title = "Dawn, if no more are taken" if known and not sight.run.over else "Dawn"
-    return Panel("dawn", title, Results(names, tuple(rows), below=tuple(below)), "low", OUTCOMES_HELP)
+    return Panel("dawn", title, GateResults(names, tuple(rows), below=tuple(below)), "low", OUTCOMES_HELP)
 
 
 def _result(sight: Visibility, one: str, other: str) -> str:

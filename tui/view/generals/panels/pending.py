@@ -16,7 +16,7 @@ from levels.phrases import format_sentence, order_of, plural, shown
 from tui.view.board.letter_keys import FAULT_KEYS, choice_row, option_row
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.generals.panels import outbox, tricks
@@ -271,12 +271,12 @@ def crash_panel(sight: Visibility) -> Panel:
     return Panel("dispatches", title, Grid("", columns, rows), "main", CRASH_HELP, first=True)
 
 
-def _cells(sight: Visibility, process: int, place: int | None) -> Iterable[Cell]:
+def _cells(sight: Visibility, process: int, place: int | None) -> Iterable[GridCell]:
     facts = sight.model.machine.facts(process, sight.run.now.states[process])
-    yield Cell(facts[0][1] if facts else "")
+    yield GridCell(facts[0][1] if facts else "")
     if place is None:
-        yield Cell("crashed" if process in sight.run.now.crashed else "")
-        yield from (Cell("", mark="self") for _ in sight.processes)
+        yield GridCell("crashed" if process in sight.run.now.crashed else "")
+        yield from (GridCell("", mark="self") for _ in sight.processes)
         return
     choice = sight.scene.batch[place]
     action = choice.option(sight.drafted(place)).action
@@ -286,14 +286,16 @@ def _cells(sight: Visibility, process: int, place: int | None) -> Iterable[Cell]
     why = (
         f"{name} stays up, and all his letters go out." if reached is None else f"{name} crashes in this round."
     )
-    yield Cell("stays up" if reached is None else "crashes", place, labels, why=why, value=sight.drafted(place))
+    yield GridCell(
+        "stays up" if reached is None else "crashes", place, labels, why=why, value=sight.drafted(place)
+    )
     for other in sight.processes:
         if other not in choice.subject.path:
-            yield Cell("", mark="self")
+            yield GridCell("", mark="self")
             continue
         is_sent = reached is None or other in reached
         route = f"The letter from {name} to {sight.name(other)}"
-        yield Cell(
+        yield GridCell(
             # Pad the text so that the columns don't shift when a message is stopped.
             "sent".ljust(len("stopped")) if is_sent else "stopped",
             place,

@@ -4,7 +4,7 @@ from engine.model.machine import Machine
 from engine.util.grammar import join_names
 from levels.phrases import format_sentence, shown
 from tui.view.board.model import Panel
-from tui.view.draw.grid import Cell, GridRow, StateTable
+from tui.view.draw.grid import GridCell, GridRow, StateTable
 from tui.view.stage.presenter import NOTHING, UNSAID, presenter_of
 from tui.view.stage.visibility import Visibility
 
@@ -43,7 +43,9 @@ def panel(sight: Visibility, brief: bool = False) -> Panel | None:
             clauses.append(cells[-1] and f"would decide {cells[-1]}")
         kind = [sight.kind(p)] if sight.kind(p) in ("traitor", "crashed") else []
         rows.append(
-            GridRow(", ".join([sight.name(p), *kind]), tuple(map(Cell, cells)), "you" if p in marked else "")
+            GridRow(
+                ", ".join([sight.name(p), *kind]), tuple(map(GridCell, cells)), "you" if p in marked else ""
+            )
         )
         used.append(tuple(at for at in range(len(cells)) if at == len(columns) or columns[at] in facts))
         sentences.append(_sentence(sight.name(p), kind + (["you"] if p in marked else []), clauses))

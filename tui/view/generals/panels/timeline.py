@@ -8,7 +8,7 @@ from levels.key_text import KeyText
 from levels.phrases import SEVERAL, message_label, round_label, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
-from tui.view.draw.field import Camp, Field, Road
+from tui.view.draw.field import Camp, Field, FieldRoad
 from tui.view.draw.lines import Line
 from tui.view.draw.messages import OPEN
 from tui.view.draw.timeline import Arrow, Mark, Timeline
@@ -212,7 +212,7 @@ def _field(sight: Visibility, rounds: Iterable[int] | None, below: tuple[Line, .
         for p in sight.processes
     )
     roads = tuple(
-        Road(w.sender, w.receiver, w.order, w.state, w.lie)
+        FieldRoad(w.sender, w.receiver, w.order, w.state, w.lie)
         for w in (
             on_the_road(sight) if sight.stepwise else wires(sight, (sight.round,) if rounds is None else rounds)
         )

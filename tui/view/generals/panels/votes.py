@@ -11,7 +11,7 @@ from levels.phrases import initial, plural, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.stage.visibility import Visibility
 
@@ -142,28 +142,30 @@ def _table(
         rows.append(GridRow(f"from {sight.name(sender)}", tuple(cells)))
         reports = [column.reports.get(sender) for column in columns.values()]
         if spelled and 0 < max(len(each.votes) if each else 0 for each in reports) <= MAX_LISTED_REPORTS:
-            cells = (Cell(" ".join(map(initial, each.votes)) if each else "") for each in reports)
+            cells = (GridCell(" ".join(map(initial, each.votes)) if each else "") for each in reports)
             rows.append(GridRow(" reports", tuple(cells)))
     for order in ORDERS if totals else ():
-        counts = (Cell(str([*column.votes.values()].count(order))) for column in columns.values())
+        counts = (GridCell(str([*column.votes.values()].count(order))) for column in columns.values())
         rows.append(GridRow(shown(order), tuple(counts), rule_above=order == ATTACK))
     if any(decisions := [column.decision for column in columns.values()]):
-        rows.append(GridRow("decides", tuple(Cell((shown if spelled else initial)(d)) for d in decisions)))
+        rows.append(GridRow("decides", tuple(GridCell((shown if spelled else initial)(d)) for d in decisions)))
     legend = [] if spelled else ["A is ATTACK, R is RETREAT."]
     below = (*_lies(sight, columns), *(Line(text, "muted") for text in (*legend, *notes)))
     return Grid("to", tuple(map(sight.name, columns)), tuple(rows), below=below)
 
 
-def _cell(sight: Visibility, general: int, column: _Column, sender: int, spelled: bool) -> Cell:
+def _cell(sight: Visibility, general: int, column: _Column, sender: int, spelled: bool) -> GridCell:
     vote, why, name = column.votes.get(sender), "", sight.name
     if not vote:
-        return Cell("" if vote is None else "?")
+        return GridCell("" if vote is None else "?")
     if ballot := column.reports.get(sender):
         why = (
             f"{name(general)} has {plural(len(ballot.votes), 'report')} on what {name(0)} told {name(sender)}: "
             f"{ballot.attacks} ATTACK, {len(ballot.votes) - ballot.attacks} RETREAT."
         )
-    return Cell((shown if spelled else initial)(vote), mark="lie" if sender in column.liars else "", why=why)
+    return GridCell(
+        (shown if spelled else initial)(vote), mark="lie" if sender in column.liars else "", why=why
+    )
 
 
 def _lies(sight: Visibility, columns: Mapping[int, _Column]) -> Iterator[Line]:

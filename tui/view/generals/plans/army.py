@@ -12,9 +12,9 @@ from engine.util.grammar import upper, with_verb
 from levels.format.plan_tables import Knob
 from levels.generals.judges.oracle import bottleneck, plan_of
 from levels.phrases import number_word, order_of
-from tui.view.generals.plans.army_map import Army, Camp, Pair, SignedDelivery
+from tui.view.generals.plans.army_map import Army, Pair, PlannedCamp, SignedDelivery
 from tui.view.generals.plans.draft import Dial, Draft
-from tui.view.generals.plans.report import Report
+from tui.view.generals.plans.report import ArmyReport
 from tui.view.generals.plans.road_loads import loads_of
 from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import decisions_of, full_visibility
@@ -46,7 +46,7 @@ def _arrivals(model: Model, roads: Sequence[Pair]) -> dict[int, str]:
     return arrivals
 
 
-def _camps(draft: Draft, run: Run[Any] | None) -> tuple[Camp, ...]:
+def _camps(draft: Draft, run: Run[Any] | None) -> tuple[PlannedCamp, ...]:
     names, arrivals = _names(draft), {}
     traitors, orders = draft.setting.enemy.get("seats") or (), {}
     if run is not None and isinstance(run.model, Model):
@@ -56,7 +56,7 @@ def _camps(draft: Draft, run: Run[Any] | None) -> tuple[Camp, ...]:
     notes = dict.fromkeys(draft.setting.network.get("mirrored", ()), "foreign")
     notes |= dict.fromkeys(draft.setting.scenario.get("stolen", ()), "seal stolen")
     return tuple(
-        Camp(name, name, p in traitors, orders.get(p, ""), notes.get(p, ""), arrivals.get(p, ""))
+        PlannedCamp(name, name, p in traitors, orders.get(p, ""), notes.get(p, ""), arrivals.get(p, ""))
         for p, name in enumerate(names)
     )
 
@@ -139,7 +139,7 @@ def _explained(army: Army, draft: Draft, run: Run[Any]) -> Army:
     """Add the evidence of the run, and say what it shows."""
     assert draft.outcome is not None
     broken = run is draft.outcome.run or run is draft.outcome.details
-    report = Report(
+    report = ArmyReport(
         replace(full_visibility(draft.snapshot, run), pronoun="it" if army.machines else "he"), broken
     )
     sentence, narrow = report.sentence(), bottleneck(draft.setting, report.sight.model.machine, report.marked)
@@ -170,7 +170,7 @@ def _tolerance_headline(who: str, enemy: Mapping[str, Any], machines: bool) -> s
     return f"Your {who} withstand any {number_word(most)} {noun}{'s' if most > 1 else ''}."
 
 
-def _split_headline(camps: tuple[Camp, ...]) -> str:
+def _split_headline(camps: tuple[PlannedCamp, ...]) -> str:
     """How the loyal generals are split, as a headline; "" if they are not."""
     sides = {
         order: names for order in ORDERS if (names := [camp.name for camp in camps if camp.order == order])

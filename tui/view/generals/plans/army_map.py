@@ -18,7 +18,7 @@ from tui.view.generals.plans.draft import Dial
 from tui.view.generals.plans.knobs import PlanView
 from tui.view.generals.plans.report import Block, Leg
 from tui.view.generals.plans.road_loads import HUB, RoadLoads
-from tui.view.generals.plans.road_map import MIN_MAP, Column, RoadMap, paint_evidence
+from tui.view.generals.plans.road_map import MIN_MAP, KnobColumn, RoadMap, paint_evidence
 
 Pair = tuple[int, int]
 _SHIP: Final = ("█▄        ", "███████▪▄▄", " ▄██▀▀    ")
@@ -27,7 +27,7 @@ _ORDER, _NOTES = 0.4, 0.8
 """The progress at which the commander's order has arrived, and at which the notes have."""
 
 
-class Camp(NamedTuple):
+class PlannedCamp(NamedTuple):
     """A general. `order` is the decision, or "" if it is not known; `note` is a remark about him.
 
     `arrival` says when the order arrives, and replaces the decision in a plan against cut roads.
@@ -70,7 +70,7 @@ class Army(PlanView):
 
     LISTS_ANSWERS: ClassVar[bool] = True
 
-    camps: tuple[Camp, ...]
+    camps: tuple[PlannedCamp, ...]
     roads: tuple[Pair, ...]
     burnt: tuple[Pair, ...]
     cut: tuple[Pair, ...]
@@ -101,13 +101,13 @@ class Army(PlanView):
         return posts if self.roads and fit and not self.bribes else {}
 
     @property
-    def _column(self) -> Column:
+    def _column(self) -> KnobColumn:
         placed = {*dict(self.bribes), *dict(self.links), *(dial for dial, _, _ in self.torches)}
         links, legend = self.links, ""
         if self._signposts:
             price = links[0][0].price
             links, legend = (), f"Each + is a road: {price}" if price else "Each + is a road to build"
-        return Column(
+        return KnobColumn(
             listed=() if self._answers else tuple(dial for dial in self.dials if dial not in placed),
             sizes=self.sizes,
             links=tuple((dial, f"{self.camps[a].name}-{self.camps[b].name}") for dial, (a, b) in links),

@@ -24,7 +24,7 @@ MAX_LINES = 4
 
 
 @dataclass(frozen=True)
-class Report:
+class ArmyReport:
     """The account of a finished run. `broken` is whether the army failed in it."""
 
     sight: Visibility

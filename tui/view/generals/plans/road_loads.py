@@ -5,7 +5,7 @@ from typing import Final
 
 from engine.oracle.plans.narrow_roads import link_loads
 from engine.protocols.oral.oral_messages import OralMessages
-from levels.generals.judges import Setting
+from levels.generals.judges import PlanSetting
 from levels.generals.judges.oracle import plan_of
 from levels.phrases import amount
 from tui.view.draw.sketch import Sketch
@@ -35,7 +35,7 @@ class RoadLoads:
         return tuple(lines)
 
 
-def loads_of(setting: Setting) -> RoadLoads | None:
+def loads_of(setting: PlanSetting) -> RoadLoads | None:
     """None unless the plan is for oral messages, on roads between all camps that drop what does not fit."""
     if "capacity" not in setting.network:
         return None

@@ -210,7 +210,7 @@ MIN_MAP: Final = 44
 
 
 @dataclass(frozen=True)
-class Column:
+class KnobColumn:
     """The knobs that are not on the map.
 
     Attributes:

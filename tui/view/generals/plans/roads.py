@@ -15,7 +15,7 @@ from levels.phrases import amount
 from tui.view.draw.lines import Spot
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
-from tui.view.generals.exhibits.valley import Camp
+from tui.view.generals.exhibits.valley import HillCamp
 from tui.view.generals.plans.draft import Dial, Draft
 from tui.view.generals.plans.knobs import PlanView
 from tui.view.generals.plans.props import controls
@@ -39,13 +39,13 @@ class Lane:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Roads(PlanView):
+class RoadsView(PlanView):
     """`risk` is the percentage of runs in which an army attacks alone, once it is known.
 
     `captures` is the most letters that the city can capture; 0 if they are lost by chance.
     """
 
-    camps: tuple[Camp, ...]
+    camps: tuple[HillCamp, ...]
     lanes: tuple[Lane, ...]
     by_chance: bool
     risk: float | None
@@ -134,7 +134,7 @@ def _blocked(lanes: Sequence[Lane], risk: float) -> str:
     return f"On {risk:.3g}% of evenings nobody gets through{why}."
 
 
-def _alone(lanes: Sequence[Lane], camps: Sequence[Camp], chances: Odds | None) -> str:
+def _alone(lanes: Sequence[Lane], camps: Sequence[HillCamp], chances: Odds | None) -> str:
     """Explain a failed plan of orders and receipts; "" if the lanes do not show its cause."""
     staying = [side for side, camp in enumerate(camps) if not camp.marches]
     lane = next((lane for lane in lanes if staying and lane.sender != staying[-1]), None)
@@ -190,7 +190,7 @@ def build(draft: Draft) -> PlanView | None:
                 kinds = ["delivered" if marches[1 - sender] else "captured"] * sent
             lanes.append(Lane(dial, dial.title, sender, kinds.count("captured"), kinds.count("delivered")))
     names = [task.stage.names.get(name, name) for name in machine.names]
-    camps = tuple(Camp(name, marches=does) for name, does in zip(names, marches, strict=True))
+    camps = tuple(HillCamp(name, marches=does) for name, does in zip(names, marches, strict=True))
     if fields["cause"] and draft.judged and lanes:
         cause = _blocked(lanes, risk or 0) if by_chance else _alone(lanes, camps, chances)
         fields["cause"] = cause or fields["cause"]
@@ -200,4 +200,4 @@ def build(draft: Draft) -> PlanView | None:
         fields["cost"] = f"{sum(draft.snapshot.spent.values())} of {amount(purse, task.terms.unit)}"
         fields["cost"] += ": over budget" if fields["over_budget"] else ""
     fields |= {"by_chance": by_chance or "loss" in enemy, "captures": enemy.get("captures", 0)}
-    return Roads(camps=camps, lanes=tuple(lanes), risk=risk, **fields)
+    return RoadsView(camps=camps, lanes=tuple(lanes), risk=risk, **fields)

@@ -15,7 +15,15 @@ from tui.view.draw.body import Body, Prose, RenderContext, Row
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
-from tui.view.generals.exhibits.camps import Animated, Camp, Label, Map, legend, nameplate, testimony
+from tui.view.generals.exhibits.camps import (
+    Animated,
+    CampMap,
+    Label,
+    LabelledCamp,
+    legend,
+    nameplate,
+    testimony,
+)
 from tui.view.generals.panels import decision
 from tui.view.stage import goal
 from tui.view.stage.assemble import as_tab, assemble_board
@@ -82,7 +90,7 @@ class Accusation(Animated, Exhibit):
 
     TICKS: ClassVar[int] = 10
 
-    map: Map
+    map: CampMap
     evidence: tuple[Prose, ...]
 
     def draw(self, room: RenderContext) -> Drawing:
@@ -110,7 +118,7 @@ def build_scene(snapshot: Snapshot, task: Accuse) -> Scene:
     for p in sight.processes:
         name = sight.name(p)
         if p not in rows:
-            camps.append(Camp((nameplate(name, you=True),), "gold"))
+            camps.append(LabelledCamp((nameplate(name, you=True),), "gold"))
             continue
         mark, plate, style = rows[p].value, nameplate(name), _STYLES[rows[p].value]
         verdict = Label(mark or "unmarked", style=f"{style} bold", at=(p, 0), marked=p == wrong)
@@ -120,11 +128,11 @@ def build_scene(snapshot: Snapshot, task: Accuse) -> Scene:
             role = "traitor" if p in world else "loyal"
             style = _STYLES[role]
             plate = Label(f"{plate.text}, {role}", f"{name}, {role}", f"{style} bold", shortest=name)
-        camps.append(Camp((plate, verdict, *testimony(sight, task.general, p)), style))
+        camps.append(LabelledCamp((plate, verdict, *testimony(sight, task.general, p)), style))
     card = legend(sight, task.general) if world is None else _lies(task, world, now.right)
     return scene_of(
         Accusation(
-            Map(
+            CampMap(
                 tuple(camps), card=card, note="One story that fits your letters" if objection and world else ""
             ),
             tuple(_evidence(task, p) for p in sight.processes if snapshot.forecast),

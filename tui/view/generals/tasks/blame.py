@@ -23,10 +23,10 @@ from tui.view.draw.rows import Rows
 from tui.view.generals.exhibits.camps import (
     TRAITOR,
     Animated,
-    Camp,
+    CampMap,
+    CampRoad,
     Label,
-    Map,
-    Road,
+    LabelledCamp,
     TwoWorlds,
     by_order,
     nameplate,
@@ -114,7 +114,7 @@ class Framing(Animated, Exhibit):
 
     TICKS: ClassVar[int] = 10
 
-    map: Map
+    map: CampMap
     readers: tuple[Prose, ...]
 
     def draw(self, room: RenderContext) -> Drawing:
@@ -152,8 +152,8 @@ def build_scene(snapshot: Snapshot, task: Blame) -> Scene:
             heard = received_orders(ahead if judged else run, p)
             labels += [replace(each, late=True) for each in by_order({name(q[-1]): heard[q] for q in heard})]
             labels += [replace(_suspicion(task, ahead, p), marked=p == exposed)] if judged else []
-        camps.append(Camp(tuple(labels), "gold" if p in task.seats else "loyal"))
-    roads = [Road(at[1], at[0], letter, "gold") for at, letter in letters.items() if triangle]
+        camps.append(LabelledCamp(tuple(labels), "gold" if p in task.seats else "loyal"))
+    roads = [CampRoad(at[1], at[0], letter, "gold") for at, letter in letters.items() if triangle]
     roads += _sent_roads(task, run)
     more = len(ahead.picks) > len(run.picks) + len(rows)
     caveat = (
@@ -163,7 +163,7 @@ def build_scene(snapshot: Snapshot, task: Blame) -> Scene:
     cause = "" if exposed is None else f"{name(exposed)} {task.why(run, exposed)}."
     return scene_of(
         Framing(
-            Map(tuple(camps), tuple(roads)),
+            CampMap(tuple(camps), tuple(roads)),
             tuple(Prose((*_reader(task, ahead, p), *caveat)) for p in sight.processes if snapshot.forecast),
             rows=rows,
         ),
@@ -185,14 +185,14 @@ def _draft(task: Blame, at: Place, row: Row) -> Label:
     return Label(to + text, to + (value if row.value in ORDERS else text), at=at, shortest=shortest)
 
 
-def _sent_roads(task: Blame, run: Run[Any]) -> list[Road]:
+def _sent_roads(task: Blame, run: Run[Any]) -> list[CampRoad]:
     """The letters sent so far. With three generals, those of the commander and the player are shown."""
     roads = []
     for (round_, sender, to, _, _), (payload, _, _) in messages_by_key(run).items():
         if run.over or round_ < run.now.round:
             visible = sender in (0, *task.seats) and not _too_many_lieutenants(task)
             label = quote(task.protocol, [payload]) if visible else None
-            roads.append(Road(sender, to, label, letter=initial(order_of(payload)), visible=visible))
+            roads.append(CampRoad(sender, to, label, letter=initial(order_of(payload)), visible=visible))
     return roads
 
 

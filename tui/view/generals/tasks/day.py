@@ -14,7 +14,7 @@ from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene
 from tui.view.draw import chronicle
 from tui.view.draw.body import Prose, Row
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.generals.panels import log, process_state, timeline
@@ -110,7 +110,7 @@ def _preferences_panel(sight: Visibility, day: FaultSchedule, over: bool) -> Pan
     for p, (initial, order) in enumerate(zip(sight.model.inputs, orders, strict=True)):
         after = f"decides {shown(sight.decided[p])}" if sight.decided[p] else shown(order)
         after = "not yet" if not over else "a coin" if p in tossing else after
-        rows.append(GridRow(sight.name(p), (Cell(shown(initial or "")), Cell(after))))
+        rows.append(GridRow(sight.name(p), (GridCell(shown(initial or "")), GridCell(after))))
     grid = Grid("", ("before", "after"), tuple(rows))
     return Panel("facts", "Votes", grid, "side", HELD_HELP)
 

@@ -4,23 +4,23 @@ from collections.abc import Iterable, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from engine.model.day import FaultSchedule, Line, TimeoutAction
+from engine.model.day import DayMessage, FaultSchedule, TimeoutAction
 from engine.model.transitions import Model
 from engine.util.grammar import join_names
 from levels.generals.tasks.day import FaultInjectionTask
 from tui.view.generals.bands.chart_rows import Step, trace
 from tui.view.stage.presenter import presenter_of
 
-Evidence = Sequence[Line | Step | None]
+Evidence = Sequence[DayMessage | Step | None]
 """The messages and steps to mark in the chart."""
 
 
-class Cause(NamedTuple):
+class DayCause(NamedTuple):
     text: str
     evidence: Evidence
 
 
-class Narrator:
+class DayNarrator:
     """Describes one day. `goal` is the property that the player tries to break."""
 
     caption = "at the end of the day"
@@ -52,7 +52,7 @@ class Narrator:
     def names(self, processes: Iterable[int]) -> str:
         return join_names([self.name(p) for p in dict.fromkeys(processes)])
 
-    def _sent(self, *kinds: str | type) -> list[Line]:
+    def _sent(self, *kinds: str | type) -> list[DayMessage]:
         """The messages of these kinds. A kind is a payload's class, or its `what`."""
         payloads = ((line, line.message.payload) for line in self.day.lines)
         return [line for line, payload in payloads if getattr(payload, "what", type(payload)) in kinds]
@@ -61,7 +61,7 @@ class Narrator:
         """The steps in which a timer makes a process act."""
         return [step for step in self.steps if any(deed.step == step.number for deed in self.day.deeds)]
 
-    def letter(self, line: Line) -> str:
+    def letter(self, line: DayMessage) -> str:
         """The text of a message; "" for the protocol's own."""
         return ""
 
@@ -81,7 +81,7 @@ class Narrator:
         """The phrases below a lifeline; None for the usual ones."""
         return None
 
-    def failure(self) -> Cause | None:
+    def failure(self) -> DayCause | None:
         """Why the player missed the goal."""
         return None
 
@@ -93,8 +93,8 @@ class Narrator:
 # Finds the narrator of a day, which says what its messages mean and why it ended as it did.
 
 
-def narrator(task: FaultInjectionTask, day: FaultSchedule) -> Narrator:
+def narrator(task: FaultInjectionTask, day: FaultSchedule) -> DayNarrator:
     goal, kind = task.stage.goal, presenter_of(task.protocol.machine).narrator(bool(task.terms.couriers))
-    return (kind or Narrator)(
+    return (kind or DayNarrator)(
         task.protocol, day, goal.name if goal.verb == "break" or goal.name == "cycle" else ""
     )

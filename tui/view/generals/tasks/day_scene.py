@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from engine.model.configuration import SCHEDULER
-from engine.model.day import Fault, FaultSchedule, Line, run_prefix
+from engine.model.day import DayMessage, Fault, FaultSchedule, run_prefix
 from levels.generals.tasks.day import END, DayState, FaultInjectionTask, Livelock, label
 from levels.phrases import format_sentence
 from levels.stage.snapshot import Snapshot
@@ -25,7 +25,7 @@ from tui.view.generals.bands.chart_rows import (
     state_table,
     world_of,
 )
-from tui.view.generals.tasks.day_narrator import Cause, Evidence, narrator
+from tui.view.generals.tasks.day_narrator import DayCause, Evidence, narrator
 
 _FATES: dict[str, Fate] = {"late": "held", "captured": "lost", "lost": "unread", "on its way": "pending"}
 TAKE_BACK = "undo"
@@ -85,7 +85,7 @@ def day_scene(seen: VisibleDay) -> Scene:
     cause, evidence = "", seen.narrator.success() if now.ended and won else ()
     if now.ended and not won:
         fallback = f"{why}, in spite of your faults" if now.mishaps else f"nothing went wrong, so {why}"
-        cause, evidence = seen.narrator.failure() or Cause(fallback, ())
+        cause, evidence = seen.narrator.failure() or DayCause(fallback, ())
     messages = _messages(seen, rows, evidence)
     if seen.repeat:
         messages.append(marked(Message(None, "and so on forever, with higher numbers", tone="gold"), now.ended))
@@ -173,7 +173,7 @@ def _options(seen: VisibleDay, at: Place, row: Row) -> dict[str, str]:
 
 def _numbers(evidence: Evidence) -> tuple[set[int], set[int]]:
     """The numbers of the messages, and those of the steps."""
-    letters = {each.number for each in evidence if isinstance(each, Line)}
+    letters = {each.number for each in evidence if isinstance(each, DayMessage)}
     return letters, {each.number for each in evidence if isinstance(each, Step)}
 
 
@@ -201,7 +201,7 @@ def _messages(seen: VisibleDay, rows: Collection[Place], evidence: Evidence) -> 
     return merged(row for step, _, row in sorted(timed, key=lambda each: each[:2]) if seen.shows(step))
 
 
-def _letters(line: Line, text: str, at: Place | None) -> Message:
+def _letters(line: DayMessage, text: str, at: Place | None) -> Message:
     """The copies of a letter, from or to several processes. One that a process sends itself is an event."""
     copies, fate = (line.message, *line.more), _FATES.get(line.fate, "read")
     readers = sorted({each.receiver for each in copies})

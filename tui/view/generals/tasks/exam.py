@@ -7,7 +7,7 @@ from itertools import zip_longest
 from typing import Any, ClassVar
 
 from engine.util.grammar import upper
-from levels.generals.exam_paper.question import DataTable, Question, QuestionPart
+from levels.generals.exam_paper.question import DataTable, ExamQuestion, QuestionPart
 from levels.generals.tasks.exam import Exam, ExamState
 from levels.key_text import KeyText
 from levels.stage.snapshot import Snapshot
@@ -18,7 +18,7 @@ from tui.view.board.scene import Scene, scene_of
 from tui.view.draw.body import Body, Prose, RenderContext, Row, drawn
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.glyphs import spell
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Drawing, InkLine, Line, Place, fill, prose, restyle, stack
 from tui.view.draw.rows import Rows
 from tui.view.draw.sketch import Sketch
@@ -61,13 +61,13 @@ def _table_body(table: DataTable) -> Body:
     if not table.headings:
         return Rows((), tuple(map(Row, table.rows)))
     rows = (
-        GridRow(label, tuple(Cell(text, mark="self" if text == "·" else "") for text in cells))
+        GridRow(label, tuple(GridCell(text, mark="self" if text == "·" else "") for text in cells))
         for label, *cells in table.rows
     )
     return Grid(table.headings[0], table.headings[1:], tuple(rows))
 
 
-def _question_body(question: Question) -> Body:
+def _question_body(question: ExamQuestion) -> Body:
     above = (Line(question.text), Line(""))
     shows = exhibit_body(question.exhibit)
     if isinstance(shows, Rows | Grid):
@@ -76,7 +76,7 @@ def _question_body(question: Question) -> Body:
     return Prose((*above, *shows.lines))
 
 
-def _answer(question: Question, drafts: Mapping[int, str]) -> Rows:
+def _answer(question: ExamQuestion, drafts: Mapping[int, str]) -> Rows:
     above = (Line(question.asked),)
     if len(question.asks) == 1:
         return Rows((), _options(question.asks[0], drafts.get(0, "")), above)
@@ -95,7 +95,7 @@ def _options(ask: QuestionPart, selected: str) -> tuple[Row, ...]:
     )
 
 
-def _status(question: Question, drafts: Mapping[int, str]) -> str:
+def _status(question: ExamQuestion, drafts: Mapping[int, str]) -> str:
     if len(drafts) == len(question.asks):
         return "Submit when you are sure."
     return "Choose an answer, then submit it." if len(question.asks) == 1 else "Answer each part, then submit."
@@ -107,7 +107,7 @@ class QuestionExhibit(Exhibit):
 
     MIN_WIDTH: ClassVar[int] = 76
 
-    question: Question
+    question: ExamQuestion
     rows: tuple[Row, ...]
     marks: tuple[bool, ...]
     total: int

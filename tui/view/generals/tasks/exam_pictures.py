@@ -4,16 +4,16 @@ from collections.abc import Sequence
 
 from levels.generals.exam_paper.question import Cast
 from levels.generals.exam_paper.questions.the_account import Payment
-from levels.generals.exam_paper.questions.the_address import Move
+from levels.generals.exam_paper.questions.the_address import Relocation
 from levels.generals.exam_paper.questions.the_fall import CrashRun
 from levels.generals.exam_paper.questions.the_fallacy import FaultyRun
 from levels.generals.exam_paper.questions.the_false_row import LIEUTENANTS, FalseRow
-from levels.generals.exam_paper.questions.the_least_army import Army
-from levels.generals.exam_paper.questions.the_letter import NAMES, Plan
-from levels.generals.exam_paper.questions.the_office import Offices
+from levels.generals.exam_paper.questions.the_least_army import ArmyFacts
+from levels.generals.exam_paper.questions.the_letter import NAMES, LetterPlan
+from levels.generals.exam_paper.questions.the_office import OfficeFacts
 from levels.generals.exam_paper.questions.the_readers import ReadingOrders
 from levels.generals.exam_paper.questions.the_suspects import Suspects
-from levels.generals.exam_paper.questions.the_tally import Tally
+from levels.generals.exam_paper.questions.the_tally import TallyFacts
 from levels.generals.exam_paper.questions.the_words import MessageCount
 from tui.view.board.pixels import portrait
 from tui.view.draw.sketch import Sketch
@@ -26,7 +26,7 @@ _LEFT, _MIDDLE, _RIGHT = 5, 17, 29
 
 def paint(sketch: Sketch, facts: object) -> None:
     match facts:
-        case Tally(who, votes) | Suspects(who, votes):
+        case TallyFacts(who, votes) | Suspects(who, votes):
             _inbox(sketch, who, ["C", *(f"L{p}" for p in range(1, len(votes) + 1) if p != who)])
         case FalseRow(who=who):
             _inbox(sketch, who, [f"L{p}" for p in LIEUTENANTS if p != who])
@@ -46,12 +46,12 @@ def paint(sketch: Sketch, facts: object) -> None:
                 sketch.camp(x, 4, f"G{p + 1}")
                 _messenger(sketch, x, 2, 3)
                 sketch.label(x, 3, *((sketch.glyphs.down, "network") if p in heard else ("× lost", "lie")))
-        case Army(liars=liars):
+        case ArmyFacts(liars=liars):
             sketch.city(_MIDDLE, 0)
             camps = [("liar", "lie")] * liars + [("loyal", "loyal")] * 2 + [("more?", "muted")]
             for x, (name, tone) in zip(_column_centres(len(camps)), camps, strict=True):
                 sketch.camp(x, 4, name, tone)
-        case Plan():
+        case LetterPlan():
             sketch.city(_MIDDLE, 0)
             for side, x in enumerate((_LEFT, _RIGHT)):
                 sketch.camp(x, 1, NAMES[side])
@@ -62,7 +62,7 @@ def paint(sketch: Sketch, facts: object) -> None:
             portrait(sketch, _RIGHT, 1, "clerk")
             sketch.card(_MIDDLE, 0, 13, "pay 10 →", "network")
             sketch.card(_MIDDLE, 3, 13, "← receipt", "network")
-        case Move():
+        case Relocation():
             portrait(sketch, _MIDDLE, 0, "directory", "gold")
             sketch.camp(_LEFT, 4, "old camp", "muted")
             sketch.camp(_RIGHT, 4, "new camp")
@@ -73,7 +73,7 @@ def paint(sketch: Sketch, facts: object) -> None:
                 portrait(sketch, 3, y, name)
                 for at, letter in enumerate(read):
                     sketch.card(11 + 6 * at, y, 6, letter, "gold" if letter.startswith("A") else "network")
-        case Offices(services=services):
+        case OfficeFacts(services=services):
             for x in _column_centres(len(services)):
                 portrait(sketch, x, 0, "")
                 sketch.card(x, 2, 7, "?", "gold")

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from engine.util.grammar import upper
-from levels.generals.tasks.handover import FATES, LEADER, NEW, OLD, Handover, Outcome, Picks
+from levels.generals.tasks.handover import FATES, LEADER, NEW, OLD, Handover, HandoverOutcome, Picks
 from levels.phrases import count, number_word
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
@@ -34,7 +34,7 @@ class HandoverExhibit(Exhibit):
     rows: tuple[Row, ...]
 
     @property
-    def end(self) -> Outcome:
+    def end(self) -> HandoverOutcome:
         return self.task.outcome(self.picks)
 
     def choices(self) -> Mapping[Place, Row]:

@@ -14,7 +14,7 @@ from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Line, Place
 from tui.view.draw.rows import Rows
 from tui.view.draw.sketch import paste
-from tui.view.generals.exhibits.camps import Label, Map, view
+from tui.view.generals.exhibits.camps import CampMap, Label, view
 from tui.view.generals.exhibits.siege import Siege
 from tui.view.generals.panels import decision as received_letters
 from tui.view.generals.panels.review import review_lines
@@ -57,7 +57,7 @@ def _answer(scene: Snapshot, task: Inbox) -> Rows:
 
 @dataclass(frozen=True)
 class FriendsLetters(Exhibit):
-    map: Map
+    map: CampMap
     answers: tuple[Row, ...]
 
     def choices(self) -> dict[Place, Row]:

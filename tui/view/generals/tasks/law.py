@@ -32,7 +32,7 @@ from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene, scene_of
 from tui.view.draw.body import Prose
 from tui.view.draw.chronicle import Event
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.generals.panels import log, timeline
@@ -62,7 +62,7 @@ _NEXT_WORLD = (
 
 
 @dataclass(frozen=True, slots=True)
-class Draft:
+class LawDraft:
     """The law and the world that the player has set up for the next strike."""
 
     task: LawDesign
@@ -101,17 +101,17 @@ class Draft:
         return bool(self.scene.batch) and not self.scene.over
 
 
-def draft(scene: Snapshot, task: LawDesign) -> Draft:
+def draft(scene: Snapshot, task: LawDesign) -> LawDraft:
     now: LawState = scene.run.now
     if not scene.batch:
         last = now.struck[-1] if now.struck else LawWorld(0, ATTACK, ATTACK)
-        return Draft(task, scene, now.law, last)
+        return LawDraft(task, scene, now.law, last)
     labels = [c.option(scene.drafts.get(p)).label for p, c in enumerate(scene.batch)]
     world = LawWorld(NAMES.index(labels[CELLS]), labels[CELLS + 1], labels[CELLS + 2])
-    return Draft(task, scene, tuple(labels[:CELLS]), world)
+    return LawDraft(task, scene, tuple(labels[:CELLS]), world)
 
 
-def status(drawn: Draft) -> str:
+def status(drawn: LawDraft) -> str:
     """What to do next; "" on the first board. With a forecast, it is the verdict on the drafts."""
     struck = drawn.now.struck
     if not drawn.open:
@@ -124,11 +124,11 @@ def status(drawn: Draft) -> str:
     return _NEXT_WORLD if struck else ""
 
 
-def conflict(drawn: Draft) -> str:
+def conflict(drawn: LawDraft) -> str:
     return drawn.task.conflict(drawn.now, picks_of(drawn.scene.batch, drawn.scene.drafts)) or ""
 
 
-def contradiction(drawn: Draft) -> tuple[int, str]:
+def contradiction(drawn: LawDraft) -> tuple[int, str]:
     """The cell in which the last world contradicts the earlier ones, and a sentence that says so."""
     *earlier, last = drawn.now.struck
     cell = cells_used(last)[-1]
@@ -142,16 +142,16 @@ def contradiction(drawn: Draft) -> tuple[int, str]:
     return cell, f"{need} {shown(order)} in the marked cell, but world {len(earlier) + 1} needs {shown(other)}."
 
 
-def panel(drawn: Draft) -> Panel:
+def panel(drawn: LawDraft) -> Panel:
     fixed = drawn.task.fixed(drawn.now) if drawn.scene.forecast else {}
     rows = []
     for view, (told, other) in enumerate(VIEWS):
-        cells = [Cell(initial(other))]
+        cells = [GridCell(initial(other))]
         for general in (1, 2):
             place = view + 4 * (general - 1)
             order = drawn.law[place]
             cells.append(
-                Cell(
+                GridCell(
                     initial(order),
                     place=place if drawn.open else None,
                     options=ORDERS if drawn.open else (),
@@ -175,7 +175,7 @@ def _mark(order: Order, wanted: Order | None) -> Literal["", "fixed", "wrong"]:
     return "fixed" if order == wanted else "wrong"
 
 
-def _why(drawn: Draft, general: int, told: Order, other: Order, order: Order, place: int) -> str:
+def _why(drawn: LawDraft, general: int, told: Order, other: Order, order: Order, place: int) -> str:
     other_name = NAMES[3 - general]
     text = f"If C orders {shown(told)} and {other_name} reports {shown(other)}, {NAMES[general]} {order}s."
     by = _fixed_by(drawn, place) if drawn.scene.forecast else None
@@ -185,7 +185,7 @@ def _why(drawn: Draft, general: int, told: Order, other: Order, order: Order, pl
     return f"{text} World {number} requires {shown(wanted)}."
 
 
-def _fixed_by(drawn: Draft, place: int) -> tuple[int, Order] | None:
+def _fixed_by(drawn: LawDraft, place: int) -> tuple[int, Order] | None:
     """The number of the first strike that fixed this cell, and its order; None if the cell is not fixed."""
     struck = drawn.now.struck
     for number in range(1, len(struck) + 1):
@@ -195,7 +195,7 @@ def _fixed_by(drawn: Draft, place: int) -> tuple[int, Order] | None:
     return None
 
 
-def _law_lines(drawn: Draft, fixed: dict[int, Order]) -> Iterable[Line]:
+def _law_lines(drawn: LawDraft, fixed: dict[int, Order]) -> Iterable[Line]:
     name = law_name(drawn.law)
     if name:
         yield Line(f"This law: {name}.", "muted")
@@ -207,7 +207,7 @@ def _law_lines(drawn: Draft, fixed: dict[int, Order]) -> Iterable[Line]:
         yield Line(f"World {drawn.now.struck.index(drawn.earlier) + 1}: {short(drawn.earlier)}.")
 
 
-def world_panel(drawn: Draft) -> Panel:
+def world_panel(drawn: LawDraft) -> Panel:
     world = drawn.world
     if world.traitor == 0:
         texts = ("traitor", "he tells L1", "he tells L2")
@@ -251,7 +251,7 @@ def _events(scene: Snapshot) -> list[Event]:
     ]
 
 
-def eliminated_panel(drawn: Draft) -> Panel:
+def eliminated_panel(drawn: LawDraft) -> Panel:
     lines = tuple(Line(f"{event.moment}: {event.text}") for event in _events(drawn.scene))
     return Panel("fallen", "Worlds used", Prose(lines or (Line("None yet.", "muted"),)), "low", ELIMINATED_HELP)
 

@@ -10,7 +10,15 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.lines import Drawing, Place, Spot
 from tui.view.draw.sketch import paste
-from tui.view.generals.exhibits.camps import TRAITOR, Animated, Camp, Label, Map, Road, nameplate
+from tui.view.generals.exhibits.camps import (
+    TRAITOR,
+    Animated,
+    CampMap,
+    CampRoad,
+    Label,
+    LabelledCamp,
+    nameplate,
+)
 from tui.view.generals.exhibits.siege import Siege
 
 WHO, FIRST, SECOND = ((CELLS + part, 0) for part in range(3))
@@ -107,7 +115,7 @@ class Forge(Animated, Exhibit):
                 text, style = f"{text if self.rows else 'BOTH '}×", "lie bold"
             sketch.choice(x, y, text, (cell, 0), style)
 
-    def _map(self) -> Map:
+    def _map(self) -> CampMap:
         """The map's second camp is on the right, so L2 comes before L1 to match the table."""
         world, camps, editable = self.world, [], WHO in self.rows
         for p in (0, 2, 1):
@@ -116,14 +124,16 @@ class Forge(Animated, Exhibit):
                 order = self.law[world.seen(p)]
                 role = Label(f"{order}s", style=order)
             lies = p == world.traitor
-            camps.append(Camp((nameplate(NAMES[p]), TRAITOR if lies else role), "lie" if lies else "loyal"))
+            camps.append(
+                LabelledCamp((nameplate(NAMES[p]), TRAITOR if lies else role), "lie" if lies else "loyal")
+            )
         first = Label(shown(world.first), at=FIRST if editable else None)
         second = Label(shown(world.second), at=SECOND if editable else None)
         if world.traitor == 0:
-            honest = Road(1, 2, Label("true reports", "true", "muted"), arrow=False)
-            return Map(tuple(camps), (Road(0, 2, first, "lie"), Road(0, 1, second, "lie"), honest))
-        lie = Road(3 - world.traitor, world.traitor, second, "lie")
-        return Map(tuple(camps), (Road(0, 1, first), Road(0, 2, first), lie))
+            honest = CampRoad(1, 2, Label("true reports", "true", "muted"), arrow=False)
+            return CampMap(tuple(camps), (CampRoad(0, 2, first, "lie"), CampRoad(0, 1, second, "lie"), honest))
+        lie = CampRoad(3 - world.traitor, world.traitor, second, "lie")
+        return CampMap(tuple(camps), (CampRoad(0, 1, first), CampRoad(0, 2, first), lie))
 
     def start(self) -> Place | None:
         return WHO if WHO in self.rows else super().start()

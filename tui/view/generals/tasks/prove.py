@@ -63,7 +63,7 @@ def _rows(scene: Snapshot, task: Prove) -> tuple[Row, ...]:
 
 
 @dataclass(frozen=True)
-class Card:
+class EvidenceCard:
     day: str
     order: str
     seals: tuple[str, ...]
@@ -79,7 +79,7 @@ class Proof(Animated, Exhibit):
     MIN_WIDTH: ClassVar[int] = 66
     TICKS: ClassVar[int] = 10
 
-    cards: tuple[Card, ...]
+    cards: tuple[EvidenceCard, ...]
     speech: str
 
     def draw(self, room: RenderContext) -> Drawing:
@@ -117,7 +117,7 @@ class Proof(Animated, Exhibit):
         return Prose(())
 
 
-def _card(sketch: Siege, x: int, y: int, card: Card, at: Place) -> None:
+def _card(sketch: Siege, x: int, y: int, card: EvidenceCard, at: Place) -> None:
     g, inner = sketch.glyphs, CARD_WIDTH - 4
     side = g.wall + " " * inner + g.wall
     frame = (
@@ -142,7 +142,9 @@ def build_scene(snapshot: Snapshot, task: Prove) -> Scene:
     rows = _rows(snapshot, task)
     picks = now.handed[-1] if now.proved else tuple(TICKS.index(row.value) for row in rows)
     cards = tuple(
-        Card(task.when(card), shown(card.written), tuple(map(task.protocol.name, card.signers)), bool(pick))
+        EvidenceCard(
+            task.when(card), shown(card.written), tuple(map(task.protocol.name, card.signers)), bool(pick)
+        )
         for card, pick in zip(task.cards, picks, strict=True)
     )
     accused = task.protocol.name(0)
@@ -160,7 +162,7 @@ def build_scene(snapshot: Snapshot, task: Prove) -> Scene:
     return scene_of(Proof(cards, task.refutation(picks), rows=choices), cause=cause, covers=("letters",))
 
 
-def _objection(one: Card, other: Card) -> tuple[str, str]:
+def _objection(one: EvidenceCard, other: EvidenceCard) -> tuple[str, str]:
     """The part of two letters that keeps them from being a proof, and a sentence about it."""
     first, second = one.seals[0], other.seals[0]
     if first != second:

@@ -73,15 +73,15 @@ class ReceiptsExhibit(Exhibit):
             else:
                 yield number, text, "", "network"
 
-    def _camps(self) -> list[valley.Camp]:
+    def _camps(self) -> list[valley.HillCamp]:
         task, now = self.task, self.now
         if task.adding:
             marching = task.marching(now, now.letters)
         elif now.letters < 0:
             marching = (False, True)
         else:
-            return [valley.Camp(name, "?" if now.removing else "must march") for name in task.names]
-        return [valley.Camp(name, marches=each) for name, each in zip(task.names, marching, strict=True)]
+            return [valley.HillCamp(name, "?" if now.removing else "must march") for name in task.names]
+        return [valley.HillCamp(name, marches=each) for name, each in zip(task.names, marching, strict=True)]
 
     def draw(self, room: RenderContext) -> Drawing:
         sheet = Sheet(room, _LINES + 8)

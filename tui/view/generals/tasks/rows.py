@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Final
 
-from levels.game.answers import Answer
+from levels.game.answers import ChoiceAnswer
 from levels.generals.tasks.rows import ROW, UNCOUNTED, Phase, RowExchange
 from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
@@ -104,7 +104,7 @@ def _counting(snapshot: Snapshot, sight: Visibility, task: RowExchange) -> Scene
     for place, (about, choice) in enumerate(zip(task.others, snapshot.batch, strict=True)):
         label = snapshot.drafts[place]
         cells[about] = Cell(shown(label), "gold" if label == UNCOUNTED else label, (0, about))
-        rows[0, about] = army.cycling(choice.subject.text, Answer(choice, label, 0, place))
+        rows[0, about] = army.cycling(choice.subject.text, ChoiceAnswer(choice, label, 0, place))
     table = Table(_TABLE, (*votes.report_rows(sight, general), TableRow(cells, "you count")), False)
     world = army.world_of(sight, [_EXCHANGED], (table, army.outcome(sight, False)), False)
     return Scene(Columns((world,)), rows)

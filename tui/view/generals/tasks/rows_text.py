@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from levels.generals.tasks.rows import Phase, RowExchange
 from levels.phrases import initial
-from tui.view.draw.body import Body, RenderContext, Table
+from tui.view.draw.body import Body, RenderContext, TextTable
 from tui.view.draw.lines import Drawing, tint
 from tui.view.generals.bands.votes import columns_of, reports, tally
 from tui.view.stage.visibility import Visibility
@@ -20,9 +20,9 @@ class TextRows(Body):
     def draw(self, room: RenderContext) -> Drawing:
         return Drawing([tint(each) for each in as_lines(*self.rows, width=4)])
 
-    def text(self) -> Sequence[Table]:
+    def text(self) -> Sequence[TextTable]:
         heads, *rows = ([each.strip() for each in row] for row in self.rows)
-        return [Table(rows, heads)]
+        return [TextTable(rows, heads)]
 
 
 def as_lines(*rows: TextRow, width: int = 5) -> tuple[str, ...]:

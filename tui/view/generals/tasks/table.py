@@ -6,7 +6,7 @@ from typing import ClassVar
 
 from engine.model.orders import ATTACK
 from engine.util.grammar import join_names
-from levels.generals.tasks.table import Table
+from levels.generals.tasks.table import VoteTableTask
 from levels.phrases import TIE, initial, number_word, order_of, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel
@@ -15,7 +15,7 @@ from tui.view.draw.body import Prose, RenderContext, Row
 from tui.view.draw.chronicle import Event
 from tui.view.draw.exhibit import Exhibit
 from tui.view.draw.glyphs import spell
-from tui.view.draw.grid import Cell, Grid
+from tui.view.draw.grid import Grid, GridCell
 from tui.view.draw.lines import Drawing, Line, Place, fit, wrap
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.panels import decision, log, timeline
@@ -33,7 +33,7 @@ _MAX_VOTERS = 10
 _TICKS = 8
 
 
-def board(scene: Snapshot, task: Table) -> Board:
+def board(scene: Snapshot, task: VoteTableTask) -> Board:
     filled = vote_table.filling(scene, task)
     sight = _visibility(filled)
     done = f"{filled.count - len(filled.blanks)} of {filled.count}"
@@ -58,7 +58,7 @@ def _visibility(filled: vote_table.VoteSheet) -> Visibility:
     return dealt_run_visibility(scene, task.dealt, task.of, viewers, decided, task.crosses)
 
 
-def _checks(scene: Snapshot, task: Table) -> Iterable[Event]:
+def _checks(scene: Snapshot, task: VoteTableTask) -> Iterable[Event]:
     checked = 0
     for at in scene.run.configurations:
         if at.checks == checked:
@@ -231,7 +231,7 @@ class TableExhibit(Exhibit):
             sketch.road(x + 13, y, gate - 1, y)
 
 
-def _slot(sketch: Sketch, x: int, y: int, at: Place, cell: Cell, text: str, above: int = 0) -> None:
+def _slot(sketch: Sketch, x: int, y: int, at: Place, cell: GridCell, text: str, above: int = 0) -> None:
     """Draw a cell. If it is wrong, say so in the line above it, which has room for `above` characters."""
     marks = {"blank": ("?", "gold bold"), "wrong": ("", "lie bold"), "right": ("✓", "loyal")}
     mark, style = marks.get(cell.mark, ("", "plain"))
@@ -240,7 +240,7 @@ def _slot(sketch: Sketch, x: int, y: int, at: Place, cell: Cell, text: str, abov
         sketch.label(x, y - 1, " wrong " if above > 6 else "!", style)
 
 
-def build_scene(snapshot: Snapshot, task: Table) -> Scene | None:
+def build_scene(snapshot: Snapshot, task: VoteTableTask) -> Scene | None:
     filled = vote_table.filling(snapshot, task)
     sight = _visibility(filled)
     grid = vote_table.panel(sight, filled).body
@@ -269,7 +269,7 @@ def build_scene(snapshot: Snapshot, task: Table) -> Scene | None:
     )
 
 
-def _letters(task: Table) -> tuple[tuple[str, str | None], ...]:
+def _letters(task: VoteTableTask) -> tuple[tuple[str, str | None], ...]:
     """The commander's order and the first round of notes, by voter; None for silence."""
     inbox = (e for e in task.dealt.journal if e.kind == "delivered" and e.peer == task.of and e.round <= 2)
     orders = {entry.process: order_of(entry.payload) for entry in inbox}

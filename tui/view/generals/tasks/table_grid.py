@@ -5,14 +5,14 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from engine.model.orders import ATTACK
-from levels.generals.tasks.table import TRAITOR_ROW_VALUES, Blank, Table, TableState
+from levels.generals.tasks.table import TRAITOR_ROW_VALUES, Blank, TableState, VoteTableTask
 from levels.key_text import KeyText
 from levels.phrases import NOTHING, TIE, initial, number_word, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body, Prose, Row
-from tui.view.draw.grid import Cell, Grid, GridRow
+from tui.view.draw.grid import Grid, GridCell, GridRow
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
 from tui.view.stage.visibility import Visibility
@@ -44,7 +44,7 @@ class VoteSheet:
         wrong, right: the cells that the last check marked, and that have not changed since.
     """
 
-    table: Table
+    table: VoteTableTask
     scene: Snapshot
     at: Mapping[int, int]
     decision: int
@@ -89,7 +89,7 @@ class VoteSheet:
         return self.table.blanks[place - (self.table.crosses is not None)]
 
 
-def filling(scene: Snapshot, table: Table) -> VoteSheet:
+def filling(scene: Snapshot, table: VoteTableTask) -> VoteSheet:
     now: TableState = scene.run.now
     first = int(table.crosses is not None)
     at = {blank.voter: first + i for i, blank in enumerate(table.blanks) if blank.kind != "decision"}
@@ -111,7 +111,7 @@ def panel(sight: Visibility, filled: VoteSheet) -> Panel:
     return _columns(sight, filled)
 
 
-def _cell(filled: VoteSheet, place: int, own: bool, why: str) -> Cell:
+def _cell(filled: VoteSheet, place: int, own: bool, why: str) -> GridCell:
     label = filled.values[place]
     open_ = not filled.over
     mark: Mark = "own" if own else ""
@@ -119,7 +119,7 @@ def _cell(filled: VoteSheet, place: int, own: bool, why: str) -> Cell:
         mark = "blank"
     elif place in filled.wrong | filled.right:
         mark = "wrong" if place in filled.wrong else "right"
-    return Cell(
+    return GridCell(
         initial(label) if label else "",
         place=place if open_ else None,
         options=filled.blank_of(place).options if open_ else (),
@@ -147,7 +147,7 @@ def _ballot(sight: Visibility, filled: VoteSheet) -> Panel:
         name, own = sight.name(voter), voter == table.of
         if voter not in filled.at:
             why = f"{name} was told {shown(vote)}." if own else f"{name}'s note says {shown(vote)}."
-            cells.append(Cell(initial(vote), mark="own" if own else "", why=why))
+            cells.append(GridCell(initial(vote), mark="own" if own else "", why=why))
             continue
         asked = "own vote: what did the commander tell him?" if own else "vote: what does his note say?"
         why = f"{name}'s {asked}"
@@ -162,13 +162,13 @@ def _ballot(sight: Visibility, filled: VoteSheet) -> Panel:
     return Panel("table", title, grid, "main", BALLOT_HELP, first=True)
 
 
-def final_votes(table: Table, general: int) -> tuple[str, ...]:
+def final_votes(table: VoteTableTask, general: int) -> tuple[str, ...]:
     """The votes from which a lieutenant decides, in the order of `table.root.voters`."""
     ballots = table.protocol.machine.ballots(general, table.dealt.now.states[general])
     return next(ballot.votes for ballot in ballots if ballot.about == table.root.about)
 
 
-def _differences(sight: Visibility, table: Table, general: int) -> Iterator[str]:
+def _differences(sight: Visibility, table: VoteTableTask, general: int) -> Iterator[str]:
     """Describe the reports in which another lieutenant heard something different from the table's owner."""
     for voter, vote, other in zip(
         table.root.voters, table.root.votes, final_votes(table, general), strict=True
@@ -193,21 +193,21 @@ def _report_row(sight: Visibility, filled: VoteSheet, speaker: int, voters: tupl
     return GridRow(f"{sight.name(speaker)} says", cells, note)
 
 
-def _report_cell(sight: Visibility, filled: VoteSheet, speaker: int, column: int) -> Cell:
+def _report_cell(sight: Visibility, filled: VoteSheet, speaker: int, column: int) -> GridCell:
     """The cell for one general's report about another, as the table's owner received it."""
     table = filled.table
     if speaker == column:
-        return Cell(".", mark="self")
+        return GridCell(".", mark="self")
     if speaker == table.crosses:
-        return Cell(ANY if filled.crosses == TRAITOR_ROW_VALUES[0] else initial(filled.crosses), mark="lie")
+        return GridCell(ANY if filled.crosses == TRAITOR_ROW_VALUES[0] else initial(filled.crosses), mark="lie")
     if column == table.of:
         # Nobody relays the owner's own message back.
-        return Cell(initial(_order_sent(sight, table, table.of, speaker)))
+        return GridCell(initial(_order_sent(sight, table, table.of, speaker)))
     ballot = table.ballots[(*table.root.about, column)]
-    return Cell(initial(dict(zip(ballot.voters, ballot.votes, strict=True))[speaker]))
+    return GridCell(initial(dict(zip(ballot.voters, ballot.votes, strict=True))[speaker]))
 
 
-def _order_sent(sight: Visibility, table: Table, speaker: int, hearer: int) -> str:
+def _order_sent(sight: Visibility, table: VoteTableTask, speaker: int, hearer: int) -> str:
     """What `speaker` told `hearer` about the commander's order."""
     for message in sight.visible_messages:
         if (message.sender, message.receiver, message.path) == (speaker, hearer, table.root.about):
@@ -223,12 +223,12 @@ def _majorities(sight: Visibility, filled: VoteSheet, voters: tuple[int, ...]) -
             root = filled.table.root
             order = dict(zip(root.voters, root.votes, strict=True))[voter]
             why = f"What the commander told {name} himself: {shown(order)}. It is his own vote."
-            cells.append(Cell(initial(order), mark="own", why=why))
+            cells.append(GridCell(initial(order), mark="own", why=why))
             continue
         if voter not in filled.at:
             majority = filled.table.majority(voter, filled.crosses or None)
             why = f"The majority of column {name}: {tally(votes_in(filled, voter))}."
-            cells.append(Cell(initial(majority), why=why))
+            cells.append(GridCell(initial(majority), why=why))
             continue
         why = f"What do most reports say about {name}?"
         cells.append(_cell(filled, filled.at[voter], False, why))

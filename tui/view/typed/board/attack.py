@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache, partial
 from typing import Final
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.replay.run import ReplayedRun
 from engine.checker.world.state import State
 from engine.language.program import Program
@@ -23,7 +23,7 @@ from tui.view.draw.body import RenderContext
 from tui.view.draw.code_lines import caption_lines, highlighted, paragraph_lines, wrapped_line
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, fill, restyle, width_of
-from tui.view.typed.board.board import GAP, WIDE, Box, Parts, ProtocolBoard, Row, joined, stacked
+from tui.view.typed.board.board import GAP, WIDE, BoardExtras, Box, BoxRow, ProtocolBoard, joined, stacked
 from tui.view.typed.board.debugger import Debugger, recording_of
 from tui.view.typed.board.frame import (
     CodeWindow,
@@ -49,7 +49,7 @@ _HEADINGS: Final = {"received": "sent to you:", "earlier": "earlier; a copy can 
 _INDENT: Final = 2
 
 
-def is_stale(now: Position, item: Item) -> bool:
+def is_stale(now: AttackPosition, item: Item) -> bool:
     """Whether the queue hides a message by default.
 
     It hides past messages, and those that would have no effect now unless the player is holding them back.
@@ -58,7 +58,7 @@ def is_stale(now: Position, item: Item) -> bool:
 
 
 @dataclass(frozen=True)
-class Queue:
+class AttackQueue:
     """Lists the messages among the `items`. A click reports an item's index as the `node` of its spot.
 
     Attributes:
@@ -67,7 +67,7 @@ class Queue:
     """
 
     survey: Survey
-    now: Position
+    now: AttackPosition
     items: Sequence[Item]
     selected: Item
     hidden: Sequence[Item] = ()
@@ -139,7 +139,7 @@ _MIN_RIGHT: Final = 30
 _SHORT_NAME: Final = 3
 
 
-def frame_of(program: Program, now: Position, selected: int | None = None) -> Frame:
+def frame_of(program: Program, now: AttackPosition, selected: int | None = None) -> Frame:
     """The frame for a position of an attack by hand. It marks what the player's last move has changed."""
     world, earlier = now.world, (now.previous or now).state
 
@@ -164,18 +164,18 @@ def frame_of(program: Program, now: Position, selected: int | None = None) -> Fr
 
 
 def board_for(
-    program: Program, samples: Sequence[Position], pins: Pins, votes: Sequence[str] = ()
+    program: Program, samples: Sequence[AttackPosition], pins: Pins, votes: Sequence[str] = ()
 ) -> ProtocolBoard:
     """The board for an attack by hand, laid out from a survey of the runs that lead to the `samples`."""
     positions = [each for sample in samples for each in sample.path]
     frames = [frame_of(program, each) for each in (*positions[:: 1 + len(positions) // MAX_FRAMES], *samples)]
     world, run = samples[0].world, ReplayedRun(samples[0].world)
-    frames.insert(0, frame_of(program, Position(samples[0].setup, run)))
+    frames.insert(0, frame_of(program, AttackPosition(samples[0].setup, run)))
     survey = Survey(program, world.setup, world.variables(run.state), frames)
     return ProtocolBoard(survey, pins=pins, votes=votes, favours_changes=True)
 
 
-def handler_line(program: Program, now: Position, item: Item) -> int | None:
+def handler_line(program: Program, now: AttackPosition, item: Item) -> int | None:
     """The line number at which the code for an item begins; None if it has none.
 
     That is a message's handler, a process's first handler, or for any other item, the handler for dawn.
@@ -226,7 +226,7 @@ class AttackView:
     """
 
     debugger: Debugger
-    queue: Queue
+    queue: AttackQueue
     step: StoryStep
     is_rewound: bool = False
     line: int = 0
@@ -240,7 +240,7 @@ class AttackView:
     wants_code: bool = False
 
     @property
-    def now(self) -> Position:
+    def now(self) -> AttackPosition:
         return self.queue.now
 
     @property
@@ -259,7 +259,7 @@ class AttackView:
         outcome_rows = 3 if is_roomy else 2
         if self.now.setup.service:
             outcome_rows += 1
-        parts = Parts(
+        parts = BoardExtras(
             partial(self._lower, glyphs),
             height // 2 if is_roomy else _MIN_CHART + 1 + queue_rows,
             partial(self._outcome, outcome_rows, glyphs),
@@ -273,7 +273,7 @@ class AttackView:
         return in_columns or self.debugger.board.draw(frame, parts, width, height, glyphs)
 
     def _in_columns(
-        self, frame: Frame, parts: Parts, outcome_rows: int, width: int, height: int, glyphs: Glyphs
+        self, frame: Frame, parts: BoardExtras, outcome_rows: int, width: int, height: int, glyphs: Glyphs
     ) -> Drawing | None:
         """The board with a column for each process at the left; None if their variables do not fit.
 
@@ -307,8 +307,8 @@ class AttackView:
         beside = self._beside(right, body, glyphs, not is_queue_left)
         if is_final and spare < 0 and self.step.number > rest and not self.wants_code:  # Show the whole attack.
             below, beside = self._useful_code(left, rest, glyphs), self._chart(right, body, glyphs)
-        upper = Row(body, [stacked(state, below, glyphs) if below and rest > 0 else state, beside])
-        lower = Row(len(outcome), [Box("Outcome", width, Drawing(outcome))])
+        upper = BoxRow(body, [stacked(state, below, glyphs) if below and rest > 0 else state, beside])
+        lower = BoxRow(len(outcome), [Box("Outcome", width, Drawing(outcome))])
         return joined((upper, lower), parts.is_framed, glyphs)
 
     def _frame(self) -> Frame:

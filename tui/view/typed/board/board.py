@@ -20,20 +20,20 @@ from tui.view.draw.glyphs import ASCII, Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, crop, fill, plain, width_of
 from tui.view.draw.sketch import Sketch
 from tui.view.typed.board import network
-from tui.view.typed.board.columns import REMOVED, Drawn, Painter
+from tui.view.typed.board.columns import REMOVED, DrawnVariable, Painter
 from tui.view.typed.board.frame import (
     TIMERS,
-    Cell,
     Frame,
     Pins,
     Process,
+    StateCell,
     Target,
     is_deed,
     target,
     without_timers,
 )
 from tui.view.typed.board.survey import Shape, Survey, Variable
-from tui.view.typed.board.tables import Fit, Table, fitted
+from tui.view.typed.board.tables import Fit, VariableTable, fitted
 
 # Puts titled panels into rows that share their borders.
 
@@ -51,12 +51,12 @@ class Box(NamedTuple):
     note: str = ""
 
 
-class Row(NamedTuple):
+class BoxRow(NamedTuple):
     height: int
     boxes: Sequence[Box]
 
 
-def joined(rows: Sequence[Row], is_framed: bool, glyphs: Glyphs) -> Drawing:
+def joined(rows: Sequence[BoxRow], is_framed: bool, glyphs: Glyphs) -> Drawing:
     """Join rows of panels into one drawing, with shared borders.
 
     Each row takes one more line for its titles. `is_framed` adds a last line, and two columns on each side.
@@ -125,7 +125,7 @@ _MAX_FIRST: Final = 3
 _ENDLESS: Final = 200
 
 
-class Parts(NamedTuple):
+class BoardExtras(NamedTuple):
     """What a board shows besides the processes and messages of its `Frame`.
 
     Attributes:
@@ -173,7 +173,7 @@ class ProtocolBoard:
     def variable_names(self) -> list[str]:
         return list(dict.fromkeys(each.name for each in self.survey.variables))
 
-    def draw(self, frame: Frame, parts: Parts, width: int, height: int, glyphs: Glyphs) -> Drawing:
+    def draw(self, frame: Frame, parts: BoardExtras, width: int, height: int, glyphs: Glyphs) -> Drawing:
         if parts.is_framed:
             width, height = width - 4, height - 1
         least = _least_height(frame)
@@ -181,10 +181,10 @@ class ProtocolBoard:
         outcome = parts.outcome(width, max(2, min(height // 3, max(_MIN_OUTCOME, spare))))
         if not isinstance(outcome, Box):
             outcome = Box("Outcome", width, Drawing(outcome))
-        bottom = Row(len(outcome.drawing.lines), [outcome])
+        bottom = BoxRow(len(outcome.drawing.lines), [outcome])
         left = height - 1 - bottom.height - bool(bottom.height)
         has_lower = left - least - 1 >= _MIN_LOWER
-        chart = network.Map(self.survey, frame, self.highlights.entry, glyphs)
+        chart = network.NetworkMap(self.survey, frame, self.highlights.entry, glyphs)
         has_room = width >= WIDE or not (has_lower or parts.has_code)
         is_map_above = self.survey.has_map or (has_room and not self.favours_changes)
         map_width = max(chart.min_width, width // 4 * (width >= WIDE))
@@ -195,11 +195,11 @@ class ProtocolBoard:
         if not has_lower:
             rows[-1] = rows[-1]._replace(height=rows[-1].height + rest + 1)
         elif is_map_above or parts.has_code or rest < network.MIN_HEIGHT or width < 2 * chart.min_width:
-            rows.append(Row(rest, parts.lower(width, rest)))
+            rows.append(BoxRow(rest, parts.lower(width, rest)))
         else:
             size = max(chart.min_width, width // 3)
             rows.append(
-                Row(rest, [Box("Map", size, chart.draw(size, rest)), *parts.lower(width - size - GAP, rest)])
+                BoxRow(rest, [Box("Map", size, chart.draw(size, rest)), *parts.lower(width - size - GAP, rest)])
             )
         drawing = joined([*rows, bottom] if bottom.height else rows, parts.is_framed, glyphs)
         return replace(
@@ -212,9 +212,9 @@ class ProtocolBoard:
         fit = self._fit(frame, _Room(width, _ENDLESS, 0, glyphs), has_votes=True, is_spaced=False)
         boxes = self._boxes(fit, label)
         if self.survey.has_map:
-            chart = network.Map(self.survey, frame, self.highlights.entry, glyphs)
+            chart = network.NetworkMap(self.survey, frame, self.highlights.entry, glyphs)
             boxes.append(Box("Map", width, chart.draw(min(width, 2 * chart.min_width), 7)))
-        return list(joined([Row(len(each.drawing.lines), [each]) for each in boxes], False, glyphs).lines)
+        return list(joined([BoxRow(len(each.drawing.lines), [each]) for each in boxes], False, glyphs).lines)
 
     def cast(self, frame: Frame, width: int, glyphs: Glyphs, has_empty: bool) -> Cast:
         """State in columns. Variables that are empty everywhere are left out, unless `has_empty`."""
@@ -241,7 +241,7 @@ class ProtocolBoard:
 
     # The upper panels.
 
-    def _upper(self, frame: Frame, room: _Room, label: str) -> list[Row]:
+    def _upper(self, frame: Frame, room: _Room, label: str) -> list[BoxRow]:
         """The rows of the upper panels: State, with any Map beside it and any Votes below it.
 
         They are laid out as for the run's fullest frame, so that they stay in place, unless that hides
@@ -261,14 +261,14 @@ class ProtocolBoard:
         on_disk = (each.variable.name for each in fit.shown if each.variable.is_on_disk)
         note = _with_disk_note(state.title, state.note, on_disk, state.width)
         boxes = [state._replace(drawing=drawing, note=note)]
-        below = [Row(len(each.drawing.lines), [each]) for each in votes]
+        below = [BoxRow(len(each.drawing.lines), [each]) for each in votes]
         taken = sum(each.height + 1 for each in below)
         wanted = max(max(fit.height, usual.height) - taken, (network.MIN_HEIGHT + 1) * bool(room.map_width))
         height = min(wanted, room.height - taken)
         if room.map_width:
-            chart = network.Map(self.survey, frame, self.highlights.entry, room.glyphs)
+            chart = network.NetworkMap(self.survey, frame, self.highlights.entry, room.glyphs)
             boxes.insert(0, Box("Map", room.map_width, chart.draw(room.map_width, height)))
-        return [Row(height, boxes), *below]
+        return [BoxRow(height, boxes), *below]
 
     def _boxes(self, fit: Fit, label: str) -> list[Box]:
         has_votes = any(each.shape is Shape.VOTES or each.variable.name in self.votes for each in fit.in_state)
@@ -306,11 +306,11 @@ class ProtocolBoard:
 
     def _fit(self, frame: Frame, room: _Room, has_votes: bool, is_spaced: bool) -> Fit:
         """Choose the variables and columns that fit in `room`. If `has_votes`, votes get their own panel."""
-        state = Table(
+        state = VariableTable(
             frame, room.width - room.map_width - GAP * bool(room.map_width), room.glyphs, True, is_spaced
         )
         state = replace(state, has_empty_rows=not self.favours_changes)
-        votes = Table(frame, room.width, room.glyphs, is_main=False) if has_votes else None
+        votes = VariableTable(frame, room.width, room.glyphs, is_main=False) if has_votes else None
         painter = Painter(self.survey, frame, self.highlights.entry, room.glyphs)
         variables = list(map(painter.drawn, self._ranked(frame)))
         height = max(_least_height(frame), room.height)
@@ -431,7 +431,7 @@ def _votes(tally: InkLine) -> list[InkLine]:
 class Cast:
     """Lays out the `variables` of a frame. With one role and enough room, their titles are at the left."""
 
-    def __init__(self, frame: Frame, variables: Sequence[Drawn], width: int, glyphs: Glyphs) -> None:
+    def __init__(self, frame: Frame, variables: Sequence[DrawnVariable], width: int, glyphs: Glyphs) -> None:
         roles = [each.role for each in frame.processes]
         self._processes = sorted(frame.processes, key=lambda each: roles.index(each.role))
         self._selected, self._room = frame.selected, RenderContext(width, glyphs=glyphs)
@@ -441,7 +441,7 @@ class Cast:
         self._margin = margin if len(set(roles)) == 1 and (width - margin) // loyal > COLUMN_WIDTH else 0
         self.lane = (width - self._margin) // loyal
         """The width of a loyal process's column."""
-        self._rows = list[tuple[Drawn, int, dict[int, list[InkLine]]]]()
+        self._rows = list[tuple[DrawnVariable, int, dict[int, list[InkLine]]]]()
         bottoms = dict.fromkeys(roles, 0)
         for drawn in variables if self.lane >= COLUMN_WIDTH else ():
             own = {e.number: list(self._lines(drawn, e.number)) for e in frame.processes}
@@ -450,12 +450,12 @@ class Cast:
         self.height = 1 + max(bottoms.values())
         """The lines below the sprites."""
 
-    def _title(self, drawn: Drawn) -> InkLine:
+    def _title(self, drawn: DrawnVariable) -> InkLine:
         variable = drawn.variable
         style = "plain under" if variable.is_on_disk else "gold" if is_deed(variable.name) else "muted"
         return ((variable.title, style),)
 
-    def _lines(self, drawn: Drawn, process: int) -> Iterator[InkLine]:
+    def _lines(self, drawn: DrawnVariable, process: int) -> Iterator[InkLine]:
         """One process's cells of a variable, with as many on a line as fit."""
         own = [each for each in drawn.columns if process in each.cells]
         filled = [each for each in own if plain(each.cells[process]).strip() != self._room.glyphs.dot]
@@ -494,5 +494,5 @@ class Cast:
                     sheet.spans(0, tall + 1 + top, self._title(drawn))
                 for y, line in enumerate(own[process.number], tall + 1 + top):
                     sheet.spans(left, y, line)
-                    sheet.spots.append(target(Cell(process.number, drawn.variable.name), y, left, width))
+                    sheet.spots.append(target(StateCell(process.number, drawn.variable.name), y, left, width))
         return sheet.drawing()

@@ -66,7 +66,7 @@ class Column:
 
 
 @dataclass(frozen=True, eq=False)
-class Drawn:
+class DrawnVariable:
     """A variable drawn as columns. `more` counts the columns that are left out."""
 
     variable: Variable
@@ -135,7 +135,7 @@ class Painter:
         self._survey, self._frame, self._entry, self._glyphs = survey, frame, entry, glyphs
         self._nothing: InkLine = ((f"  {glyphs.dot}", "line"),)
 
-    def drawn(self, variable: Variable) -> Drawn:
+    def drawn(self, variable: Variable) -> DrawnVariable:
         """Draw a variable as columns, with a cell for each loyal process of its role.
 
         If its values do not fit the surveyed shape, the shape is chosen again, since a live run may produce
@@ -144,7 +144,7 @@ class Painter:
         holders = [e for e in self._frame.processes if e.role == variable.role and e.status != "traitor"]
         if variable.name == TIMERS:
             cells = {each.number: self._timers(each) for each in holders}
-            return Drawn(variable, Shape.TEXT, [Column(("", "muted"), cells)])
+            return DrawnVariable(variable, Shape.TEXT, [Column(("", "muted"), cells)])
         values, names = [variable.value(each.values) for each in holders], self._survey.names
         shape = variable.shape
         is_known = variable.changes or is_deed(variable.name)
@@ -159,7 +159,7 @@ class Painter:
         else:
             columns, more = self._entries(variable, holders, shape)
         empty = Column(("", "muted"), {each.number: self._nothing for each in holders})
-        return Drawn(variable, shape, columns or [empty], more, is_empty=not columns)
+        return DrawnVariable(variable, shape, columns or [empty], more, is_empty=not columns)
 
     def _timers(self, process: Process) -> InkLine:
         running = process.values[TIMERS]

@@ -20,7 +20,7 @@ from levels.explain.scenes import StoryStep
 from tui.view.draw.code_lines import between_columns
 from tui.view.draw.glyphs import Glyphs, spell
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, fill, plain, restyle
-from tui.view.typed.board.board import GAP, WIDE, Box, Parts, ProtocolBoard, Row, joined
+from tui.view.typed.board.board import GAP, WIDE, BoardExtras, Box, BoxRow, ProtocolBoard, joined
 from tui.view.typed.board.code import CodePane
 from tui.view.typed.board.columns import legend
 from tui.view.typed.board.fitted_chart import FittedChart
@@ -40,9 +40,9 @@ from tui.view.typed.board.frame import (
     target,
 )
 from tui.view.typed.board.survey import MAX_FRAMES, Survey
-from tui.view.typed.chart import Chart, has_large_cast
-from tui.view.typed.chart import Row as StepRow
-from tui.view.typed.why import Reading, open_answer, outcome
+from tui.view.typed.chart import SequenceChart, has_large_cast
+from tui.view.typed.chart import StepRow as StepRow
+from tui.view.typed.why import OpenAnswer, open_answer, outcome
 
 _GUTTER: Final = 5
 _TALL: Final = 28
@@ -74,7 +74,7 @@ class Debugger:
     favours_code: bool = False
     explains: bool = False
     code: CodePane = field(default_factory=CodePane)
-    reading: Reading | None = None
+    reading: OpenAnswer | None = None
     why_key: str = ""
     edit_key: str = ""
 
@@ -88,7 +88,7 @@ class Debugger:
             height -= 2  # Both rows have a title.
             answer = self._outcome(caption, glyphs, width, (height + 1) // 2)
             rest = height - len(answer.drawing.lines)
-            rows = Row(rest, self._lower(step, glyphs, width, rest)), Row(height - rest, [answer])
+            rows = BoxRow(rest, self._lower(step, glyphs, width, rest)), BoxRow(height - rest, [answer])
             return joined(rows, is_framed, glyphs)
         if self.favours_code:
             own = tuple(each for each in frame.processes if each.number == step.process)
@@ -97,7 +97,7 @@ class Debugger:
             # The rows of those who hold no votes give way to Messages.
             voters = tuple(e for e in frame.processes if not e.values.keys().isdisjoint(self.board.votes))
             frame = replace(frame, processes=voters or frame.processes)
-        parts = Parts(
+        parts = BoardExtras(
             partial(self._lower, step, glyphs),
             2 * height // 3 if self.favours_code else height // 3,
             partial(self._outcome, caption, glyphs),
@@ -177,7 +177,7 @@ class Debugger:
         return Box("Messages", width, Drawing(lines, spots), note)
 
 
-def _parts(chart: Chart, rows: Sequence[StepRow], glyphs: Glyphs) -> Iterator[ChartRow]:
+def _parts(chart: SequenceChart, rows: Sequence[StepRow], glyphs: Glyphs) -> Iterator[ChartRow]:
     """Which part of its step each row shows. A row with no mark on the lanes continues the one above."""
     for scene, own in groupby(rows, lambda each: each.scene):
         part = -1

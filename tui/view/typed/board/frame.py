@@ -157,7 +157,7 @@ class Promise:
 
 
 @dataclass(frozen=True)
-class Cell:
+class StateCell:
     """A variable or an output in State."""
 
     process: int
@@ -190,7 +190,7 @@ class CodeWindow:
         return max(0, min(self.top + by, self.total - self.height))
 
 
-Subject = Link | Sentence | Promise | Cell | ChartRow | CodeLine | CodeWindow
+Subject = Link | Sentence | Promise | StateCell | ChartRow | CodeLine | CodeWindow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

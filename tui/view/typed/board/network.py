@@ -82,7 +82,7 @@ def tone_of_flight(survey: Survey, flight: Flight) -> str:
     return _KIND_TONES[survey.kinds.index(flight.letter.kind) % len(_KIND_TONES)]
 
 
-class Map:
+class NetworkMap:
     """Draws the processes, their links and the messages in flight.
 
     If a failure is about an `entry`, the processes that hold it are filled in.

@@ -11,8 +11,8 @@ from tui.view.draw.cells import cell_len
 from tui.view.draw.code_lines import wrapped_line
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import Drawing, InkLine, Span, Spot, crop, fill, width_of
-from tui.view.typed.board.columns import REMOVED, Column, Drawn
-from tui.view.typed.board.frame import Cell, Frame, Process, is_deed, target
+from tui.view.typed.board.columns import REMOVED, Column, DrawnVariable
+from tui.view.typed.board.frame import Frame, Process, StateCell, is_deed, target
 from tui.view.typed.board.survey import Shape, is_collection
 
 _FACE: Final = len("›(o_o) ")
@@ -36,7 +36,7 @@ class _Band(NamedTuple):
     is_first: bool
 
 
-def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _Placed:
+def _placed(drawn: DrawnVariable, column: Column, has_title: bool, margin: int = 0) -> _Placed:
     """Give a column its heading, indent and width.
 
     The heading of a band's first column also covers the `margin`, into which a long title can reach.
@@ -61,7 +61,7 @@ def _placed(drawn: Drawn, column: Column, has_title: bool, margin: int = 0) -> _
 
 
 @lru_cache(maxsize=64)
-def _side_by_side(drawn: Drawn) -> list[_Placed]:
+def _side_by_side(drawn: DrawnVariable) -> list[_Placed]:
     """A variable's columns in one band. Neighbours with the same key, such as `REMOVED`, share a heading."""
     placed = [_placed(drawn, drawn.columns[0], has_title=True)]
     for left, column in pairwise(drawn.columns):
@@ -74,7 +74,7 @@ def _width(columns: list[_Placed]) -> int:
     return sum(each.width for each in columns)
 
 
-def narrowed(drawn: Drawn, count: int) -> Drawn:
+def narrowed(drawn: DrawnVariable, count: int) -> DrawnVariable:
     """Reduce a variable to its `count` most important columns.
 
     If the processes differ in any column, at least one such column is kept.
@@ -96,7 +96,7 @@ def _face(process: Process) -> Span:
 
 
 @dataclass(frozen=True)
-class Table:
+class VariableTable:
     """Draws variables as a table, with a row for each process.
 
     The main table (State) lists every process, with its status. The other (Votes) has only those with cells.
@@ -126,11 +126,11 @@ class Table:
         name = max(cell_len(each.name) for each in processes)
         return self._lead + name + max(statuses, default=0) * self.is_main
 
-    def height(self, variables: Sequence[Drawn]) -> int:
+    def height(self, variables: Sequence[DrawnVariable]) -> int:
         gap = 1 + self.is_spaced
         return sum(bool(each.columns) + 1 + gap * (len(each.processes) - 1) for each in self._bands(variables))
 
-    def _bands(self, variables: Sequence[Drawn]) -> Iterator[_Band]:
+    def _bands(self, variables: Sequence[DrawnVariable]) -> Iterator[_Band]:
         for role in dict.fromkeys(each.role for each in self.frame.processes):
             processes = [each for each in self.frame.processes if each.role == role]
             for at, columns in enumerate(
@@ -146,7 +146,7 @@ class Table:
         values = process.values[placed.variable], process.before[placed.variable]
         return self.has_empty_rows or any(each or not is_collection(each) for each in values)
 
-    def _packed(self, variables: list[Drawn]) -> list[list[_Placed]]:
+    def _packed(self, variables: list[DrawnVariable]) -> list[list[_Placed]]:
         """Pack the variables' columns into bands, which are drawn one below the other.
 
         Each variable goes into the first band with room. Only one that is wider than a band is split.
@@ -166,11 +166,11 @@ class Table:
                 band.append(placed if band else _placed(drawn, placed.column, True, self.margin))
         return bands
 
-    def reserving(self, variables: Sequence[Drawn]) -> Table:
+    def reserving(self, variables: Sequence[DrawnVariable]) -> VariableTable:
         widths = {(e.variable.role, e.variable.title): _width(_side_by_side(e)) for e in variables}
         return replace(self, reserved=widths)
 
-    def draw(self, variables: Sequence[Drawn]) -> Drawing:
+    def draw(self, variables: Sequence[DrawnVariable]) -> Drawing:
         lines, spots, margin = list[InkLine](), list[Spot](), self.margin
         for processes, columns, is_first in self._bands(variables):
             if columns:
@@ -184,7 +184,9 @@ class Table:
                 line = list(fill(self._label(process, is_first), margin))
                 for _, column, indent, width, variable in columns if process.status != "traitor" else []:
                     if variable:
-                        spots.append(target(Cell(process.number, variable), len(lines), width_of(line), width))
+                        spots.append(
+                            target(StateCell(process.number, variable), len(lines), width_of(line), width)
+                        )
                     line += fill(((" " * indent, "plain"), *column.cells.get(process.number, ())), width)
                 lines.append((*line, ("  traitor" if process.status == "traitor" else "", "lie")))
         return Drawing([crop(_trimmed(each), self.width, self.glyphs) for each in lines], spots)
@@ -236,19 +238,19 @@ class Fit:
     If `votes` is None, the votes are shown in State.
     """
 
-    state: Table
-    votes: Table | None
+    state: VariableTable
+    votes: VariableTable | None
     names: Sequence[str]
     """The names of all variables in source order, which breaks ties between variables of the same rank."""
-    shown: tuple[Drawn, ...] = ()
+    shown: tuple[DrawnVariable, ...] = ()
     left_out: tuple[str, ...] = ()
     is_whole: bool = True
 
     @property
-    def in_state(self) -> list[Drawn]:
+    def in_state(self) -> list[DrawnVariable]:
         """The variables in State, in display order. Short texts come first, since they keep their width."""
 
-        def order(each: Drawn) -> tuple[int, ...]:
+        def order(each: DrawnVariable) -> tuple[int, ...]:
             is_short = each.shape is Shape.TEXT and each.columns[0].width <= _SHORT
             place = each.variable.rank, self.names.index(each.variable.name)
             return not is_short, each.shape is Shape.VOTES, each.shape is Shape.TEXT, *place
@@ -258,7 +260,7 @@ class Fit:
         )
 
     @property
-    def in_votes(self) -> list[Drawn]:
+    def in_votes(self) -> list[DrawnVariable]:
         return [each for each in self.shown if self.votes and each.shape is Shape.VOTES]
 
     @cached_property
@@ -266,12 +268,12 @@ class Fit:
         votes = self.votes.height(self.in_votes) if self.votes else 0
         return self.state.height(self.in_state) + votes + bool(votes)
 
-    def showing(self, drawn: Drawn) -> Fit:
+    def showing(self, drawn: DrawnVariable) -> Fit:
         shown = {id(each.variable): each for each in (*self.shown, drawn)}
         return replace(self, shown=tuple(shown.values()))
 
 
-def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
+def fitted(empty: Fit, variables: Sequence[DrawnVariable], height: int) -> Fit:
     """Fill the layout `empty` with as much of the variables as fits in `height` lines.
 
     Earlier variables have priority, but empty ones only get the room that is left.
@@ -280,7 +282,7 @@ def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
     if (fit := replace(empty, shown=tuple(_continued(each, room) for each in variables))).height <= height:
         return fit
     variables = [_continued(_abbreviated(each, room), room) for each in variables]
-    fit, left_out = empty, list[Drawn]()
+    fit, left_out = empty, list[DrawnVariable]()
     for drawn in (filled := [each for each in variables if not each.is_empty]):
         tries = map(fit.showing, _smaller(drawn, empty))
         found = next((each for each in tries if each.height <= height), None)
@@ -293,7 +295,7 @@ def fitted(empty: Fit, variables: Sequence[Drawn], height: int) -> Fit:
     return replace(fit, left_out=tuple(names), is_whole=False)
 
 
-def _widened(fit: Fit, drawn: Drawn, height: int) -> Fit:
+def _widened(fit: Fit, drawn: DrawnVariable, height: int) -> Fit:
     """A copy of `fit` that shows as many columns of the variable `drawn` as fit in `height` lines."""
     has = next(len(each.columns) for each in fit.shown if each.variable == drawn.variable)
     counts = range(has, len(drawn.columns) + 1)
@@ -301,7 +303,7 @@ def _widened(fit: Fit, drawn: Drawn, height: int) -> Fit:
     return fit.showing(narrowed(drawn, counts[fitting - 1])) if fitting else fit
 
 
-def _smaller(drawn: Drawn, fit: Fit) -> Iterator[Drawn]:
+def _smaller(drawn: DrawnVariable, fit: Fit) -> Iterator[DrawnVariable]:
     """Yield ever narrower versions of a variable, from about `_FIRST_SHARE` wide to one cropped column."""
     widest = max(each.width for each in drawn.columns)
     for count in range(min(len(drawn.columns), max(2, _FIRST_SHARE // max(1, widest))), 0, -1):
@@ -316,7 +318,7 @@ def _smaller(drawn: Drawn, fit: Fit) -> Iterator[Drawn]:
             yield replace(one, columns=[cropped])
 
 
-def _abbreviated(drawn: Drawn, width: int) -> Drawn:
+def _abbreviated(drawn: DrawnVariable, width: int) -> DrawnVariable:
     """Abbreviate the values in each of a variable's columns that is wider than `width`."""
     columns = [
         each.abbreviated(width - _MARKS) if each.abbreviated and each.width > width else each
@@ -325,7 +327,7 @@ def _abbreviated(drawn: Drawn, width: int) -> Drawn:
     return replace(drawn, columns=columns)
 
 
-def _continued(drawn: Drawn, room: int) -> Drawn:
+def _continued(drawn: DrawnVariable, room: int) -> DrawnVariable:
     """Split each of a variable's columns that is wider than `room` into several that continue each other."""
     columns = list[Column]()
     for column in drawn.columns:

@@ -19,7 +19,7 @@ from engine.model.machine import Machine
 from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.scripted_agents import Script, Step
+from engine.model.scripted_agents import Script, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
@@ -71,7 +71,7 @@ def why(run: Run[Any], promise: str) -> str:
 
 def scripted(model: Asynchronous, *steps: str, lost: tuple[int, ...] = ()) -> Run[Any]:
     """The run with these steps, such as "deliver 3" or "crash 0", then with a fair scheduler."""
-    rows = [Step(what, int(number)) for what, number in (step.split() for step in steps)]
+    rows = [ScriptStep(what, int(number)) for what, number in (step.split() for step in steps)]
     return play(model, {"scheduler": Script.of(steps=rows), "network": Script.of(capture=lost)})
 
 

@@ -16,9 +16,9 @@ from engine.model.play_out import play
 from engine.model.properties import find_property
 from engine.model.protocol_spec import InvalidParameters
 from engine.model.run import Run
-from engine.model.scripted_agents import Script, Step
+from engine.model.scripted_agents import Script, ScriptStep
 from engine.model.timing.asynchronous import Asynchronous
-from engine.model.verdict import Verdict
+from engine.model.verdict import PropertyVerdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
 from engine.protocols.middleware.pubsub.machine import PUBLISH, ClientState
@@ -35,7 +35,7 @@ def market(faults: Faults | None = None, **parameters: Any) -> Asynchronous:
     return Asynchronous(service, (None,) * service.processes, faults)
 
 
-def judged(model: Asynchronous, now: Any, name: str) -> Verdict:
+def judged(model: Asynchronous, now: Any, name: str) -> PropertyVerdict:
     return find_property(model, name).judge(model, now)
 
 
@@ -128,11 +128,11 @@ class TestOrder:
         """S1 gets the answer while the question is still on its way to it."""
         model = market(publishers=2, answers=True, ordering="fifo")
         steps = [
-            Step("timeout", 1),  # P1 asks: letter 1 to the broker
-            Step("deliver", 1),  # it goes to P2 as letter 2 and to S1 as letter 3
-            Step("deliver", 2),  # P2 answers: letter 4
-            Step("deliver", 4),  # the answer goes to S1 as letter 5
-            Step("deliver", 5),
+            ScriptStep("timeout", 1),  # P1 asks: letter 1 to the broker
+            ScriptStep("deliver", 1),  # it goes to P2 as letter 2 and to S1 as letter 3
+            ScriptStep("deliver", 2),  # P2 answers: letter 4
+            ScriptStep("deliver", 4),  # the answer goes to S1 as letter 5
+            ScriptStep("deliver", 5),
         ]
         run = play(model, {"scheduler": Script.of(steps=steps)})
         assert judged(model, run.now, "causal-order").why == "S1 reads the answer before its question"
@@ -149,8 +149,10 @@ class TestOrder:
 
     def test_the_third_is_held_until_the_second_comes(self) -> None:
         """After 1 and 3, S1 stores 3. If 2 is lost, 3 stays stored. With quality 1, 2 is sent again."""
-        cries = [step for number in (1, 3, 5) for step in (Step("timeout", 1), Step("deliver", number))]
-        odd = [Step("deliver", 2), Step("deliver", 6), Step("deliver", 4)]
+        cries = [
+            step for number in (1, 3, 5) for step in (ScriptStep("timeout", 1), ScriptStep("deliver", number))
+        ]
+        odd = [ScriptStep("deliver", 2), ScriptStep("deliver", 6), ScriptStep("deliver", 4)]
         model = market(letters=3, ordering="total")
         run = play(model, {"scheduler": Script.of(steps=[*cries, *odd])})
         held = run.configurations[len(cries) + 2]
@@ -374,10 +376,17 @@ class TestLatecomers:
 
     def test_only_the_latest_message_is_retained(self) -> None:
         model = market(late=1, letters=2, retained=True, ordering="total")
-        cried = [Step("timeout", 1), Step("deliver", 1), Step("timeout", 1), Step("deliver", 2)]
+        cried = [
+            ScriptStep("timeout", 1),
+            ScriptStep("deliver", 1),
+            ScriptStep("timeout", 1),
+            ScriptStep("deliver", 2),
+        ]
         run = play(model, {"scheduler": Script.of(steps=cried)})
         assert run.now.states[2].read == ((1, 2),)
-        early = play(model, {"scheduler": Script.of(steps=[Step("timeout", 2), Step("deliver", 1)])})
+        early = play(
+            model, {"scheduler": Script.of(steps=[ScriptStep("timeout", 2), ScriptStep("deliver", 1)])}
+        )
         assert early.now.states[2].read == ((1, 1), (1, 2))
 
     def test_topics_are_kept_apart(self) -> None:
@@ -396,7 +405,7 @@ class TestLatecomers:
         cried = [
             step
             for number, publisher in ((1, 1), (3, 2), (5, 1), (7, 2))
-            for step in (Step("timeout", publisher), Step("deliver", number))
+            for step in (ScriptStep("timeout", publisher), ScriptStep("deliver", number))
         ]
         run = play(model, {"scheduler": Script.of(steps=cried)})
         assert model.machine.facts(0, run.now.states[0])[1] == ("last", "P1.2 P2.2")
@@ -416,14 +425,16 @@ class TestLatecomers:
 
     def test_the_broker_is_a_single_point_of_failure(self) -> None:
         model = market(Faults(crashes=1), ordering="total")
-        run = play(model, {"scheduler": Script.of(steps=[Step("crash", 0)])})
+        run = play(model, {"scheduler": Script.of(steps=[ScriptStep("crash", 0)])})
         assert judged(model, run.now, "at-least-once").why == "S1 does not read P1.1: he never got it"
 
 
 class TestSubscriberProperties:
     """The six properties, judged on states that were constructed directly."""
 
-    def judged(self, model: Asynchronous, name: str, *read: str, cried: int = 1, held: str = "") -> Verdict:
+    def judged(
+        self, model: Asynchronous, name: str, *read: str, cried: int = 1, held: str = ""
+    ) -> PropertyVerdict:
         """What each reader has read, the answering publisher first.
 
         "11 21" are messages by publisher and number.
@@ -445,20 +456,20 @@ class TestSubscriberProperties:
 
     def test_at_least_once(self) -> None:
         two = market(letters=2, subscribers=2)
-        assert self.judged(two, "at-least-once", "11 12", "12 11", cried=2) == Verdict(
+        assert self.judged(two, "at-least-once", "11 12", "12 11", cried=2) == PropertyVerdict(
             True, "everybody who subscribed from the start has read every message"
         )
-        assert self.judged(two, "at-least-once", "11 12", "11", cried=2) == Verdict(
+        assert self.judged(two, "at-least-once", "11 12", "11", cried=2) == PropertyVerdict(
             False, "S2 does not read P1.2: he never got it"
         )
-        assert self.judged(two, "at-least-once", "", "11", held="12") == Verdict(
+        assert self.judged(two, "at-least-once", "", "11", held="12") == PropertyVerdict(
             False, "S1 does not read P1.1: he never got it"
         )
-        assert self.judged(two, "at-least-once", "11", "", held="11") == Verdict(
+        assert self.judged(two, "at-least-once", "11", "", held="11") == PropertyVerdict(
             False, "S2 does not read P1.1: he holds it back"
         )
         question = market(publishers=2, answers=True)
-        assert self.judged(question, "at-least-once", "", "11 21") == Verdict(
+        assert self.judged(question, "at-least-once", "", "11 21") == PropertyVerdict(
             False, "P2 does not read question: he never got it"
         )
         assert self.judged(question, "at-least-once", "11", "11 21").holds, "nobody reads his own"
@@ -470,33 +481,37 @@ class TestSubscriberProperties:
 
     def test_at_most_once(self) -> None:
         model = market(subscribers=2)
-        assert self.judged(model, "at-most-once", "11", "11") == Verdict(True, "nobody reads anything twice")
-        assert self.judged(model, "at-most-once", "11", "11 11 11") == Verdict(False, "S2 reads P1.1 3 times")
+        assert self.judged(model, "at-most-once", "11", "11") == PropertyVerdict(
+            True, "nobody reads anything twice"
+        )
+        assert self.judged(model, "at-most-once", "11", "11 11 11") == PropertyVerdict(
+            False, "S2 reads P1.1 3 times"
+        )
 
     def test_fifo_order(self) -> None:
         model = market(publishers=2, letters=2, subscribers=2)
-        kept = Verdict(True, "everybody reads each publisher's messages in order")
+        kept = PropertyVerdict(True, "everybody reads each publisher's messages in order")
         assert self.judged(model, "fifo-order", "11 21 12 22", "21 22 11 12") == kept
         assert self.judged(model, "fifo-order", "11 12 11", "21 11 21") == kept, "the first time counts"
-        assert self.judged(model, "fifo-order", "11 12", "11 22 12 21") == Verdict(
+        assert self.judged(model, "fifo-order", "11 12", "11 22 12 21") == PropertyVerdict(
             False, "S2 reads P2.2 before P2.1"
         )
 
     def test_causal_order(self) -> None:
         model = market(publishers=2, answers=True)
-        kept = Verdict(True, "nobody reads the answer before its question")
+        kept = PropertyVerdict(True, "nobody reads the answer before its question")
         assert self.judged(model, "causal-order", "11", "11 21") == kept
         assert self.judged(model, "causal-order", "11", "11") == kept
-        broken = Verdict(False, "S1 reads the answer before its question")
+        broken = PropertyVerdict(False, "S1 reads the answer before its question")
         assert self.judged(model, "causal-order", "11", "21 11") == broken
         assert self.judged(model, "causal-order", "11", "21") == broken
 
     def test_total_order(self) -> None:
         model = market(publishers=2, subscribers=2)
-        kept = Verdict(True, "all read in the same order")
+        kept = PropertyVerdict(True, "all read in the same order")
         assert self.judged(model, "total-order", "21 11", "21 11") == kept
         assert self.judged(model, "total-order", "21 11", "11") == kept
-        assert self.judged(model, "total-order", "21 11", "11 21") == Verdict(
+        assert self.judged(model, "total-order", "21 11", "11 21") == PropertyVerdict(
             False, "S1 reads P2.1 before P1.1, S2 the other way"
         )
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from levels.format.campaign import Pack, shipped
+from levels.format.campaign import LevelCollection, shipped
 from levels.format.exam_file import EXAM
 from levels.format.tracks import extras
 from levels.game import opening
@@ -101,8 +101,10 @@ def test_hiding_a_chapter_of_optional_levels_selects_the_last_level_of_the_path(
 
 def test_small_packs_and_chapters_without_a_main_path_hide_nothing() -> None:
     first, *others = shipped().chapters
-    assert not foldable_ids(Pack((first,)))
-    assert foldable_ids(Pack((replace(first, curious=frozenset(first.names)), *others))).isdisjoint(first.names)
+    assert not foldable_ids(LevelCollection((first,)))
+    assert foldable_ids(LevelCollection((replace(first, curious=frozenset(first.names)), *others))).isdisjoint(
+        first.names
+    )
 
 
 def test_a_custom_binding_of_the_key_is_kept() -> None:

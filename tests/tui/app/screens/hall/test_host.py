@@ -12,7 +12,7 @@ import segno
 
 from levels.lecture.room.army import Army
 from levels.lecture.room.lecture import GAMES, Lecture, restore
-from levels.lecture.room.room import Result, Room, protocol_picks, rules
+from levels.lecture.room.room import Room, RoomResult, protocol_picks, rules
 from levels.store.home import Home
 from tests.tui.app.screens.player import Player
 from tests.tui.small_pack import PACK
@@ -180,7 +180,7 @@ def test_only_the_protocols_result_is_called_the_theorem():
 def test_agreement_among_three_generals_is_attributed_to_luck():
     lecture = lecture_at("protocol", phones=30)
     assert "lucky" not in page_of(lecture).lines[0]
-    lecture.room.results.append(Result(3, False, armies=10, fell_apart=0, fell_by_protocol=0))
+    lecture.room.results.append(RoomResult(3, False, armies=10, fell_apart=0, fell_by_protocol=0))
     assert "lucky" in page_of(lecture).lines[0]
     board, caption = replay_of(lecture)[-1]
     assert board.header.title == "What could have happened"
@@ -328,6 +328,6 @@ async def test_the_demo_plays_itself_on_the_projector(tmp_path, monkeypatch, unp
 
 def test_a_lobby_after_the_last_game_starts_over():
     room = lecture_at("lobby", phones=1).room
-    room.results = [Result(size, signed, 1, 0, 0) for size, signed in ((3, False), (4, False), (3, True))]
+    room.results = [RoomResult(size, signed, 1, 0, 0) for size, signed in ((3, False), (4, False), (3, True))]
     room.ask("Can they agree?", ("Yes", "No"))
     assert Lecture(room).next_game == (3, False)

@@ -5,7 +5,7 @@ from tests.tui.app.screens.attacker import make
 from tests.tui.app.screens.player import player
 from tui.view.draw.glyphs import ASCII
 from tui.view.draw.lines import plain
-from tui.view.typed.board.frame import TIMERS, Cell
+from tui.view.typed.board.frame import TIMERS, StateCell
 from tui.view.typed.notes import changes
 
 
@@ -35,7 +35,7 @@ async def test_a_restart_shows_the_deleted_word_and_the_line_that_deleted_it(tmp
         await you.strike("[", "[")
         assert "after step 5 of 7" in you.shown()
         await you.press("escape")
-        await click_on(you, Cell(1, TIMERS))
+        await click_on(you, StateCell(1, TIMERS))
         assert "Why does B get no timeout?" in you.shown()
         assert you.screen.now is now
 

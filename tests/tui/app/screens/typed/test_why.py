@@ -3,7 +3,7 @@
 import pytest
 
 from engine.checker.search.verdicts import Verdict
-from levels.explain.edits import Edit
+from levels.explain.edits import LastEdit
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.typed.rulings import Ruling
@@ -11,7 +11,7 @@ from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.typed.test_blank_page import screen_text
 from tui.app.screens.typed.run import FailureScreen
-from tui.view.typed.board.frame import Cell, ChartRow, CodeLine, Link, Promise
+from tui.view.typed.board.frame import ChartRow, CodeLine, Link, Promise, StateCell
 from tui.web.page.buttons import buttons_of, disabled_keys
 
 pytestmark = pytest.mark.slow
@@ -87,7 +87,7 @@ async def test_a_click_asks_about_what_is_under_it(tmp_path):
         await click(you, ChartRow(6, 0))
         assert (answer(you), screen.scene.number) == (None, 6)
         await asks(ChartRow(6, 0), inquiry.message(6))
-        await asks(Cell(1, "log"), inquiry.value(1, "log", 6))
+        await asks(StateCell(1, "log"), inquiry.value(1, "log", 6))
         line = next(each.line for each in screen.scene.lines if "log" in each.assigned)
         await asks(CodeLine(line), inquiry.line(6, line), "escape")
         assert f"{line}→" in screen_text(you)
@@ -98,7 +98,7 @@ async def test_a_click_asks_about_what_is_under_it(tmp_path):
 async def test_the_code_scrolls_to_every_line_that_ran_or_was_edited(tmp_path):
     text = USURPERS.replace("        copies += 1\n", "        copies += 1\n" * 5)
     async with player(tmp_path) as you:
-        await open_failure(you, text, Edit(frozenset({2}), "S2 now refuses."))
+        await open_failure(you, text, LastEdit(frozenset({2}), "S2 now refuses."))
         await you.press("home" + " right" * 5 + " (" * 8)
         seen = screen_text(you)
         assert "( ) scroll" in seen

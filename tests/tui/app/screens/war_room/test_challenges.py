@@ -8,7 +8,7 @@ import pytest
 from engine.model.properties import find_property
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.store.home import Home
-from levels.war_room.challenges import Army, Challenge, Constraint, armies, best_streak, deal, puzzles
+from levels.war_room.challenges import Challenge, ChallengeArmy, Constraint, armies, best_streak, deal, puzzles
 from levels.war_room.free_play import CAESAR, LIEUTENANTS, Dials
 from tests.soak import soak
 from tests.tui.app.screens.player import player
@@ -17,9 +17,9 @@ from tui.app.screens.war_room.free_play import FreePlayScreen
 
 pytestmark = pytest.mark.slow
 
-THREE = Army(Dials(LIEUTENANTS, 3, 1, 2), "attack")
-FOUR = Army(Dials(LIEUTENANTS, 4, 1, 2), "attack")
-WITH_CAESAR = Army(Dials(CAESAR, 4, 2, 2), "attack")
+THREE = ChallengeArmy(Dials(LIEUTENANTS, 3, 1, 2), "attack")
+FOUR = ChallengeArmy(Dials(LIEUTENANTS, 4, 1, 2), "attack")
+WITH_CAESAR = ChallengeArmy(Dials(CAESAR, 4, 2, 2), "attack")
 
 
 def dealing(*order):
@@ -87,7 +87,7 @@ def test_a_streak_is_dealt_puzzles_that_take_several_lies():
     ],
 )
 async def test_a_constraint_is_in_the_header_and_in_the_verdict(tmp_path, key, says):
-    with dealing(Army(Dials(LIEUTENANTS, 5, 2, 2), "attack", Constraint.NO_RETREAT)):
+    with dealing(ChallengeArmy(Dials(LIEUTENANTS, 5, 2, 2), "attack", Constraint.NO_RETREAT)):
         async with player(tmp_path) as you:
             await you.press("a enter")
             assert "Never write RETREAT" in you.shown().splitlines()[0]
@@ -117,7 +117,7 @@ async def test_right_answers_make_a_streak_and_the_best_is_kept(tmp_path):
 
 
 async def test_too_many_lies_end_a_streak_and_the_oracle_does_not_help(tmp_path):
-    with dealing(Army(Dials(LIEUTENANTS, 5, 2, 2), "attack")):
+    with dealing(ChallengeArmy(Dials(LIEUTENANTS, 5, 2, 2), "attack")):
         async with player(tmp_path) as you:
             await you.press("a enter v")
             assert not you.screen.session.step.position.oracle_on

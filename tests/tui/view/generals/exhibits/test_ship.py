@@ -3,12 +3,12 @@
 import pytest
 
 from levels.format.campaign import shipped
-from levels.generals.arguments.diagnosis import Diagnosis
+from levels.generals.arguments.diagnosis import DiagnosisArgument
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain
 from tui.view.generals.arguments.diagnosis import ShipView
 
-CASES = [Diagnosis(shipped().level("four-computers").stages[2]).case(0, number) for number in range(3)]
+CASES = [DiagnosisArgument(shipped().level("four-computers").stages[2]).case(0, number) for number in range(3)]
 
 
 def picture(view: ShipView) -> str:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from levels.game import moves
 from levels.game.run_moves import displaced_draft
 from levels.key_text import template
-from levels.stage.tree import Entry
+from levels.stage.tree import TreeNode
 from tui.app.input.keymap import LETTERS
 from tui.app.screens.board.host import BoardHost
 from tui.view.board.key_action import KeyAction
@@ -36,9 +36,9 @@ class DraftEditor:
         self._typed: str | None = None
         self._slow: tuple[object, int, str] | None = None
         """The `Wait`, place and label of the last slow draft."""
-        self._tried: tuple[str, Entry] | None = None
+        self._tried: tuple[str, TreeNode] | None = None
         """The alternative that space last selected, and the resulting history entry."""
-        self._blocks: list[tuple[Entry, Entry]] = []
+        self._blocks: list[tuple[TreeNode, TreeNode]] = []
         """The history entries before and after each block edit."""
 
     @property
@@ -188,7 +188,7 @@ class DraftEditor:
 
         return done
 
-    def before_edit(self, entry: Entry) -> Entry:
+    def before_edit(self, entry: TreeNode) -> TreeNode:
         """The step before the key press that led to an entry."""
         assert entry.parent is not None
         return next((before for before, after in self._blocks if after is entry), entry.parent.step)

@@ -10,7 +10,7 @@ from levels.game.move_rules import Refused
 from levels.game.position import Position, Step
 from levels.game.undo import redo_move, undo_move
 from levels.stage.snapshot import MoveKind
-from levels.stage.tree import Entry, diverging
+from levels.stage.tree import TreeNode, diverging
 from tui.app.screens.board.display.story_line import MoveAnimations, StoryLine
 from tui.app.screens.board.host import BoardHost
 from tui.app.screens.worker import Finder
@@ -21,7 +21,7 @@ from tui.view.board.queries import only_place, step_from
 class History:
     def __init__(self, screen: BoardHost, story_line: StoryLine, films: MoveAnimations) -> None:
         self._screen, self._story_line, self._films = screen, story_line, films
-        self._cursors: dict[Entry, Bookmark] = {}
+        self._cursors: dict[TreeNode, Bookmark] = {}
         """Where the cursor was when the player last changed a draft at each entry."""
 
     def note(self, kind: MoveKind | None) -> None:

@@ -7,11 +7,11 @@ from typing import Final, NamedTuple
 from textual import events, on
 
 from engine.checker.by_hand.decisions import Decision
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import verbs
 from levels.game.session import Session
 from levels.typed.attack import words
-from levels.typed.attack.options import Form, Item, blank_forms, is_traitor, options, process_options
+from levels.typed.attack.options import ForgeryForm, Item, blank_forms, is_traitor, options, process_options
 from levels.typed.attack.words import MAX_SLOTS, Slot, slots
 from tui.app.input.keymap import BY_ID
 from tui.app.screens.typed.attack.board import AttackBoard
@@ -39,7 +39,7 @@ class _Focus(NamedTuple):
 
     at: int = 0
     title: str = ""
-    moves: Sequence[Decision | Form] = ()
+    moves: Sequence[Decision | ForgeryForm] = ()
 
 
 class AttackScreen(AttackBoard):
@@ -98,7 +98,7 @@ class AttackScreen(AttackBoard):
         is_talker = "talk" in self._offered and not self.selected.envelope
         return words.item_words(now, self.selected) + (_TALK if is_talker else "")
 
-    def _list_slots(self, now: Position, item: Item) -> Sequence[Slot]:
+    def _list_slots(self, now: AttackPosition, item: Item) -> Sequence[Slot]:
         if now.is_over or words.defeat(self.page, now):
             return ()
         if not is_traitor(now, item):
@@ -107,8 +107,10 @@ class AttackScreen(AttackBoard):
         forms = (each for each in blank_forms(self.page, now) if each.forge.traitor == traitor)
         return [self._slot(each) for each in forms if each.message.kind not in self._quiet]
 
-    def _slot(self, move: Decision | Form) -> Slot:
-        return Slot(f"Write {move.heading}" if isinstance(move, Form) else words.label(self.now, move), [move])
+    def _slot(self, move: Decision | ForgeryForm) -> Slot:
+        return Slot(
+            f"Write {move.heading}" if isinstance(move, ForgeryForm) else words.label(self.now, move), [move]
+        )
 
     @property
     def _slots(self) -> Sequence[Slot]:
@@ -137,7 +139,7 @@ class AttackScreen(AttackBoard):
     def _chosen(self) -> int | None:
         return self._possible[self._focus.at % len(self._possible)] if self._focus else None
 
-    def show(self, now: Position) -> None:
+    def show(self, now: AttackPosition) -> None:
         self._focus = None
         super().show(now)
 
@@ -219,12 +221,12 @@ class AttackScreen(AttackBoard):
             self.announce(f"“{slot.text}” is not possible now.")
         elif slot.is_list:
             self._focus_on(_Focus(0, slot.text, slot.moves))
-        elif isinstance(move := slot.moves[0], Form):
+        elif isinstance(move := slot.moves[0], ForgeryForm):
             self.app.push_screen(LieForm(move, self.do_attack_code), self._send)
         else:
             self._play.go(self.now, move)
 
-    def _send(self, form: Form | None) -> None:
+    def _send(self, form: ForgeryForm | None) -> None:
         if form:
             self._play.go(self.now, form.decision)
 

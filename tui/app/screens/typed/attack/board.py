@@ -7,7 +7,7 @@ from typing import Final
 from textual import events
 from textual.app import ComposeResult
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.language.program import Program
 from engine.language.readable import shortened
 from levels.explain.attack_story import AttackStory
@@ -30,7 +30,15 @@ from tui.app.widgets.selectable import Drawn
 from tui.app.widgets.status import StatusLine
 from tui.view.board.description import NOWHERE, Tray
 from tui.view.draw.lines import Drawing, InkLine, Span, crop, fill
-from tui.view.typed.board.attack import AttackView, Queue, board_for, frame_of, handler_line, has_code, is_stale
+from tui.view.typed.board.attack import (
+    AttackQueue,
+    AttackView,
+    board_for,
+    frame_of,
+    handler_line,
+    has_code,
+    is_stale,
+)
 from tui.view.typed.board.code import CodePane
 from tui.view.typed.board.columns import legend
 from tui.view.typed.board.debugger import Debugger
@@ -49,7 +57,9 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
     CSS_PATH = str(STYLES / "page.tcss")
     DEFAULT_CSS = "AttackBoard StatusLine { min-height: 2; }"
 
-    def __init__(self, page: Page, program: Program, now: Position, samples: Sequence[Position]) -> None:
+    def __init__(
+        self, page: Page, program: Program, now: AttackPosition, samples: Sequence[AttackPosition]
+    ) -> None:
         super().__init__()
         self._quiet = page.target.table.quiet if page.target else ()
         self.page, self.program, self.now = page, program, now
@@ -152,7 +162,9 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
         seen, key = self.inspection, self.game.keyring.key
         return AttackView(
             self._debugger(),
-            Queue(self._board.survey, self.now, self.items, self.selected, self._hidden, key("attack-all")),
+            AttackQueue(
+                self._board.survey, self.now, self.items, self.selected, self._hidden, key("attack-all")
+            ),
             seen.step,
             seen.is_rewound,
             seen.line,
@@ -174,7 +186,7 @@ class AttackBoard(GameScreen, ClosesOnce[None]):
             self._drawing = view.draw(width, height, self.game.glyphs)
         return self._drawing.lines
 
-    def show(self, now: Position) -> None:
+    def show(self, now: AttackPosition) -> None:
         """Show a position, with the lines that have just run."""
         was_on_process, self.now, self.wants_code = self.selected.kind == "process", now, False
         self._list_items()
@@ -406,7 +418,7 @@ class Inspection:
     """
 
     def __init__(
-        self, screen: GameScreen, page: Page, program: Program, now: Position, redraw: Callable[[], None]
+        self, screen: GameScreen, page: Page, program: Program, now: AttackPosition, redraw: Callable[[], None]
     ) -> None:
         self.now, self._story, self._redraw = now, AttackStory(program, now), redraw
         self.narrator = Narrator(page, self._story)

@@ -11,12 +11,12 @@ from textual.widgets import Input, Static
 
 from engine.checker.by_hand.decisions import DecisionError
 from engine.checker.by_hand.naming import MAX_LENGTH
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import verbs
 from engine.language.program import Program
 from levels.format.page.page import Page
 from levels.typed.attack import words
-from levels.typed.attack.options import Form, Row
+from levels.typed.attack.options import ForgeryForm, ForgeryRow
 from levels.typed.briefing import sections
 from tui.app.input.key_bindings import KeyBindings
 from tui.app.look.rich_text import keys_line
@@ -54,7 +54,7 @@ def code_notice(page: Page, program: Program, screen_width: int, glyphs: Glyphs)
     return _Listing("The code", [code, "", sections_text(below, width, glyphs)]).add_class("-code")
 
 
-def calm_notice(after: Position, quiet: Sequence[str]) -> Notice:
+def calm_notice(after: AttackPosition, quiet: Sequence[str]) -> Notice:
     """What would happen if the player stopped interfering, when that does not win."""
     verdict = Content.assemble(
         ("No promise breaks.", "$gold bold"), " Your attack is as you left it, and this cost no move."
@@ -88,7 +88,7 @@ class AdviceNotice(Notice):
 # The dialogs in which a traitor writes a letter.
 
 
-class LieForm(Dialog[Form | None]):
+class LieForm(Dialog[ForgeryForm | None]):
     """A dialog for choosing the values and receivers of a forged message. Returns the form to send."""
 
     AUTO_FOCUS = None
@@ -113,7 +113,7 @@ class LieForm(Dialog[Form | None]):
         ("escape,q", "close", "cancel"),
     ]
 
-    def __init__(self, form: Form, show_code: Callable[[], None]) -> None:
+    def __init__(self, form: ForgeryForm, show_code: Callable[[], None]) -> None:
         super().__init__()
         self._show_code = show_code
         self.form, self.rows, self.cursor = form, list(form.rows()), 0
@@ -131,7 +131,7 @@ class LieForm(Dialog[Form | None]):
     def on_mount(self) -> None:
         self._show(self.form)
 
-    def _show(self, form: Form | None) -> None:
+    def _show(self, form: ForgeryForm | None) -> None:
         self.form, self._typed = form or self.form, 0
         self.rows = list(self.form.rows())
         self.cursor = min(self.cursor, len(self.rows) - 1)
@@ -154,7 +154,7 @@ class LieForm(Dialog[Form | None]):
         )
         summary.display = bool(text)
 
-    def _line(self, row: Row) -> InkLine:
+    def _line(self, row: ForgeryRow) -> InkLine:
         glyphs, is_selected = self.game.glyphs, row is self.rows[self.cursor]
         text = f"{glyphs.spin_left} {row.text} {glyphs.spin_right}"
         if row.seal:
@@ -198,13 +198,13 @@ class LieForm(Dialog[Form | None]):
             self.game.keyboard.explain("First choose who gets it: tick a name.")
 
 
-class TypedLie(Dialog[Form | None]):
+class TypedLie(Dialog[ForgeryForm | None]):
     """A dialog for typing a forged message, with values that the form does not offer."""
 
     KEYS = (("enter", "accept"), ("esc", "cancel"))
     BINDINGS = [("escape", "close", "cancel")]
 
-    def __init__(self, form: Form) -> None:
+    def __init__(self, form: ForgeryForm) -> None:
         super().__init__(classes="-code")
         self._form = form
 

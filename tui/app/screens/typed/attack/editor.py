@@ -5,9 +5,9 @@ from contextlib import suppress
 from functools import partial
 from typing import Final
 
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.language.parse.syntax import CodeError
-from levels.explain.edits import Difference
+from levels.explain.edits import VersionDifference
 from levels.format.page.page import Page, page_of
 from levels.game.session import Session
 from levels.typed.attack import words
@@ -76,7 +76,7 @@ class FixScreen(PageScreen):
         self._load_draft()
         typed, target, attack = self.editor.text, self._page.target, self._results.now.attack.best
 
-        def replay(_: object) -> tuple[Rematch, Difference | None] | None:
+        def replay(_: object) -> tuple[Rematch, VersionDifference | None] | None:
             assert target is not None
             with suppress(CodeError):  # The enemy's turn reports it.
                 if attack:
@@ -84,7 +84,7 @@ class FixScreen(PageScreen):
                     return played, what_changed(target, attack, played)
             return None
 
-        def show(replayed: tuple[Rematch, Difference | None] | None) -> None:
+        def show(replayed: tuple[Rematch, VersionDifference | None] | None) -> None:
             if replayed:
                 self.app.push_screen(
                     RematchScreen(self._page, *replayed, partial(self._try, typed), self._is_first_rematch)
@@ -111,11 +111,11 @@ class RematchScreen(AttackBoard):
         self,
         page: Page,
         played: Rematch,
-        change: Difference | None,
+        change: VersionDifference | None,
         go_on: Callable[[], None],
         is_animated: bool,
     ) -> None:
-        self._change = change or Difference("")
+        self._change = change or VersionDifference("")
         self._changed = None if self._change.at is None else played.end.path[self._change.at]
         self._stop = played.end if played.end.is_broken else self._changed or played.end
         super().__init__(page, played.fix, self._stop, [played.end])
@@ -132,7 +132,7 @@ class RematchScreen(AttackBoard):
                 _TICKS_PER_DECISION * len(self._stop.decisions), tick, lambda: self.show(self._stop)
             )
 
-    def show(self, now: Position) -> None:
+    def show(self, now: AttackPosition) -> None:
         super().show(now)
         if now is self._changed and self._change.line:
             self.inspection.line = max(1, self._change.line - 1)

@@ -7,7 +7,7 @@ from textual import events
 from textual.binding import Binding
 
 from engine.checker.by_hand.decisions import Decision
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import readers
 from levels.format.page.attack import MAX_LIE
 from levels.game.session import Session
@@ -72,11 +72,11 @@ class ForecastScreen(AttackBoard):
         self.animator, self._page, self._swapped = Animator(self), 0, False
         self._tick: int | None = None
         self._ending: Ending | None = None
-        self._erased: Position | None = None
+        self._erased: AttackPosition | None = None
         """The position before the last key, if that erased something. Undo returns to it."""
         self._has_run = self._is_sending = False
 
-    def show(self, now: Position) -> None:
+    def show(self, now: AttackPosition) -> None:
         is_sent, self._is_sending = now.is_over and self._is_sending, False
         self._has_run |= is_sent
         self.now, self._end = now, played_out(now, self._kind)
@@ -248,7 +248,7 @@ class ForecastScreen(AttackBoard):
         self._play.furthest = with_lies(self.now, self._kind, told)
         self._go(self._play.furthest)
 
-    def _go(self, start: Position, decision: Decision | None = None) -> None:
+    def _go(self, start: AttackPosition, decision: Decision | None = None) -> None:
         """Go to a position, and make a decision there if one is given.
 
         Ending the first round plays all the others too.

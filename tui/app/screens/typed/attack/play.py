@@ -11,7 +11,7 @@ from textual.widgets import Static
 from textual.worker import get_current_worker
 
 from engine.checker.by_hand.decisions import Decision, DecisionError
-from engine.checker.by_hand.position import Position
+from engine.checker.by_hand.position import AttackPosition
 from engine.checker.by_hand.rules import HarmlessCalmError
 from engine.language.parse.syntax import CodeError
 from engine.language.program import Program
@@ -28,8 +28,8 @@ from levels.game.position import Step
 from levels.game.session import Session
 from levels.game.stars import Star
 from levels.typed.attack import words
-from levels.typed.attack.dead_ends import Advice, Adviser, Attack, DeadEnd, Lookout
-from levels.typed.attack.progress import Progress, advanced, attack_text, position_after
+from levels.typed.attack.dead_ends import Adviser, Attack, AttackHint, DeadEnd, Lookout
+from levels.typed.attack.progress import AttackProgress, advanced, attack_text, position_after
 from levels.typed.attack.random_play import samples
 from levels.typed.certify import level_mistake
 from tui.app.input.keymap import BY_ID
@@ -46,7 +46,7 @@ from tui.view.draw.lines import Span
 from tui.view.results.ending import Ending
 
 
-def saved_attack(session: Session) -> tuple[Page, Program, Position, Sequence[Position]]:
+def saved_attack(session: Session) -> tuple[Page, Program, AttackPosition, Sequence[AttackPosition]]:
     """The arguments of the `AttackBoard` that resumes a game's attack."""
     assert session.level is not None
     page = page_of(session.level)
@@ -59,7 +59,10 @@ class AttackPlay:
     """Plays an attack on a screen. `follow` makes the move that a hint suggests, in place of `go`."""
 
     def __init__(
-        self, screen: AttackBoard, session: Session, follow: Callable[[Position, Decision], None] | None = None
+        self,
+        screen: AttackBoard,
+        session: Session,
+        follow: Callable[[AttackPosition, Decision], None] | None = None,
     ) -> None:
         assert session.level is not None
         assert screen.page.target is not None
@@ -78,8 +81,8 @@ class AttackPlay:
         return is_path_attack(game.pack, game.home, self._session)
 
     @property
-    def progress(self) -> Progress:
-        progress: Progress = self._session.run.now.attack
+    def progress(self) -> AttackProgress:
+        progress: AttackProgress = self._session.run.now.attack
         return progress
 
     def victory(self) -> Sequence[Span]:
@@ -141,15 +144,15 @@ class AttackPlay:
 
     # Moves.
 
-    def go(self, start: Position, decision: Decision | None = None) -> None:
+    def go(self, start: AttackPosition, decision: Decision | None = None) -> None:
         """Go to a position, or on from it, and save the attack in the game."""
 
-        def work(limits: SearchLimits) -> tuple[Position, moves.Move, Step]:
+        def work(limits: SearchLimits) -> tuple[AttackPosition, moves.Move, Step]:
             after = advanced(self._target, start, decision) if decision else start
             move = moves.Write(attack_text(after.decisions))
             return after, move, play(self._session.step.position, move, limits)
 
-        def done(found: tuple[Position, moves.Move, Step]) -> None:
+        def done(found: tuple[AttackPosition, moves.Move, Step]) -> None:
             after, move, step = found
             self._session.commit_moves([(move, step)])
             self.furthest = after if decision else self.furthest
@@ -219,7 +222,7 @@ class AttackPlay:
     def _ask_enemy(self) -> None:
         now = self._screen.now
 
-        def found(advice: Advice) -> None:
+        def found(advice: AttackHint) -> None:
             text = words.advice_words(now, advice)
             if not advice.rest:
                 self._screen.announce(text)
@@ -319,7 +322,7 @@ class DeadEndLine(Static):
     def cancel(self) -> None:
         self._cancelled.set()
 
-    def examine(self, now: Position, known: Sequence[Attack]) -> None:
+    def examine(self, now: AttackPosition, known: Sequence[Attack]) -> None:
         """Search from a position. A warning about an earlier one on its path stays until the answer comes."""
         self.cancel()
         made, old, is_open = now.decisions, self.dead_end, self._lookout.needs_search(now, known)

@@ -7,7 +7,7 @@ from levels.format.page.page import Page
 from levels.game import moves
 from levels.game.earlier_orders import with_own_roles, won_orders
 from levels.game.position import Step
-from levels.store.drafts import Draft
+from levels.store.drafts import DraftFile
 from levels.typed.versions import drops_edits, is_stored_whole
 from tui.app.screens.dialogs import Menu
 from tui.app.screens.typed.editor.host import Host, report_error
@@ -22,7 +22,7 @@ class DraftSync:
     No text is lost: one that the file cannot take, or that another editor overwrites, is kept as a copy.
     """
 
-    def __init__(self, draft: Draft, editor: CodeEditor) -> None:
+    def __init__(self, draft: DraftFile, editor: CodeEditor) -> None:
         self._draft, self._editor = draft, editor
         self._loaded = editor.text
         """The last text that another editor is known to have had."""
@@ -72,7 +72,7 @@ class DraftSync:
 # Brings the player's earlier work into the editor: a saved protocol, or one that was built from cards.
 
 
-def choose_protocol(screen: Host, page: Page, draft: Draft, then: Callable[[str], None]) -> None:
+def choose_protocol(screen: Host, page: Page, draft: DraftFile, then: Callable[[str], None]) -> None:
     """Offer the saved protocols and the copies of the draft, and pass the chosen text to `then`."""
     saved = saved_texts(page, screen.session.step.position, draft.copies())
 
@@ -83,7 +83,7 @@ def choose_protocol(screen: Host, page: Page, draft: Draft, then: Callable[[str]
     screen.game.push_screen(Menu("Your protocols", list(saved.values()), "open"), chosen)
 
 
-def replace_text(screen: Host, draft: Draft, worker: Worker, text: str) -> None:
+def replace_text(screen: Host, draft: DraftFile, worker: Worker, text: str) -> None:
     """Replace the editor's text. The old one is saved first, so that the list of protocols has it."""
     old = screen.editor.text
 

@@ -7,7 +7,7 @@ from textual.widget import Widget
 
 from engine.oracle.question import Result, SearchLimits
 from levels.cards.text.file import text_of
-from levels.explain.edits import Edit
+from levels.explain.edits import LastEdit
 from levels.format.level import Level
 from levels.format.page.page import Page, page_of
 from levels.typed.rulings import Ruling, as_typed, tidied
@@ -19,7 +19,7 @@ from tui.platform import IN_BROWSER
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import InkLine, Tone, crop
 from tui.view.typed.notes import never_ran_note
-from tui.view.typed.results import Progress, amounts, following, headline, open_records, victory
+from tui.view.typed.results import AttackFindings, amounts, following, headline, open_records, victory
 
 
 class Results:
@@ -29,7 +29,7 @@ class Results:
         self._screen = screen
         self.longer: dict[str, Ruling] = {}
         """By text, the result of its proof or longest attack. These are not moves, so the stars stay."""
-        self.edits: dict[str, Edit] = {}
+        self.edits: dict[str, LastEdit] = {}
         """By text, how it differs from the try before it."""
 
     @property
@@ -113,22 +113,22 @@ class SearchProgress:
     def __init__(self, text: str, wait: Wait, header: Widget, *others: Widget) -> None:
         self.text, self.wait, self._views = text, wait, (header, *others)
         self.results: Mapping[int, Result] = {}
-        self._progress = Progress()
-        self.on_report: Callable[[Progress], None] = lambda _: None
+        self._progress = AttackFindings()
+        self.on_report: Callable[[AttackFindings], None] = lambda _: None
         self.show: Show | None = None
         """In a browser, the contender's run. Only one job runs there at a time, so the search records it."""
 
     def reporting(self, page: Page, limits: SearchLimits) -> SearchLimits:
         """The limits, with callbacks by which a search reports its progress here, from any thread."""
 
-        def post(progress: Progress) -> None:
+        def post(progress: AttackFindings) -> None:
             if IN_BROWSER and progress.contender and self.show is None:
                 self.show = recorded(progress.contender)
             self._views[0].call_later(self._show, progress)
 
         return following(page, self.text, post, limits)
 
-    def _show(self, progress: Progress) -> None:
+    def _show(self, progress: AttackFindings) -> None:
         self._progress, self.results = progress, progress.results
         for each in self._views:
             each.refresh()

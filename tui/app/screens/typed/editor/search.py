@@ -10,7 +10,7 @@ from textual.widgets import Static
 
 from engine.oracle.question import SearchLimits
 from engine.simulator.host import SimulatorUnavailableError
-from levels.explain.edits import Edit
+from levels.explain.edits import LastEdit
 from levels.format.page.page import Page
 from levels.game import moves
 from levels.game.play import play
@@ -33,7 +33,7 @@ from tui.app.widgets.selectable import Drawn
 from tui.platform import IN_BROWSER
 from tui.view.draw.lines import InkLine, Tone
 from tui.view.typed.notes import contender_lines, proof_note
-from tui.view.typed.results import Progress, mark
+from tui.view.typed.results import AttackFindings, mark
 
 
 class EnemySearch:
@@ -70,13 +70,13 @@ class EnemySearch:
         text, previous = tidied(typed), self._results.last_result
         assert isinstance(task, BlankPage)
 
-        def search(limits: SearchLimits) -> tuple[Position, Step, Step, Edit | None]:
+        def search(limits: SearchLimits) -> tuple[Position, Step, Step, LastEdit | None]:
             ruling = task.ruling(text, limits)
             written = play(before := self._screen.session.step.position, moves.Write(typed), limits)
             run = play(written.position, moves.Dispatch(), limits, known=KnownResult(text, ruling))
             return before, written, run, last_edit(previous, ruling)
 
-        def done(found: tuple[Position, Step, Step, Edit | None]) -> None:
+        def done(found: tuple[Position, Step, Step, LastEdit | None]) -> None:
             before, written, run, edit = found
             if edit:
                 self._results.edits[text] = edit
@@ -126,7 +126,7 @@ class EnemySearch:
         self._worker.start(work, ended, wait, failed)
         self._screen.redraw()
 
-    def _show_contender(self, search: SearchProgress, progress: Progress) -> None:
+    def _show_contender(self, search: SearchProgress, progress: AttackFindings) -> None:
         """Show the protocol at work during the long attack, unless the player has turned to something else."""
         screen, game = self._screen, self._screen.game
         if search is not self.running:

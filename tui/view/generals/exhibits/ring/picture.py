@@ -273,7 +273,7 @@ class Rider(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Picture:
+class RingPicture:
     """The picture of the ring. A cursor position is a process and the index of a letter below its tent.
 
     Attributes:

@@ -24,8 +24,8 @@ from tui.view.generals.exhibits.ring.picture import (
     MAX_IN_RING,
     EditableMessage,
     Hand,
-    Picture,
     Rider,
+    RingPicture,
     Tent,
 )
 from tui.view.stage.account import Account, Cause
@@ -39,7 +39,7 @@ _NOT_YOU = joined("cannot be ", YOU), joined("not ", YOU)
 
 
 @dataclass(frozen=True)
-class Ring(Picture, Exhibit):
+class Ring(RingPicture, Exhibit):
     """The ring of tents, with the player's choices.
 
     Attributes:
@@ -78,7 +78,7 @@ class Ring(Picture, Exhibit):
             *all_prose((Line(self.forecast, "muted"),) if self.forecast else (), room.width, room.glyphs),
         ]
         space = replace(room, height=room.height - len(below), cursor=None if self.menu else room.cursor)
-        ring = Picture.draw(self._with_offer(room.cursor), space)
+        ring = RingPicture.draw(self._with_offer(room.cursor), space)
         spots = [replace(spot, y=spot.y + len(ring.lines)) for spot in menu.spots]
         return Drawing(
             [*ring.lines, *below], spots or [spot for spot in ring.spots if spot.at in self.choices()]
