@@ -12,10 +12,9 @@ from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board
 from tui.view.board.scene import Scene, scene_of
 from tui.view.generals.exhibits.ring import picture
-from tui.view.generals.exhibits.ring import scene as ending
 from tui.view.generals.exhibits.ring.picture import LIST_HEIGHT, MAX_AT_TENT, MAX_IN_RING, Rider, vote_table
 from tui.view.generals.exhibits.ring.scene import Ring, as_example, focused, letters
-from tui.view.generals.headline import account_of, headline, is_army, outcome, with_lies
+from tui.view.generals.headline import account_of, headline, is_army, outcome, shows_example, with_lies
 from tui.view.stage.optional.purse import balance
 from tui.view.stage.visibility import Visibility, run_visibility
 
@@ -26,7 +25,7 @@ def build(snapshot: Snapshot, board: Board) -> Scene | None:
     model, goal = snapshot.model, snapshot.goal
     if not isinstance(model, Model) or snapshot.part.role == "general":
         return None
-    example = ending.shows_example(snapshot)
+    example = shows_example(snapshot)
     sight = run_visibility(with_lies(snapshot) if example else snapshot, model)
     account, camps, army = account_of(sight), picture.tents(sight), is_army(sight)
     revealed = sight.run.over and sight.viewers is None and bool(account.followers)
