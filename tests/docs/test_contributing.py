@@ -6,7 +6,7 @@ from importlib import import_module
 
 import pytest
 
-from tests.docs.pages import text
+from tests.docs.pages import ROOT, text
 
 TOURS = [text("CONTRIBUTING.md"), text("docs/reference/checker-tour.md")]
 PAGE = "".join(TOURS)
@@ -34,3 +34,16 @@ def test_each_name_is_defined_in_its_file(file, name):
 @pytest.mark.parametrize(("file", "name"), SCRIPTS)
 def test_each_class_is_defined_in_its_script(file, name):
     assert f"export class {name} " in text(file)
+
+
+def test_the_table_of_screens_names_files_that_exist():
+    table = text("docs/reference/architecture.md").partition("| what you see |")[2].partition("\n\n")[0]
+    rows = [line.split("|")[2:4] for line in table.splitlines()[2:]]
+    paths = [
+        ROOT / folder / name
+        for row in rows
+        for folder, cell in zip(("tui/app/screens", "tui/view"), row, strict=True)
+        for name in re.findall(r"`(\S+(?:/|\.py))`", cell)
+    ]
+    assert paths
+    assert [path for path in paths if not path.exists()] == []

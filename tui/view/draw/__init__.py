@@ -1,1 +1,1 @@
-"""The panel types. Each module has a panel's data, its drawing and its plain text."""
+"""Cells, lines, glyphs and sketches, and the types of panel, each with its drawing and its plain text."""

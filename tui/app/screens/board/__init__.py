@@ -1,1 +1,1 @@
-"""Playing a level on the board, as a general, a traitor or the network, and replaying a saved game."""
+"""The play screen, which the generals and the cards share, and the replay of a saved game."""
