@@ -8,6 +8,7 @@ import pytest
 
 from levels.codex import entries
 from levels.format.campaign import Campaign, shipped
+from levels.format.exam_file import with_level_id
 from levels.format.io.files import TextFile
 from levels.game import opening
 from tests.levels.cards.examples import SUPPER
@@ -57,12 +58,13 @@ def test_a_script_has_the_numbers_of_retired_levels_and_a_person_those_of_their_
 @pytest.mark.parametrize("scripted", [True, False])
 def test_a_new_level_comes_last_wherever_it_is_in_its_chapter(scripted):
     first, *others = shipped().chapters
-    grown = Campaign((replace(first, sources=(TextFile("supper.toml", SUPPER), *first.sources)), *others))
+    new = TextFile("new-level.toml", with_level_id(SUPPER, "supper", "new-level"))
+    grown = Campaign((replace(first, sources=(new, *first.sources)), *others))
     before, after = (
         [card.id for part in numbered_cards(pack, scripted) for card in part] for pack in (shipped(), grown)
     )
-    assert [id for id in after if id != "supper"] == before
-    assert after.index("supper") > after.index("vote-again")
+    assert [id for id in after if id != "new-level"] == before
+    assert after.index("new-level") > after.index("vote-again")
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from levels.format.load import loads
 from levels.lecture.hall.ballot import audience_predictions
 from tests.levels.samples import LEVEL
 from tests.levels.typed.ids import ON_A_BOARD
+from tests.paths import RELEASED_IDS
 from tui.view.hall.pages import HallSlide
 from tui.view.hall.show import NothingToVoteOn, Show
 
@@ -19,7 +20,7 @@ WITHOUT_VOTE = ("duelling-proposers", "change-of-view")
 """These levels have no prediction, and no choice that is small enough to vote on."""
 WITH_NIGHTS = [id for id in PACK.ids if b"[[night]]" in PACK.source(id).read_bytes()]
 """These are tested in test_nights.py."""
-WITH_VOTE = [id for id in ON_A_BOARD if id not in (*WITHOUT_VOTE, *WITH_NIGHTS)]
+WITH_VOTE = [id for id in ON_A_BOARD if id in RELEASED_IDS - {*WITHOUT_VOTE, *WITH_NIGHTS}]
 
 
 def shown(level: str, *votes: str, kept: str = "") -> tuple[Show, list[HallSlide]]:

@@ -167,13 +167,14 @@ class Road(Static):
         return self._is_unfolded or self._here in self.foldable
 
     def show_optional(self, show: bool) -> None:
-        """Also select this chapter's first level that appears, or a visible level if this one disappears."""
+        """Also select the first level that appears from this chapter on, or a visible one if this one goes."""
         here = self._here
         if not show and here in self.foldable:
             here = next(id for id in reversed(self.ids[: self.cursor]) if id not in self.foldable)
         elif show and here != EXAM:
-            appearing = (self._hidden - self._absent).intersection(self._pack.chapter_of(here).names)
-            here = next((id for id in self.ids if id in appearing), here)
+            appearing = self._hidden - self._absent
+            start = min(map(self.ids.index, self._pack.chapter_of(here).names))
+            here = next((id for id in self.ids[start:] if id in appearing), here)
         self._is_unfolded, self.cursor = show, self.ids.index(here)
 
     def move_cursor(self, step: int) -> None:

@@ -92,6 +92,12 @@ async def test_in_an_extra_space_changes_and_enter_runs(tmp_path: Path, id: str)
         assert you.session.run.picks
 
 
+def test_showing_the_optional_levels_selects_one_even_if_this_chapter_has_none() -> None:
+    road = Road(shipped(), Progress(), "", False)
+    road.show_optional(True)
+    assert road.card.id == next(iter(extras()))
+
+
 def test_hiding_a_chapter_of_optional_levels_selects_the_last_level_of_the_path() -> None:
     road = Road(shipped(), Progress(), "", False)
     road.cursor = road.ids.index("senate")

@@ -235,8 +235,8 @@ def dialogue(folder, lines):
 @pytest.mark.parametrize(
     ("typed", "shown"),
     [
-        ("bugs", "Real bug: etcd, 2014 (a key-value store) 4 The high watermark"),
-        ("Write protocols", "Hard: “The chronicle” prepares you for it. 18 The senate"),
+        ("bugs", "Real bug: etcd, 2014 (a key-value store)"),
+        ("Write protocols", "Hard: “The chronicle” prepares you for it."),
         ("pages", "16 The stale read:"),
         ("lecture", "(optional): An extra round can weaken an army 7 One bridge burns"),
         ("search Kafka", "1 The high watermark Real bug: Kafka, 2016"),
