@@ -1,10 +1,12 @@
 """One table of commands feeds the bindings, the footer, the help and the palette."""
 
+import re
 from collections import Counter
 
 import pytest
 
 from levels.game.session import LevelSession
+from tests.docs.pages import ROOT
 from tests.tui.small_pack import PACK
 from tui.app.input.key_bindings import KeyBindings
 from tui.app.input.keymap import BY_ID, COMMANDS, LETTERS, Scope, bindings, fit, scope_commands, shown
@@ -119,3 +121,13 @@ def test_custom_bindings_are_validated(changed: dict[str, str], used: dict[str, 
 def test_a_newer_command_gives_way_to_a_key_from_the_settings() -> None:
     keyring = KeyBindings(validate_bindings({"undo": "z"})[0])
     assert [keyring.key(id) for id in ("undo", "letter-z", "letter-k")] == ["z", "Z", "k"]
+
+
+def test_every_command_has_its_method_or_is_named_by_an_editor():
+    """A screen calls `do_<id>`, unless it first hands the command to a helper that compares the ID."""
+    files = (file for file in (ROOT / "tui/app").rglob("*.py") if "input" not in file.parts)
+    source = "".join(file.read_text("utf-8") for file in files)
+    methods = {name.replace("_", "-") for name in re.findall(r"def do_(\w+)", source)} - {"letter", "panel"}
+    ids = {id for id in BY_ID if not id.startswith(("letter-", "panel-"))}
+    assert methods <= ids
+    assert [id for id in ids - methods if f'"{id}"' not in source] == []
