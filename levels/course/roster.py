@@ -131,7 +131,7 @@ class Roster:
     @cached_property
     def directory(self) -> Directory:
         """The index for typed lookups. Its keys are the main IDs."""
-        return Directory({each.id: each.identifiers or _untyped_identity(each) for each in self.students})
+        return Directory({each.id: each.identifiers or _default_identity(each) for each in self.students})
 
     @cached_property
     def _by_normalized_id(self) -> dict[str, Student]:
@@ -181,8 +181,8 @@ def read_roster(path: str | os.PathLike[str]) -> Roster:
     return _roster(file, sheet, table)
 
 
-def _untyped_identity(student: Student) -> Identity:
-    """The identity of a student that a program created without typed identifiers."""
+def _default_identity(student: Student) -> Identity:
+    """The identity of a student who has no typed identifiers, such as those of `roster_of`."""
     ids = (Identifier("id", each) for each in (student.id, *student.ids))
     return (*ids, Identifier("email", student.email), Identifier("name", student.name))
 

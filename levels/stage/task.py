@@ -69,14 +69,12 @@ class Repaired:
     Attributes:
         says: the better rule, in one sentence.
         before, after: the outcome of the attack under each rule, in one sentence each.
-        ends: ignored.
         heads: the labels for `before` and `after`.
     """
 
     says: str
     before: str
     after: str
-    ends: tuple[tuple[str, str, str], ...] = ()
     heads: tuple[str, str] = ("Your moves", "The same moves now")
 
 

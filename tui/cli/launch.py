@@ -162,12 +162,13 @@ def present(
         raise CommandError("--address and --port are for voting by phone: add --phones")
     if plain or no_terminal():
         from tui.plain import Ended
-        from tui.plain.console import Console, paged
+        from tui.plain.console import Console
         from tui.plain.present import present as present_plain
 
         _require_stdin()
         try:
-            with paged(console := Console(sys.stdin, sys.stdout, home=home)):
+            console = Console(sys.stdin, sys.stdout, home=home)
+            with console.paged():
                 present_plain(console, home, show)
         except Ended:
             if not is_report:
@@ -385,14 +386,13 @@ def _play_plain(
     from levels.game.move_rules import Refused
     from tui.plain import Ended, PlainGame, play_level
     from tui.plain.campaign import campaign
-    from tui.plain.console import paged
 
     gc.enable()
     _require_stdin()
     game = PlainGame(sys.stdin, sys.stdout, Refused, home=home)
     has_quit = False
     try:
-        with paged(game):
+        with game.paged():
             if setting is not None:
                 from levels.war_room import open_war_room
 

@@ -34,17 +34,12 @@ SECTIONS: Final = {
 
 class SectionedGroup(click.Group):
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Commands that a program has added come last."""
-        sections = {title: names.split() for title, names in SECTIONS.items()}
-        sections["Other commands"] = sorted(set(self.commands).difference(*sections.values()))
         width = max(map(len, self.commands))
-        for title, names in sections.items():
-            shown = [name for name in names if name in self.commands and not self.commands[name].hidden]
-            if shown:
-                with formatter.section(title):
-                    formatter.write_dl(
-                        [(name.ljust(width), self.commands[name].get_short_help_str(100)) for name in shown]
-                    )
+        for title, names in SECTIONS.items():
+            with formatter.section(title):
+                formatter.write_dl(
+                    [(name.ljust(width), self.commands[name].get_short_help_str(100)) for name in names.split()]
+                )
 
 
 # The subcommands.

@@ -63,6 +63,19 @@ class Console:
         self._notice_rows = 0
 
     @contextmanager
+    def paged(self) -> Iterator[None]:
+        """Print at most a screenful before each prompt, and the rest on request. Games run inside this."""
+        self._is_paged = True
+        try:
+            yield
+            # A script is not asked, since the program that writes it may be waiting for this one to end.
+            if not self.scripted and self._screenful()[1]:
+                self.offer("end? > ")
+        finally:
+            self._print_held(is_last=True)
+            self._is_paged = False
+
+    @contextmanager
     def ranked(self, rank: Rank | None = None, name: str = "") -> Iterator[None]:
         """Give a rank to what is printed inside. With a `name`, it stays together if it can."""
         rank = self._rank if rank is None else rank
@@ -257,23 +270,6 @@ def _set_encoding(script: TextIO) -> None:
         with suppress(UnsupportedOperation):
             script.reconfigure(errors="replace", newline=None)
             script.reconfigure(encoding=encoding_of(script.buffer.peek()), errors="replace")
-
-
-# Turns paging on. Without it, a `Console` prints everything at once, as programs that use it expect.
-
-
-@contextmanager
-def paged(console: Console) -> Iterator[None]:
-    """Print at most a screenful before each prompt, and the rest on request."""
-    console._is_paged = True
-    try:
-        yield
-        # A script is not asked, since the program that writes it may be waiting for this one to end.
-        if not console.scripted and console._screenful()[1]:
-            console.offer("end? > ")
-    finally:
-        console._print_held(is_last=True)
-        console._is_paged = False
 
 
 # The words that plain mode prints in place of key names.

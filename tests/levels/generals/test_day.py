@@ -206,4 +206,4 @@ repair = { scenario = { mutant = "none" }, says = "Saved." }
     stage: Any = loads(HEAD + text).stages[0]
     repaired = FaultInjectionTask(stage, stage.task).repaired(DayState((Fault(2, "capture"),)))
     outcome = "A1, A2 and A3 accepted ATTACK at 1"
-    assert repaired == Repaired("Saved.", outcome, outcome, ())
+    assert repaired == Repaired("Saved.", outcome, outcome)

@@ -16,10 +16,9 @@ from levels.course.pack import open_pack
 from levels.format.page.page import page_of
 from levels.store.home import Home
 from tests.levels.course.samples import ACCEPT_SOLUTIONS
-from tests.levels.typed.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, LEVEL, NO_DISK, STARTER, TWO_PHASE
+from tests.levels.typed.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, NO_DISK, STARTER, TWO_PHASE
 from tests.quick_wins import quick_wins
 from tests.soak import soak
-from tui.app.modes.orders_watcher import OrdersWatcher
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow
@@ -78,11 +77,6 @@ def test_an_error_in_the_code_comes_with_the_run_that_causes_it(play, capsys):
     result = json.loads(capsys.readouterr().out)
     assert (result["file"], result["line"], result["error"]) == ("zero.txt", 13, err.strip())
     assert len(result["run"]["simplest"]) == result["run"]["held"][-1]["step"] == 5
-    watcher = OrdersWatcher(LEVEL, "zero.txt", None)
-    watcher.poll()
-    first, *steps = watcher.job.result()
-    watcher.close()
-    assert (first.board.status, len(steps)) == (err.strip(), 5)
     said = play("treaty", "run zero.txt")
     assert "- State . after step" in said
     assert "raises an error, with votes = [True, True]" in " ".join(said.split())
@@ -91,15 +85,6 @@ def test_an_error_in_the_code_comes_with_the_run_that_causes_it(play, capsys):
 def test_challenge_prints_the_task_with_its_names(capsys):
     assert run(["challenge", "treaty"]) == 0
     assert {"OTHERS", "sign()", "Fever"} <= set(capsys.readouterr().out.split())
-
-
-def test_watch_shows_the_decisive_step_first():
-    watcher = OrdersWatcher(LEVEL, "no-disk.txt", None)
-    watcher.poll()
-    first, *steps = watcher.job.result()
-    watcher.close()
-    assert "fails in Fever" in first.board.header.title
-    assert first.board.scene == steps[-2].board.scene, "the crash comes before the last step"
 
 
 def test_plain_mode_says_that_hints_were_skipped(play):

@@ -16,7 +16,6 @@ from levels.generals.exam_paper.paper import GROUPS, generators
 from levels.generals.tasks.cases import CasesTask
 from tests.campaign.plain_player import opened
 from tui.plain import Ended, PlainGame
-from tui.plain.console import paged
 from tui.plain.options import options
 from tui.view.board.as_text import panel_lines
 from tui.view.game_board import bet_panel, board_of
@@ -52,7 +51,7 @@ def screens_of(request, monkeypatch):
 
     def play(session):
         terminal = Terminal(columns, is_typed)
-        with suppress(Ended), paged(game := PlainGame(terminal, terminal.out, Refused)):
+        with suppress(Ended), (game := PlainGame(terminal, terminal.out, Refused)).paged():
             game.play(session)
         return terminal.screens
 

@@ -23,7 +23,7 @@ from tests.tui.readable.moments import steps
 from tests.tui.readable.prompts import words
 from tui.cli.entry import run
 from tui.plain import Ended, PlainGame
-from tui.plain.console import Console, paged
+from tui.plain.console import Console
 from tui.view.results.ending import ending
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
@@ -61,7 +61,7 @@ class Reader(io.StringIO):
         return "" if line is None else f"{line}\n"
 
     def play(self, session):
-        with suppress(Ended), paged(game := PlainGame(self, self.out, Refused)):
+        with suppress(Ended), (game := PlainGame(self, self.out, Refused)).paged():
             game.play(session)
         self.look()
         return self.replies
@@ -188,19 +188,19 @@ def test_a_piped_menu_shows_the_main_path_and_not_the_retired_levels_that_come_f
 
 def test_a_player_is_asked_before_the_game_ends_on_a_full_screen():
     reader = Reader([])
-    with paged(console := Console(reader, reader.out)):
+    with (console := Console(reader, reader.out)).paged():
         console.say("\n".join(map(str, range(60))))
     assert "\n59\n" in reader.replies[0][-1]
 
 
 def test_lines_sets_the_height(monkeypatch):
     monkeypatch.setenv("LINES", "9999")
-    with paged(console := Console(io.StringIO(), out := io.StringIO())):
+    with (console := Console(io.StringIO(), out := io.StringIO())).paged():
         console.say("line\n" * 500)
     assert Counter(out.getvalue().split()) == {"line": 500}
 
 
-@pytest.mark.parametrize("paging", [paged, nullcontext])
+@pytest.mark.parametrize("paging", [Console.paged, nullcontext])
 def test_a_code_that_is_taller_than_the_screen_is_never_cut(paging):
     with paging(console := Console(io.StringIO("rest\nrest\n"), out := io.StringIO())):
         console.say("Send this:")

@@ -3,15 +3,11 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from engine.oracle.question import DEFAULT_LIMITS
 from levels.cards.text.file import read_text
 from levels.cards.text.program import LIMITS, check
 from levels.format.io.errors import LevelErrors
 from levels.format.level import Level
-from levels.format.page.page import page_of
-from levels.typed.rulings import ErrorInRun, rule_file
 from tui.app.modes.challenge_watcher import FileWatcher
-from tui.view.reports import protocol_slides
 from tui.view.reports.challenge_slides import mistake_slides
 from tui.view.reports.orders_file import Report, progress_slides, result_slides
 from tui.view.reports.playback import Slide
@@ -28,13 +24,6 @@ class OrdersWatcher(FileWatcher):
     def _result_slides(self, progress: Callable[[int], None], stopped: Callable[[], bool]) -> list[Slide]:
         limits = replace(LIMITS, stop=stopped, on_progress=progress)
         try:
-            if self._level.is_page:
-                ruling = rule_file(
-                    page_of(self._level), self._file, replace(limits, states=DEFAULT_LIMITS.states)
-                )
-                return protocol_slides.result_slides(self._level.id, ruling)
             return result_slides(Report(check(self._level, read_text(self._file), self._night, limits)))
-        except ErrorInRun as error:
-            return protocol_slides.result_slides(self._level.id, error.ruling, str(error.errors[0]))
         except LevelErrors as mistake:
             return mistake_slides(self._level.id, str(mistake.errors[0]), ())

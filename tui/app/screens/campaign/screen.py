@@ -55,8 +55,8 @@ class CampaignScreen(GameScreen):
     BINDINGS = bindings("campaign")
     HORIZONTAL_BREAKPOINTS = [(0, "-slim"), (76, "-narrow"), (120, "-wide")]
 
-    def __init__(self, level: str = "", first: bool = False) -> None:
-        """`level` is the id of the level to select; by default, the next one to play. `first` is unused."""
+    def __init__(self, level: str = "") -> None:
+        """`level` is the id of the level to select; by default, the next one to play."""
         super().__init__()
         self._wanted = level
         self._track = Track.LECTURE
