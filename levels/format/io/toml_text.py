@@ -1,4 +1,9 @@
-"""Writes data as TOML text."""
+"""Writes data as TOML text.
+
+The exact text matters, so a library such as tomli-w cannot replace this module: it lays out arrays and tables
+differently. `assign` compares the files that it would write with those that an earlier release handed out,
+and the same pack must give the same bytes. The war room also writes single values with `toml_value`.
+"""
 
 import json
 from collections.abc import Iterator, Mapping

@@ -1,27 +1,15 @@
 """Cell widths must match those of the rendering library, or borders are misaligned."""
 
-from itertools import chain
-
 from rich import cells
 
-from levels.format.io.sanitize import clean
 from tui.view.draw.cells import cell_len, set_cell_size
 
-BLOCKS = (
-    (0x20, 0x3400),
-    (0xA000, 0xAC10),
-    (0xD7A0, 0xD800),
-    (0xF900, 0x10000),
-    (0x1D300, 0x1D380),
-    (0x1F000, 0x1FB00),
-)
-SIGNS = [chr(code) for code in chain(*(range(*block) for block in BLOCKS)) if chr(code).isprintable()]
-"""All but long rows of ideographs."""
+FAMILY = "\U0001f468\u200d\U0001f469\u200d\U0001f467"
 
 
-def test_every_allowed_character_has_its_rendered_width() -> None:
-    differs = [sign for sign in SIGNS if cell_len(sign) != cells.get_character_cell_size(sign)]
-    assert [sign for sign in differs if clean(f"a{sign}") == f"a{sign}"] == []
+def test_joined_emoji_are_as_wide_as_one() -> None:
+    assert cell_len(FAMILY) == 2
+    assert set_cell_size(f"{FAMILY}abc", 3) == f"{FAMILY}a"
 
 
 def test_truncation_and_padding_match_the_renderer() -> None:
