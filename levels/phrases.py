@@ -11,23 +11,8 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT, Order
 from engine.model.properties import find_property
 from engine.model.transitions import Model
 from engine.protocols.two_generals.messengers import BundleMessage
-from engine.util.grammar import quantity, upper
+from engine.util.grammar import upper
 
-count = quantity
-
-_COUNTS = [
-    "no",
-    "one",
-    "two",
-    "three",
-    "four",
-    "five",
-    "six",
-    "seven",
-    "eight",
-    "nine",
-    "ten",
-]
 TIE = "tie"
 BOTH = "attack and retreat"
 _SHOWN = {ATTACK: "ATTACK", RETREAT: "RETREAT", BOTH: "ATTACK and RETREAT"}
@@ -75,11 +60,6 @@ def quoted(text: str) -> str:
     return text if text.startswith("“") else f"“{text}”"
 
 
-def number_word(number: int) -> str:
-    """A number as a word up to ten, then in digits."""
-    return _COUNTS[number] if number < len(_COUNTS) else str(number)
-
-
 def round_of_total(model: Model, round_: int) -> str:
     """A round with the total: "round 2 of 3", "letter 1 of 4"."""
     name, last = round_label(model.machine, round_), round_label(model.machine, model.machine.rounds)
@@ -90,17 +70,6 @@ def round_text(model: Model, round_: int) -> str:
     """A round in a sentence: "round 2", "letter 4"."""
     name = round_label(model.machine, round_)
     return name if name[-1].isdigit() else f"the {name}"
-
-
-def plural(number: int, noun: str) -> str:
-    """A number with a noun: "one lie", "three lies"."""
-    return f"{number_word(number)} {noun}{'' if number == 1 else 's'}"
-
-
-def amount(count: int, unit: str) -> str:
-    """A number with its unit: "1,200 words", "1 road", "1 box"."""
-    one = unit.removesuffix("es" if unit.endswith(("xes", "ches", "shes", "sses")) else "s")
-    return f"{count:,} {one if count == 1 else unit}"
 
 
 def format_sentence(text: str) -> str:

@@ -1,12 +1,35 @@
 """Plurals, lists and capital letters."""
 
 from collections.abc import Sequence
+from typing import Final
+
+_NUMBER_WORDS: Final = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten")
+_TAKES_ES: Final = ("x", "ch", "sh", "ss")
 
 
-def quantity(number: int, word: str) -> str:
-    """A number with its noun: "1 step", "2 steps", "2 crashes"."""
-    ending = "es" if word.endswith(("x", "ch", "sh", "ss")) else "s"
-    return f"{number} {word}{'' if number == 1 else ending}"
+def plural(number: float, noun: str) -> str:
+    """The form of a noun that agrees with a number: "step", "steps", "crashes"."""
+    if number == 1:
+        return noun
+    return noun + ("es" if noun.endswith(_TAKES_ES) else "s")
+
+
+def quantity(number: int, noun: str, *, in_words: bool = False) -> str:
+    """A number with its noun: "1 step", "2 crashes", or in words "two crashes"."""
+    return f"{number_word(number) if in_words else number} {plural(number, noun)}"
+
+
+def amount(number: int, unit: str, *, more: bool = False) -> str:
+    """A number with a unit as level files and measures spell it: "1,200 words", "1 more crash", "3 gold"."""
+    if number == 1:
+        stem = unit.removesuffix("es")
+        unit = stem if stem != unit and stem.endswith(_TAKES_ES) else unit.removesuffix("s")
+    return f"{number:,} {'more ' if more else ''}{unit}"
+
+
+def number_word(number: int) -> str:
+    """A number as a word up to ten, then in digits."""
+    return _NUMBER_WORDS[number] if number < len(_NUMBER_WORDS) else str(number)
 
 
 def join_names(names: Sequence[str]) -> str:

@@ -22,7 +22,7 @@ from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.run import Run
 from engine.oracle.question import MAX_STATES, Explanation, SearchLimits, stopped_after
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.cards.edits import Edit, edit_towards, edits, next_edit
 from levels.cards.explain.diagnosis import explain
 from levels.cards.line_order import order_note
@@ -40,7 +40,6 @@ from levels.format.orders.tables import NightHint
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.key_text import KeyText
-from levels.phrases import amount
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import TIERS, Judgement, KnownResult, OracleHint, PendingJudgement, Task, Tier
@@ -547,7 +546,7 @@ def _is_untouched(trace: Trace) -> bool:
 
 
 def _against_par(used: int, par: Par) -> str:
-    works = f"your attack works with {amount(used, 'tricks') if used else 'reordering alone'}"
+    works = f"your attack works with {quantity(used, 'trick') if used else 'reordering alone'}"
     if used < par.tricks:
         return f"{works}, which beats the best known, {par.tricks}"
     if used and used == par.tricks:

@@ -15,12 +15,11 @@ from engine.language.parse.syntax import CodeError
 from engine.language.program import Program
 from engine.language.run.typed_machine import TypedMachine
 from engine.language.setup import FaultModel, HandlerId, Handlers
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, quantity, upper
 from levels.fates import journeys_of, reactions_of
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
 from levels.format.orders.tables import Words
-from levels.phrases import count
 
 _FEW_NUMBERS: Final = 9
 """The most lies that are listed one by one, if they differ only in a number."""
@@ -114,7 +113,7 @@ class Trick(NamedTuple):
         assert reaction is not None
         assert crash is not None
         if isinstance(crash, Cut):
-            return f"in line {int(crash)}, after {count(crash.messages, 'letter')}"
+            return f"in line {int(crash)}, after {quantity(crash.messages, 'letter')}"
         if not crash and reaction.envelope:
             return "while opening the letter, which is then lost"
         if crash >= len(reaction.lines):
@@ -377,12 +376,12 @@ def runs_text(night: Night, orders: Handlers | None = None) -> str:
 def powers_text(enemy: FaultModel, words: Words) -> str:
     unlimited = f"any number of {'lost, late or repeated' if enemy.asynchronous else 'lost'} letters"
     powers = (
-        unlimited if enemy.captures is None else count(enemy.captures, "lost letter"),
+        unlimited if enemy.captures is None else quantity(enemy.captures, "lost letter"),
         "reordering" if enemy.reorders else "",
-        count(enemy.delays, "long delay"),
-        count(enemy.holds, "held letter"),
+        quantity(enemy.delays, "long delay"),
+        quantity(enemy.holds, "held letter"),
         f"{enemy.crashes} {words.crash if enemy.crashes == 1 else words.crashes}",
-        count(enemy.lies, "lie"),
+        quantity(enemy.lies, "lie"),
     )
     reorders = enemy.reorders and not enemy.asynchronous
     amounts = enemy.captures != 0, reorders, enemy.delays, enemy.holds, enemy.crashes, enemy.lies

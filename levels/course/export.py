@@ -8,6 +8,7 @@ from typing import Final
 from weakref import WeakKeyDictionary
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import quantity
 from levels.course.assignment import submission_name
 from levels.course.grading import graded
 from levels.course.grading.homework import Homework
@@ -32,7 +33,6 @@ from levels.game.opening import mismatch_reason, replay
 from levels.game.saved_runs import saved_runs
 from levels.game.stars import NightWin
 from levels.key_text import KeyText
-from levels.phrases import count
 from levels.store.home import Home
 from levels.store.outputs import Outputs
 from levels.store.progress import SELECTED, GameSummary, OwnMark, Progress, with_marks
@@ -170,7 +170,7 @@ def write_submission(
         + also.get(id, "")
         for id, attempt in attempts.items()
     )
-    message = f"{named}: {count(len(started), 'attempt')} at {pack.title}{by_student}. Submit this file."
+    message = f"{named}: {quantity(len(started), 'attempt')} at {pack.title}{by_student}. Submit this file."
     if not home.student:
         message = KeyText(
             f"{message} It has no student ID: set one with strategikon whoami ID, "
@@ -235,7 +235,7 @@ def _unconfirmed_note(level: Level, every: Sequence[RankedGame]) -> str:
     if level.is_page and page_of(level).win_earns_all and any(each.won for each in every):
         return ""
     return "".join(
-        f"; your game recorded {count(each.recorded_stars, 'star')}, which cannot be confirmed here. "
+        f"; your game recorded {quantity(each.recorded_stars, 'star')}, which cannot be confirmed here. "
         "If grading does not confirm that either, your lecturer decides"
         for each in _unconfirmed(level, every)
     )

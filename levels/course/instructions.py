@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 
+from engine.util.grammar import plural, quantity
 from levels.course.assignment import SUFFIX, file_names, submission_name
 from levels.course.night_marks import has_attack, has_fix
 from levels.course.numbers import points_text
@@ -17,7 +18,6 @@ from levels.format.io.problems import join_words
 from levels.format.level import Level
 from levels.format.page.page import page_of
 from levels.format.upgrade.formats import PackFormat
-from levels.phrases import count
 from levels.typed.proofs import RULE_TEXTS
 from levels.typed.wins import par_of
 
@@ -166,7 +166,7 @@ def course_instructions(
     own_id = f" **{student}** is your student ID: {terms.own_id}." if student == _ANY_STUDENT else ""
     return _paragraphs(
         f"# {title}",
-        f"{count(len(pack.ids), 'level')}, maximum mark {points_text(pack.max_points)}.{due}\n"
+        f"{quantity(len(pack.ids), 'level')}, maximum mark {points_text(pack.max_points)}.{due}\n"
         f"Download {'your own file, ' if is_own else ''}`{file}`. Don't unzip it.{own_id}",
         _BROWSER.format(page=f"<{access.page}>") if access.page else "",
         _terminal(access.install, command) if access.install or not access.page else "",
@@ -271,7 +271,7 @@ def _parts(pack: Pack) -> Iterator[str]:
 
 
 def _amount(points: float) -> str:
-    return f"{points_text(points)} point{'' if points == 1 else 's'}"
+    return f"{points_text(points)} {plural(points, 'point')}"
 
 
 def general_instructions() -> str:

@@ -6,12 +6,12 @@ from typing import Annotated, Final, NamedTuple
 
 from pydantic import Field
 
+from engine.util.grammar import quantity
 from levels.course.numbers import out_of
 from levels.format.field_types import Table
 from levels.format.io.problems import Problem, join_words
 from levels.format.level import Level
 from levels.game.stars import NightWin, Score
-from levels.phrases import count
 from levels.stage.task import AttackStanding
 
 
@@ -46,14 +46,14 @@ def night_problems(
             yield Problem(path, f"{id} is an attack puzzle, not marked by night: remove this table", True)
         elif max(first, last) > nights:
             key = "first" if first > nights else "last"
-            yield Problem((*path, key), f"{id} has {count(nights, 'night')}: write a number up to {nights}")
+            yield Problem((*path, key), f"{id} has {quantity(nights, 'night')}: write a number up to {nights}")
         elif last < first:
             yield Problem((*path, "last"), f"night {last} comes before “first”: write {first} or more")
         elif upgraded and (first, last) != (1, nights):
             fix = "give the other nights a weight of 0 instead, or remove “upgraded”"
             yield Problem(path, f"attempts at the earlier pack have every night: {fix}", True)
         elif table.weights is not None and len(table.weights) != last - first + 1:
-            found = f"{count(len(table.weights), 'weight')} for {count(last - first + 1, 'night')}"
+            found = f"{quantity(len(table.weights), 'weight')} for {quantity(last - first + 1, 'night')}"
             yield Problem((*path, "weights"), f"{found}: write one for each night from {first} to {last}")
         elif table.weights is not None and not any(table.weights):
             yield Problem((*path, "weights"), "every weight is 0, so nothing can be earned: raise one")
@@ -125,7 +125,7 @@ class PartMark(NightMark):
         if self.win is None:
             why = "not solved"
         elif self.win.stage != ATTACK:
-            why = f"it gets past {count(self.win.stage, 'weather')} with faults"
+            why = f"it gets past {quantity(self.win.stage, 'weather')} with faults"
         else:
             why = "half points, because you took help" if self.win.hinted else "found on your own"
             if self.win.is_long:

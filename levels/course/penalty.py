@@ -3,6 +3,7 @@
 import re
 from typing import Final, NamedTuple
 
+from engine.util.grammar import plural
 from levels.course.numbers import out_of, points_text
 
 _PENALTY: Final = re.compile(r"(\d{1,4}(?:[.,]\d+)?) ?(%|points?|)")
@@ -23,7 +24,7 @@ class Penalty(NamedTuple):
 
     def in_words(self, maximum: float) -> str:
         points = self.per_day(maximum)
-        text = f"{points_text(points)} point{'' if points == 1 else 's'}"
+        text = f"{points_text(points)} {plural(points, 'point')}"
         return f"{text} ({self} of the maximum)" if self.unit == "%" else text
 
     def problem(self, maximum: float) -> str:

@@ -11,11 +11,11 @@ from dataclasses import dataclass, field
 from io import BytesIO, StringIO
 from typing import Any, Final
 
+from engine.util.grammar import quantity
 from levels.format.io.errors import decode_file, file_error
 from levels.format.io.files import Unreadable, read_bytes
 from levels.format.io.sanitize import clean
 from levels.format.io.text_encoding import decode_lossy, encoding_of
-from levels.phrases import count
 
 MAX_BYTES: Final = 8 * 2**20
 MAX_UNPACKED: Final = 64 * 2**20
@@ -76,7 +76,7 @@ class Sheet:
         # Some programs end every row with a separator.
         is_padded = len({len(row.cells) for row in rows}) == 1
         for row in rows:
-            sizes = f"this row has {count(len(row.cells), 'cell')}, but the header has {named}"
+            sizes = f"this row has {quantity(len(row.cells), 'cell')}, but the header has {named}"
             if len(row.cells) < named:
                 found[row.line] = f"{sizes}: add the missing ones, even if they are empty"
             elif (extra := row.cells[len(header.cells) or 1 :]) and (any(extra) or not is_padded):

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING, Any
 from engine.model.run import Run
 from engine.model.transitions import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits, Unanswerable
+from engine.util.grammar import amount
 from levels.format.level import Level
 from levels.game.level_cache import LevelCache
 from levels.game.position import Position
 from levels.stage.advice import hints
 from levels.stage.advice.solver_cache import last_winnable
-from levels.stage.amounts import amount
 from levels.stage.preview import is_answered
 from levels.stage.solution import Solution
 from levels.stage.task import TIERS, OracleHint, Task, Tier

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 from engine.model.machine import CARD_RULES, LEVEL_RULES, RULES
 from engine.model.versions import RulesVersion
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import quantity
 from levels.format.level import Level
 from levels.format.play_digest import play_digest
 from levels.format.play_id import new_play_id
@@ -368,7 +369,7 @@ def replay_session(
 
 
 def _end(won: bool, earned: int) -> str:
-    return f"won with {earned} star{'' if earned == 1 else 's'}" if won else "not won"
+    return f"won with {quantity(earned, 'star')}" if won else "not won"
 
 
 # Restores a game after its level file was edited, so that authors see a change without starting over.

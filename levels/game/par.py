@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Any
 
 from engine.model.run import Run
 from engine.model.transitions import Model
+from engine.util.grammar import amount, quantity
 from levels.format.level import Stage
 from levels.game.stars import best_lines, excess, long_nights, stars, unit_of
-from levels.phrases import amount
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import PAR_HIDDEN
 from levels.stage.task import Judgement, Task
@@ -31,7 +31,7 @@ def stake(position: "Position", tables: Stage) -> str:
     # The first board has enough to read, so this waits until the player has changed something.
     if level and level.counts_lines and position.status == "playing" and (best := best_lines(tables)):
         is_open = position.changed and position.run.now.phase == "writing" and _within_reach(position)
-        limit = f"at most {amount(best, 'lines')} in the blocks you can edit"
+        limit = f"at most {quantity(best, 'line')} in the blocks you can edit"
         return f"Short orders earn a star: {limit}" if is_open else ""
     if (
         goal.measure == "none"
@@ -77,7 +77,7 @@ def short_orders(position: "Position") -> str:
     lines, best = position.score.spent[stage], best_lines(level.stages[stage])
     if lines is None or best is None or lines > best:
         return ""
-    return f"{amount(lines, 'lines')}, {'as short as' if lines == best else 'shorter than'} the best known"
+    return f"{quantity(lines, 'line')}, {'as short as' if lines == best else 'shorter than'} the best known"
 
 
 def invitation(position: "Position") -> str:
@@ -93,7 +93,7 @@ def invitation(position: "Position") -> str:
     if night and extra(night) <= extra(night - 1):
         return ""
     which = "it" if position.status == "between" else f"stage {night + 1}"
-    best = amount(best_lines(level.stages[night]) or 0, "lines")
+    best = quantity(best_lines(level.stages[night]) or 0, "line")
     return f"Can you win {which} with {best} instead of {position.score.spent[night]}, for a star?"
 
 

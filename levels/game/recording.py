@@ -7,6 +7,7 @@ from typing import Any, Final, Literal
 
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import amount, quantity
 from levels.game import moves
 from levels.game.level_game import LevelGame
 from levels.game.move_rules import Refused
@@ -14,9 +15,7 @@ from levels.game.position import Game, Position, Viewing
 from levels.game.session import LevelSession, Record, Session, Shorthand
 from levels.game.viewing import HistoryViewing
 from levels.option_text import brief_title
-from levels.phrases import count
 from levels.stage.advice.solver_cache import losing_step
-from levels.stage.amounts import amount
 from levels.stage.snapshot import MoveKind, Snapshot
 from levels.stage.solution import Solution
 from levels.stage.tree import TimelineStep, Tree
@@ -252,7 +251,7 @@ class Recording(HistoryViewing):
 
 def _outcome(final: Position) -> str:
     if final.status == "won":
-        return f"Won, with {count(sum(star.earned for star in final.stars), 'star')}."
+        return f"Won, with {quantity(sum(star.earned for star in final.stars), 'star')}."
     return {"lost": "Lost.", "over": "The run is over."}.get(final.status, "The attempt stops here.")
 
 

@@ -3,10 +3,9 @@
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
-from engine.util.grammar import quantity
+from engine.util.grammar import amount, quantity
 from levels.format.io.problems import join_words
 from levels.format.level import Level, Stage
-from levels.phrases import amount
 from levels.stage.task import Answered, AttackStanding, Standing
 
 _PAY_ONCE: Final = "You pay once: after that, all help in this level is free."
@@ -123,7 +122,7 @@ def _for_answers(right: int, of: int) -> tuple[Star, ...]:
 
 
 def _for_records(standing: Standing) -> tuple[Star, ...]:
-    held = f"you reached {standing.held} of {amount(standing.records, 'records')}"
+    held = f"you reached {standing.held} of {quantity(standing.records, 'record')}"
     if not standing.records:
         held = "this level has no records, so a win earns every star"
     second = Star("a record", standing.held > 0 or not standing.records, held)
@@ -201,7 +200,7 @@ def long_nights(level: Level, score: Score) -> dict[int, str]:
     """Stage -> a comparison with the best known, for each night that was won with longer orders."""
     costs = enumerate(zip(score.spent, map(best_lines, level.stages), strict=False))
     return {
-        stage: f"{amount(lines, 'lines')}; the best known has {best}"
+        stage: f"{quantity(lines, 'line')}; the best known has {best}"
         for stage, (lines, best) in costs
         if level.counts_lines and lines is not None and best is not None and lines > best
     }
@@ -221,7 +220,7 @@ def _short_orders(level: Level, score: Score) -> Star:
 def _few_tricks(level: Level, score: Score) -> Star:
     for stage, used in zip(level.stages, score.spent, strict=True):
         if used and (par := getattr(stage.task, "fewest_tricks", None)) and used > par.tricks:
-            why = f"you used {amount(used, 'tricks')}, but it can be done with {par.tricks or 'none'}"
+            why = f"you used {quantity(used, 'trick')}, but it can be done with {par.tricks or 'none'}"
             return Star("par", False, why, "few tricks")
     return Star("par", True, "no known attack has fewer tricks", "few tricks")
 

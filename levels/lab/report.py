@@ -8,6 +8,7 @@ from textwrap import fill
 
 from engine.challenge.catalog import CallArguments, Challenge, IllegalAnswerError
 from engine.challenge.search import ChallengeVerdict
+from engine.util.grammar import quantity
 from levels.format.io.sanitize import clean
 
 _CHAIN_LEGEND = (
@@ -139,7 +140,7 @@ def _chain_hint(question: CallArguments, answer: object) -> str:
             return f"you have already signed {chain[:-1]}"
         if len(signers) != len(heard) + 1:
             count = len(heard) + 1
-            return f"a chain in round {count} needs {count} signature{'s' if count > 1 else ''}, unlike {chain}"
+            return f"a chain in round {count} needs {quantity(count, 'signature')}, unlike {chain}"
         if heard and chain[:-1] not in latest:
             return f"you did not receive {chain[:-1]}, and cannot forge it"
     return ""
@@ -201,9 +202,9 @@ def decide(me, order, heard):
 
 def summary(challenge: Challenge) -> str:
     if challenge.traitors:
-        faults = f"up to {challenge.traitors} traitor{'s' if challenge.traitors > 1 else ''}"
+        faults = f"up to {quantity(challenge.traitors, 'traitor')}"
     elif challenge.crashes:
-        faults = f"up to {challenge.crashes} crash{'es' if challenge.crashes > 1 else ''}"
+        faults = f"up to {quantity(challenge.crashes, 'crash')}"
     else:
         faults = (
             f"up to {challenge.captures} lost messages" if challenge.captures else "any message can be lost"

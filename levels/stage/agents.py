@@ -12,11 +12,11 @@ from engine.model.scripted_agents import Says as Line
 from engine.model.scripted_agents import ScriptStep as Pick
 from engine.oracle.agent import Oracle
 from engine.oracle.question import SearchLimits
+from engine.util.grammar import quantity
 from levels.format.cast import Cast, CastEntry
 from levels.format.io.problems import Problem, join_words
 from levels.format.script_lines import Crash, Says, ScriptedStep
 from levels.format.stage_tables import Reference
-from levels.phrases import count
 
 MAX_AGENT_STATES: Final = 6_000
 """The state limit for an oracle in the cast. If a search reaches it, the oracle plays honestly."""
@@ -154,7 +154,7 @@ def unused_lines(script: CastEntry | Reference, run: Run[Any]) -> Iterator[Probl
         if (row.general, row.round) not in crashes:
             yield Problem(("crash", i), f"general {row.general} cannot crash in round {row.round} of this run")
     if len(script.steps) > run.now.steps:
-        message = f"this step is never reached: the run ends after {count(run.now.steps, 'step')}"
+        message = f"this step is never reached: the run ends after {quantity(run.now.steps, 'step')}"
         yield Problem(("steps", run.now.steps), message)
     if isinstance(script, CastEntry):
         yield from _of_cast(script, run, asked)
@@ -189,7 +189,7 @@ def _unused_letters(script: CastEntry | Reference, run: Run[Any], fates: Iterabl
         for i, row in enumerate(getattr(script, name, ())):
             path, serial = ((name, i), row) if name == "capture" else ((name, i, "letter"), row.letter)
             if serial > sent:
-                yield Problem(path, f"there is no letter {serial}: this run has {count(sent, 'letter')}")
+                yield Problem(path, f"there is no letter {serial}: this run has {quantity(sent, 'letter')}")
             elif serial not in chosen:
                 yield Problem(path, f"nothing can happen to letter {serial}: it is not on its way here")
             elif serial in before:
@@ -206,7 +206,7 @@ def _of_cast(script: CastEntry, run: Run[Any], asked: dict[str, list[Choice]]) -
             )
     coins = len(asked.get("coin", ()))
     if len(script.draws) > coins:
-        has = count(coins, "coin") if coins else "no coins"
+        has = quantity(coins, "coin") if coins else "no coins"
         yield Problem(("draws", coins), f"there is no coin {coins + 1}: this run has {has}")
     if not script.utters:
         return

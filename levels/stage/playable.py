@@ -14,6 +14,7 @@ from engine.model.properties import find_property
 from engine.model.run import Run
 from engine.model.transitions import Model, Transitions
 from engine.model.versions import RulesVersion
+from engine.util.grammar import amount
 from levels.format.build_model import build
 from levels.format.cast import Cast
 from levels.format.io.problems import Problem, join_words
@@ -21,7 +22,6 @@ from levels.format.level import Stage
 from levels.format.stage_tables import MeasureName
 from levels.format.task_tables import task_form
 from levels.stage.agents import agents
-from levels.stage.amounts import amount
 from levels.stage.task import Judgement, Repaired, Task
 from levels.stage.turns import RandomAgent, Turns
 

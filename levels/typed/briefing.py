@@ -60,7 +60,7 @@ def sections(page: Page) -> tuple[Section, ...]:
     )
 
 
-def amount(measure: str, score: int) -> str:
+def score_text(measure: str, score: int) -> str:
     if measure == "failover":
         return f"{quantity(score, 'hour')} after a death"
     return quantity(score, measure.removesuffix("s")) if measure.endswith("s") else f"{measure} {score}"
@@ -79,7 +79,7 @@ def _records(page: Page) -> tuple[tuple[str, str], ...]:
         return (("", f"You earn {stars}. Hints for the fix are free."), ("", proofs.RULE))
     if not best:
         return (("", "This level has no records. A win earns all three stars, and hints are free."),)
-    records = ((amount(name, score), measure_meanings(page)[name]) for name, score in best.items())
+    records = ((score_text(name, score), measure_meanings(page)[name]) for name, score in best.items())
     untimed = ", which must not need a timeout. Letters cannot be counted if the sending never stops"
     if file.page.rounds:
         untimed = ""
@@ -89,7 +89,7 @@ def _records(page: Page) -> tuple[tuple[str, str], ...]:
         if any("all_letters" in code.reads for code in page.measures.values()):
             untimed += ", unless a score is a total"
         untimed += ". What a timer sends after the work is done does not count"
-    par = " or ".join(amount(name, score) for name, score in par_of(page).items())
+    par = " or ".join(score_text(name, score) for name, score in par_of(page).items())
     second = f"par ({par}) or any record" if par else "a record"
     scoring = (
         f"A winning protocol is scored in a calm run {file.records.when_scored}{untimed}. "

@@ -14,12 +14,12 @@ from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits
+from engine.util.grammar import quantity
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.page.page import Page, PageTask
 from levels.format.stage_fields import StageTables
 from levels.format.verdict_store import VerdictStore
-from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import (
@@ -178,7 +178,7 @@ class BlankPage(Task[PageState]):
         """Trust the level's own solutions, which `check` verifies."""
         known = "a protocol that wins in every weather"
         if target := self.page.target:
-            attack = f"an attack of {count(target.table.par, 'move')}"
+            attack = f"an attack of {quantity(target.table.par, 'move')}"
             known = f"{attack}, and {known}" if target.table.fix else attack
         return Solution("winnable", "none", None, Explanation("a known solution", f"The level has {known}."), 0)
 

@@ -17,6 +17,7 @@ from engine.oracle.possible_decisions import valences
 from engine.oracle.question import Answer, Question, SearchLimits
 from engine.oracle.solver import Valences
 from engine.protocols import PROTOCOLS
+from engine.util.grammar import amount
 from levels.format.build_model import build
 from levels.format.cast import CastEntry
 from levels.format.stage_tables import Player
@@ -29,7 +30,6 @@ from levels.key_text import KeyText
 from levels.stage.advice.solver import SECRET_CHOICE, has_known_attack, secret_bound, with_probability
 from levels.stage.advice.solver_cache import SolverCache
 from levels.stage.agents import agent, oracle
-from levels.stage.amounts import amount
 from levels.stage.playable import spent
 from levels.stage.preview import cached_preview, hidden_answers
 from levels.stage.snapshot import MoveKind, Part, PropertyStatus, Snapshot

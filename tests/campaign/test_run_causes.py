@@ -7,8 +7,8 @@ from random import Random
 
 import pytest
 
+from engine.util.grammar import number_word
 from levels.game.moves import Dispatch, Draft
-from levels.phrases import number_word
 from tests.levels.stages import at_stage
 from tests.soak import scaled, soak
 from tests.tui.view.generals.exhibits.look import picture

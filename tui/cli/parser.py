@@ -13,6 +13,7 @@ from typing import Any, Final
 
 import click
 
+from engine.util.grammar import quantity
 from tui.cli import homework_parser
 from tui.cli.common import NAME, CommandError, current_id, note_retired
 from tui.cli.launch import play_exam, play_game, play_today, replay_on_screen, watch_challenge, watch_page
@@ -468,7 +469,7 @@ def replay(
         with output_files(sys.stderr) as outputs:
             count = draw_play(moments(files, level_paths), Path(folder), outputs)
         if not as_json:
-            print(f"{count} image{'' if count == 1 else 's'} in {clean(folder)}")
+            print(f"{quantity(count, 'image')} in {clean(folder)}")
     if cast is not None and code < 2:
         from tui.capture.asciicast import record_plays
 

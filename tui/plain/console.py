@@ -14,6 +14,7 @@ from io import BufferedReader, TextIOWrapper, UnsupportedOperation
 from itertools import accumulate, groupby
 from typing import Final, TextIO
 
+from engine.util.grammar import plural
 from levels.format.io.text_encoding import encoding_of
 from levels.key_text import DEFAULT_KEYS, fill_keys, template, without_keys
 from levels.store.home import Home
@@ -367,7 +368,7 @@ def screenful(blocks: Sequence[Block], rows: int, height: Height) -> tuple[list[
 def note(left: Sequence[Block], command: str, width: int) -> str:
     """One line that says what is left, and how to get it."""
     count = sum(len(block.lines) for block in left)
-    text = f"{command} for {count:,} more line{'s' if count > 1 else ''}"
+    text = f"{command} for {count:,} more {plural(count, 'line')}"
     names = list(dict.fromkeys(e.name for e in sorted(left, key=lambda block: block.rank) if e.name))
     for shown in range(len(names), 0, -1):
         if len(full := f"{text}: {'; '.join(names[:shown])}{'; …' if names[shown:] else '.'}") <= width:

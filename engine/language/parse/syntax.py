@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, NoReturn
 
 from engine.language.parse import portable
 from engine.language.parse.advice import CardSynonyms, syntax_message
+from engine.util.grammar import plural
 
 MAX_LENGTH: Final = 2_000
 MAX_DEPTH: Final = 24
@@ -395,7 +396,7 @@ class _Checker:
                 least, most = self._words.functions[name]
                 if keywords or not least <= len(arguments) <= most:
                     expected = str(least) if least == most else f"{least} to {most}"
-                    refuse(node, f"give {name} {expected} argument{'s' if most > 1 else ''}, without names")
+                    refuse(node, f"give {name} {expected} {plural(most, 'argument')}, without names")
                 children = arguments
             case ast.Call(ast.Attribute(ast.Name(owner), "remove")):
                 refuse(node, f"there is no .remove here: write {owner[:60]}.discard(item)")

@@ -12,6 +12,7 @@ from engine.model.cluster.moment import RECENT_POKES, ImpossiblePoke, Moment, Po
 from engine.model.configuration import Configuration
 from engine.model.machine import Machine
 from engine.oracle.question import SearchLimits
+from engine.util.grammar import plural
 
 _SEEDS: Final = 10**9
 """A scenario has no larger seed."""
@@ -71,7 +72,7 @@ class ClusterSimulation:
 
     @property
     def nothing_found(self) -> str:
-        runs = f"{self.runs:,} simulated run{'s' if self.runs != 1 else ''}"
+        runs = f"{self.runs:,} simulated {plural(self.runs, 'run')}"
         return f"Nothing was found in {runs}. That is no proof of safety."
 
     def _visit(self, states: int) -> bool:

@@ -262,10 +262,6 @@ INVARIANTS: Final = ("validity", "termination", "promptness")
 """The properties that no crash can violate."""
 
 
-def number(count: int, what: str) -> str:
-    return quantity(count, what)
-
-
 def explain_invariant(about: str, machine: FloodSet, order: Order) -> tuple[Explanation, tuple[str, ...]]:
     """Why a property in `INVARIANTS` holds, and the proof. `order` is everyone's input (validity only)."""
     if about == "validity":
@@ -289,7 +285,7 @@ def explain_attack(question: Question, machine: FloodSet, cost: int, line: Run[C
     if not cost:
         return Explanation("no crash needed", f"Without another crash: {why}.")
     does = "does" if cost == 1 else "do"
-    text = f"{upper(number(cost, 'crash'))} {does} it: {why}."
+    text = f"{upper(quantity(cost, 'crash'))} {does} it: {why}."
     left = machine.rounds - question.start.now.round + 1
     if question.wanted:
         return Explanation("fewest crashes", text)
@@ -365,7 +361,7 @@ def _default(case: PosedQuestion, after: int) -> tuple[Explanation, tuple[str, .
     needs = holders + after
     default = case.machine.defaults[0].upper()
     who = "the one who holds it" if holders == 1 else f"all {holders} who hold it"
-    later = f", and one more in each of the {number(after, 'round')} after" if after > 1 else ""
+    later = f", and one more in each of the {quantity(after, 'round')} after" if after > 1 else ""
     later = ", and one more in the round after" if after == 1 else later
     few = f"only {case.left} can still happen" if case.left else "no more are allowed"
     if needs <= case.left:
@@ -373,7 +369,7 @@ def _default(case: PosedQuestion, after: int) -> tuple[Explanation, tuple[str, .
     first = (
         f"Every tent that hears of {default}, the default, obeys it. For a split, one must never hear of it."
     )
-    second = f"So {who} must crash in this round{later}. That takes {number(needs, 'crash')}, but {few}."
+    second = f"So {who} must crash in this round{later}. That takes {quantity(needs, 'crash')}, but {few}."
     return Explanation("the default is heard of", first), (first, second)
 
 
@@ -385,8 +381,8 @@ def _orders(now: Configuration, process: int) -> tuple[str, ...]:
 
 def _crash_free_round(rounds: int, left: int) -> tuple[Explanation, tuple[str, ...]]:
     """The proof by a crash-free round, with `rounds` rounds and `left` crashes remaining."""
-    most = f"at most {number(left, 'crash')}" if left else "no crash"
-    first = f"{upper(number(rounds, 'round'))} to go and {most}: there is a round in which nobody crashes."
+    most = f"at most {quantity(left, 'crash')}" if left else "no crash"
+    first = f"{upper(quantity(rounds, 'round'))} to go and {most}: there is a round in which nobody crashes."
     lines = (
         first,
         "In that round all survivors hear from each other, so they end up knowing the same orders.",
@@ -433,5 +429,5 @@ def tightness_note(shorter: FloodSet, cost: int, line: Run[Configuration]) -> tu
             who = shorter.names[choice.subject.process]
             steps.append(f"{who} crashes in round {choice.subject.round} reaching {reached}")
     does = "does" if cost == 1 else "do"
-    fewer, price = number(shorter.rounds, "round"), number(cost, "crash")
+    fewer, price = quantity(shorter.rounds, "round"), quantity(cost, "crash")
     return (f"With {fewer} instead, {price} {does} it: {join_names(steps)}.",)

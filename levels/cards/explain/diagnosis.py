@@ -19,11 +19,10 @@ from engine.language.run.interpreter import Meter, Record, evaluate, fill
 from engine.language.run.machine import machine_of
 from engine.language.setup import DAWN, ERROR, RESTART, START, TIMER, HandlerId, Line
 from engine.model.events import Send
-from engine.util.grammar import full_stop, join_names, upper
+from engine.util.grammar import full_stop, join_names, number_word, upper
 from levels.cards.tricks import possible_part, statements_of
 from levels.fates import Journey, journeys_of, reactions_of
 from levels.format.orders.night import NEAR_MISS, Diagnosis, Night
-from levels.phrases import number_word
 
 MAX_WORK: Final = 1_000_000
 """The most operations that all diagnoses together may spend on one run."""

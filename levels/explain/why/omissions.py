@@ -9,6 +9,7 @@ from typing import NamedTuple
 from engine.language.run.recording.executions import ABSENT, Execution, deciding, has_run, obstacles
 from engine.language.run.recording.sites import Site, is_local
 from engine.language.setup import DAWN, RESTART, START, TIMER
+from engine.util.grammar import plural
 from levels.explain.scenes import DEATH, StoryStep
 from levels.explain.why.dataflow import inputs, reads, resolved
 from levels.explain.why.parts import events_of
@@ -59,7 +60,7 @@ def not_run(say: Phrases, question: Never, in_full: bool = False) -> Iterator[Fi
         blocked, ran = _attempts(say, question, sites)
         blocked = blocked if in_full else _current(say, blocked)
         if blocked and blocked == told and not ran:
-            yield finding(subject, f" is skipped for the same reason{'s' if told[1:] else ''}.", line=line)
+            yield finding(subject, f" is skipped for the same {plural(len(told), 'reason')}.", line=line)
             continue
         told = blocked
         if ran:

@@ -13,6 +13,7 @@ from typing import Any, Final
 
 import tomli
 
+from engine.util.grammar import plural
 from levels.format.io.errors import (
     LevelError,
     LevelErrors,
@@ -85,7 +86,7 @@ class Source:
         ]
         more += len(placed) - len(errors)
         if more:
-            errors.append(whole_file_error(self.file, f"and {more:,} more error{'' if more == 1 else 's'}"))
+            errors.append(whole_file_error(self.file, f"and {more:,} more {plural(more, 'error')}"))
         return tuple(errors)
 
 

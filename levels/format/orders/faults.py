@@ -6,7 +6,7 @@ from engine.checker.search import random_runs
 from engine.checker.search.asynchronous import card_search
 from engine.language.run.interpreter import evaluate, items_of, text_of
 from engine.language.setup import ANY, DAWN, RESTART, SEALS, START, TIMER, Handlers, Setup
-from engine.util.grammar import join_names, quantity, upper
+from engine.util.grammar import join_names, plural, quantity, upper
 from levels.format.io.problems import join_words
 from levels.format.orders.night import Night
 from levels.format.orders.tables import FaultsTable, Words
@@ -77,7 +77,7 @@ def _late_starts(faults: FaultsTable, words: Words) -> Iterator[str]:
 def _crashes(setup: Setup, words: Words) -> Iterator[str]:
     enemy, roles = setup.faults, {setup.cast[each] for each in setup.faults.victims}
     if enemy.deaths:
-        dead = [f"{_number(most)} {role}{'s' if most > 1 else ''}" for role, most in enemy.deaths]
+        dead = [f"{_number(most)} {plural(most, role)}" for role, most in enemy.deaths]
         yield f"{join_names(dead)} may stop for good"
     if not enemy.crashes:
         return
@@ -88,7 +88,7 @@ def _crashes(setup: Setup, words: Words) -> Iterator[str]:
         yield f"{who} may {words.crash} and restart, any number of times"
         return
     if len(roles) == 1 < len(peers) == len(enemy.victims) and not (enemy.restarts and enemy.crashes > 1):
-        yield f"{_number(enemy.crashes)} {roles.pop()}{'s' if enemy.crashes > 1 else ''} may {words.crash}"
+        yield f"{_number(enemy.crashes)} {plural(enemy.crashes, roles.pop())} may {words.crash}"
         return
     who = "anybody" if len(enemy.victims) == len(setup.cast) > 1 else _names(enemy.victims, words, "or")
     if enemy.crashes == len(enemy.victims) == 2 and not enemy.restarts:
@@ -110,7 +110,7 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if len(suspects) == most:
         who = _names(suspects, words, "and")
     elif len(suspects) == len(setup.cast):
-        who = f"{_number(most)} {words.traitor}{'s' if most > 1 else ''}"
+        who = f"{_number(most)} {plural(most, words.traitor)}"
     elif most > 1:
         who = f"{_number(most)} of {_names(suspects, words, 'and')}"
     else:
@@ -118,7 +118,7 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     if faults.lies == 0:
         what = "keep silent"
     elif isinstance(faults.lies, int):
-        what = f"send {_number(faults.lies)} letter{'s' if faults.lies != 1 else ''}"
+        what = f"send {_number(faults.lies)} {plural(faults.lies, 'letter')}"
     elif faults.lies == "one each":
         what = "lie once to each receiver"
     else:

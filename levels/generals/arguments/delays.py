@@ -8,10 +8,10 @@ from itertools import product
 from random import Random
 from typing import Final
 
+from engine.util.grammar import quantity
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.judges.watch import HOURS
-from levels.phrases import amount
 
 LEGS: Final = ("ride there", "writing", "ride back")
 NONE_SAFE: Final = HOURS - 1
@@ -79,7 +79,7 @@ class Delays(Argument):
         news = "Another tower, with different small print."
         if not series and not number:
             hours, news = _FIRST, "After many complaints, the riders' guild publishes its times."
-        terms = [f"at most {amount(each, 'hours')}" for each in hours]
+        terms = [f"at most {quantity(each, 'hour')}" for each in hours]
         longest = hours.index(max(hours))
         if number:
             terms[longest] = f"usually 1 hour, at most {hours[longest]}"
@@ -88,11 +88,11 @@ class Delays(Argument):
             parts = " + ".join(map(str, hours))
             lesson = f"The slowest answer takes {parts} hours. A longer silence means a crash."
         else:
-            terms[loose] = _NOT_LIMITS[series % len(_NOT_LIMITS)].format(amount(hours[loose], "hours"))
+            terms[loose] = _NOT_LIMITS[series % len(_NOT_LIMITS)].format(quantity(hours[loose], "hour"))
             lesson = f"Nothing limits the {LEGS[loose]}, so an answer can come after any wait."
         return Contract(
             story=f"{news} How long do you wait?",
-            targets=(*(amount(wait, "hours") for wait in range(1, HOURS)), "no wait is safe"),
+            targets=(*(quantity(wait, "hour") for wait in range(1, HOURS)), "no wait is safe"),
             answer=frozenset({NONE_SAFE if unlimited else sum(hours) - 1}),
             lesson=lesson,
             terms=tuple(terms),

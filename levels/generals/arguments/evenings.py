@@ -6,7 +6,7 @@ Needs `acknowledgements` with 2 to 6 letters.
 from dataclasses import dataclass
 from typing import Final
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, plural
 from levels.format.level import Stage
 from levels.format.plan_tables import PlanTask
 from levels.format.stage_fields import StageTables
@@ -40,7 +40,7 @@ class WrongEvening(Case):
         general, _ = list(self.judge.boxes)[box]
         name, span = self.names[general], self.judge.evenings_of(box)
         if self.evening not in span:
-            numbers = f"evening{'s' if len(span) > 1 else ''} {join_names([str(each + 1) for each in span])}"
+            numbers = f"{plural(len(span), 'evening')} {join_names([str(each + 1) for each in span])}"
             return f"That changes what {name} does on {numbers}, so evening {self.evening + 1} is still wrong."
         (spoiled,) = self.judge.wrong(changed(self.rule, marks))
         return (

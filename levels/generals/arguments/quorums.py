@@ -14,12 +14,12 @@ from typing import Final
 from engine.model.orders import ORDERS
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
 from engine.protocols.pbft.machine import Pbft
-from engine.util.grammar import with_verb
+from engine.util.grammar import number_word, with_verb
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.tasks.handover import NEW, OLD, HandoverTables
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 
 MAX_MEMBERS: Final = 7
 """The most members that the picture can show."""

@@ -21,11 +21,11 @@ from engine.model.scripted_agents import Crashes, Script, Tells
 from engine.model.timing.synchronous import Rounds
 from engine.protocols.synchronous.flood_set import FloodSet
 from engine.protocols.synchronous.phase_king import PhaseKing, PhaseKingState
-from engine.util.grammar import join_names, with_verb
+from engine.util.grammar import join_names, number_word, with_verb
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 
 MAX_GENERALS: Final = 9
 MAX_STEPS: Final = 4

@@ -9,9 +9,9 @@ from random import Random
 from typing import Final
 
 from engine.model.eig_tree import values_sent
+from engine.util.grammar import quantity
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
-from levels.phrases import count
 
 VILLAGES: Final = ("Ash", "Birch", "Cedar", "Elm", "Holly", "Oak")
 _DEALS: Final = ((20, 3), (24, 5), (20, 4))
@@ -27,7 +27,7 @@ class Troop:
     traitors: int
 
     def __str__(self) -> str:
-        return f"{count(self.generals, 'general')} with {count(self.traitors, 'traitor')}"
+        return f"{quantity(self.generals, 'general')} with {quantity(self.traitors, 'traitor')}"
 
     @property
     def needed(self) -> int:

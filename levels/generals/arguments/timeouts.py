@@ -6,11 +6,11 @@ Needs `heartbeats`, with the judge `watch`.
 from dataclasses import dataclass
 from typing import Final
 
+from engine.util.grammar import quantity
 from levels.format.plan_tables import PlanTask
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
 from levels.generals.judges.watch import HOURS
-from levels.phrases import amount
 
 CRASH: Final = HOURS
 """The index of the last target. Each earlier one is an answer, which arrives at the hour after its index."""
@@ -60,7 +60,7 @@ class Timeouts(Argument):
             lesson = "You crashed, and he waits for ever: a slow tower would be just as silent."
         else:
             who = "Now he" if number % self.length else "The watcher"
-            story = f"{who} gives up after {amount(wait, 'hours')}."
+            story = f"{who} gives up after {quantity(wait, 'hour')}."
             lesson = f"Until hour {wait} he heard only silence, exactly as if you had crashed."
         return Timeout(
             story=f"{story} Choose when your answer arrives, or crash.",

@@ -21,12 +21,12 @@ from engine.model.faults import Faults
 from engine.model.orders import ORDERS, Ballot
 from engine.model.run import Run
 from engine.model.timing.synchronous import Rounds
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, number_word
 from levels.format.build_model import inputs_of
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.generals.arguments import Argument, Case, Marks
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 from levels.stage.playable import stage_agents
 
 MAX_GENERALS: Final = 9

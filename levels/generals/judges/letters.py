@@ -14,7 +14,7 @@ from engine.model.run import Run, View
 from engine.model.transitions import Model
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.oracle.two_generals.world_chain import Link, chain
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, plural, upper
 from levels.format.build_model import build
 from levels.format.plan_tables import Knob, KnobChoice
 from levels.generals.judges import Judge, Outcome, PlanSetting
@@ -118,6 +118,6 @@ def _describe_view(run: Run[Configuration], general: int) -> str:
         str(entry.serial) for entry in run.journal if entry.kind == "delivered" and entry.peer == general
     ]
     if letters:
-        return f"holding letter{'s' if len(letters) > 1 else ''} {join_names(letters)}"
+        return f"holding {plural(len(letters), 'letter')} {join_names(letters)}"
     wish = run.protocol.inputs[general]
     return {RETREAT: "not planning to attack", ATTACK: "with no answer"}.get(wish, "holding nothing")

@@ -10,10 +10,10 @@ from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.naming import Naming
+from engine.util.grammar import quantity
 from levels.generals.judges import Outcome, PlanSetting
 from levels.generals.judges.oracle import Oracle, enemy_of, plan_of
 from levels.generals.support.display_names import with_display_names
-from levels.phrases import plural
 
 
 class Activity(Enum):
@@ -55,7 +55,8 @@ class Traffic(NamedTuple):
         """How many letters go to the old address, without a full stop."""
         model = self.run.protocol
         astray = int(model.machine.report(model, self.run.now)["astray"])
-        return f"{plural(astray, 'letter').capitalize()} {'goes' if astray == 1 else 'go'} to the empty camp"
+        letters = quantity(astray, "letter", in_words=True)
+        return f"{letters.capitalize()} {'goes' if astray == 1 else 'go'} to the empty camp"
 
 
 class Lookups(Oracle):

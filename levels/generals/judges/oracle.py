@@ -18,11 +18,10 @@ from engine.oracle.plans.plan import Plan, bill, inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols import PROTOCOLS
 from engine.protocols.graph import neighbours, path_between
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import amount, join_names, quantity, upper
 from levels.format.network import parse_network
 from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.display_names import with_display_names
-from levels.phrases import amount, plural
 
 _ENEMY: Final = {field.name for field in fields(Adversary)}
 _CHANCES: Final = ("loss", "risk", "success")
@@ -96,9 +95,13 @@ class Oracle(Judge):
     def sentence(self) -> str:
         captures = self.task.enemy.get("captures", 0)
         if captures and set(self.task.enemy) == {"captures"}:
-            return f"nobody marches alone, even if the city captures {plural(captures, 'letter')}"
+            return (
+                f"nobody marches alone, even if the city captures {quantity(captures, 'letter', in_words=True)}"
+            )
         letters = [
-            plural(count, f"{kind} letter") for key, kind in _LETTERS if (count := self.task.enemy.get(key, 0))
+            quantity(count, f"{kind} letter", in_words=True)
+            for key, kind in _LETTERS
+            if (count := self.task.enemy.get(key, 0))
         ]
         if letters and not self.task.enemy.get("traitors"):
             return f"{join_names(letters)} cannot break the plan"

@@ -12,10 +12,9 @@ from engine.model.run import Run
 from engine.oracle.plans.plan import inputs_for
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.protocols.middleware.landing_slots import LandingSlots, circling
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.generals.judges import Outcome, PlanSetting
 from levels.generals.judges.oracle import Oracle, plan_of
-from levels.phrases import count
 
 
 class Hour(NamedTuple):
@@ -30,7 +29,7 @@ class Hour(NamedTuple):
         """What is wrong, for an hour that breaks the plan."""
         if clash := next((slot for slot, towers in enumerate(self.slots, 1) if len(towers) > 1), 0):
             return f"Two planes get slot {clash}."
-        return f"{count(self.circling, 'plane')} {'is' if self.circling == 1 else 'are'} left circling."
+        return f"{quantity(self.circling, 'plane')} {'is' if self.circling == 1 else 'are'} left circling."
 
 
 class DeadRadio(NamedTuple):
@@ -70,7 +69,7 @@ def _cause(hour: Hour, setting: PlanSetting) -> str:
     machine = plan_of(setting).machine
     assert isinstance(machine, LandingSlots)
     reasons = [
-        f"{name} gets {count(planes, 'plane')} but has only {count(len(slots), 'slot')}"
+        f"{name} gets {quantity(planes, 'plane')} but has only {quantity(len(slots), 'slot')}"
         for name, planes, slots in zip(machine.names, hour.planes, machine.lists, strict=True)
         if planes > len(slots)
     ]

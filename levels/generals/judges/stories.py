@@ -15,7 +15,7 @@ from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, number_word
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
@@ -23,7 +23,7 @@ from levels.format.scenario import Scenario
 from levels.format.stage_fields import StageTables
 from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.stories import loyal_lieutenants, run_with_stories, story_links
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 
 _MAX_LINKS: Final = 12
 """The oracle tries every combination of stories."""

@@ -8,12 +8,12 @@ from functools import cached_property
 from itertools import pairwise
 
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import number_word, plural
 from levels.format.io.problems import Problem
 from levels.format.plan_tables import Knob, KnobChoice, PlanTask
 from levels.format.stage_fields import StageTables
 from levels.generals.judges import Judge, Outcome, PlanSetting
 from levels.generals.support.three_worlds import TENTS, Tents, TentWorld, ThreeWorlds, three_worlds
-from levels.phrases import number_word
 
 APART, SHARES = "new tent", "same tent"
 _WORLDS = {"world 2": 1, "world 3": 2}
@@ -74,7 +74,7 @@ class TentJudge(Judge):
             clue = self.built.difference(setting.labels)
             return Outcome(not clue, clue or self.built.conclusion(), deed="failed" if clue else "fooled them")
         if len(tents := self.tents(setting)) != len(TENTS):
-            size = f"{number_word(len(tents))} big general{'s' if tents[1:] else ''}"
+            size = f"{number_word(len(tents))} big {plural(len(tents), 'general')}"
             return Outcome(False, f"That makes {size}, but your proof is about three.")
         name, men = max(zip(TENTS, tents, strict=True), key=lambda each: len(each[1]))
         if len(men) > self.traitors:

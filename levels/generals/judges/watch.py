@@ -10,10 +10,10 @@ from typing import Any
 from engine.model.events import Receive
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import quantity
 from levels.format.build_model import build
 from levels.format.scenario import Scenario
 from levels.generals.judges import Judge, Outcome, PlanSetting
-from levels.phrases import amount
 
 HOURS = 8
 """The hours of a night. Waiting for all of them means never giving up."""
@@ -37,7 +37,7 @@ class WatchJudge(Judge):
             return Outcome(
                 True, f"An answer takes at most {latest} hours: {timeout} hours of silence mean a crash."
             )
-        why = f"You gave up after {amount(timeout, 'hours')}, and the rider arrived an hour later."
+        why = f"You gave up after {quantity(timeout, 'hour')}, and the rider arrived an hour later."
         return Outcome(False, why, deed="gave up on a working tower")
 
     def claim_answer(self, asks: str) -> int:

@@ -24,14 +24,13 @@ from engine.oracle.epistemic.possible_traitors import (
     received_orders,
 )
 from engine.oracle.question import Explanation, SearchLimits
-from engine.util.grammar import join_names, with_verb
+from engine.util.grammar import join_names, quantity, with_verb
 from levels.format.field_types import Process
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.stage_checks import lieutenant_problems
 from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
-from levels.phrases import plural
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns
@@ -192,7 +191,9 @@ class Accuse(Task[AccuseState]):
             for p, pick in zip(self.others, self.right, strict=True)
         )
         who = with_verb(proved or ["nobody"], "is", "are")
-        text = f"The letters fit {plural(len(self.sets), 'set')} of traitors; {who} in every set."
+        text = (
+            f"The letters fit {quantity(len(self.sets), 'set', in_words=True)} of traitors; {who} in every set."
+        )
         because = Explanation("every set of traitors", text)
         return Solution("winnable", "none", None, because, len(self.sets), end, told=lambda: line)
 
@@ -205,7 +206,7 @@ class Accuse(Task[AccuseState]):
                 1, f"Look at {who}. If one is loyal, who must be lying?" if who else "All the letters agree."
             )
         if tier == 2:
-            sets = plural(len(self.sets), "set")
+            sets = quantity(len(self.sets), "set", in_words=True)
             return OracleHint(2, f"Your letters fit {sets} of traitors. Who is in every set?")
         changes = [
             Change(place, MARKS[pick], f"{name(self.others[place])}: {MARKS[pick]}.")

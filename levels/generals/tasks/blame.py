@@ -22,14 +22,14 @@ from engine.oracle.epistemic.possible_traitors import (
     received_orders,
 )
 from engine.oracle.question import Explanation, SearchLimits
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, number_word
 from levels.format.build_model import build
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 from levels.stage.solution import Solution, line_of
 from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns

@@ -15,7 +15,7 @@ from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.format.field_types import Label
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
@@ -24,7 +24,6 @@ from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import CaseCount, Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.arguments import Argument, Case, Marks, argument_class, arguments
-from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import AudienceResult, ClaimTask, Judgement, OracleHint, Task, Tier
@@ -196,7 +195,7 @@ class Cases(Task[CasesState]):
     def judge(self, now: CasesState, over: bool) -> Judgement:
         if self._won(now):
             return Judgement(True, self.passed(now))
-        return Judgement(None, f"you need {count(self.length, 'right answer')} in a row")
+        return Judgement(None, f"you need {quantity(self.length, 'right answer')} in a row")
 
     def answer(self, now: CasesState) -> str:
         return "" if now.given is None or now.solved else self.case(now).objection(now.given)

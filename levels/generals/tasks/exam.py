@@ -13,6 +13,7 @@ from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
+from engine.util.grammar import quantity
 from levels.format.exam_file import PATH_EXAMS
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
@@ -22,7 +23,6 @@ from levels.format.task_tables import TaskTables
 from levels.generals.exam_paper.paper import questions
 from levels.generals.exam_paper.question import ExamQuestion
 from levels.key_text import KeyText
-from levels.phrases import count
 from levels.stage.snapshot import MoveKind
 from levels.stage.solution import Solution
 from levels.stage.task import Answered, Judgement, OracleHint, Task, Tier
@@ -137,7 +137,7 @@ class Exam(Task[ExamState]):
     # The goal and the oracle.
 
     def sentence(self) -> str:
-        return f"answer {count(len(self.questions), 'question')}"
+        return f"answer {quantity(len(self.questions), 'question')}"
 
     def judge(self, now: ExamState, over: bool) -> Judgement:
         done = len(now.handed)

@@ -20,12 +20,11 @@ from engine.model.journal import Entry
 from engine.model.run import Run
 from engine.protocols.pbft.machine import Pbft
 from engine.protocols.pbft.messages import Commit, Prepare, PrePrepare, ViewChange, proposals
-from engine.util.grammar import join_names, with_verb
+from engine.util.grammar import join_names, number_word, with_verb
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.task_tables import TaskTables
-from levels.phrases import number_word
 from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 
 OLD, NEW = "SELL", "KEEP"

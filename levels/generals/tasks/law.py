@@ -22,11 +22,11 @@ from engine.model.journal import Entry
 from engine.model.orders import ORDERS, RETREAT, Order, majority
 from engine.model.run import Run
 from engine.oracle.question import Explanation, SearchLimits
+from engine.util.grammar import amount
 from levels.format.level import Stage
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.phrases import shown
-from levels.stage.amounts import amount
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import Change, Judgement, OracleHint, Task, Tier, move_hint
 from levels.stage.turns import Turns

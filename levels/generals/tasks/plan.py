@@ -21,7 +21,7 @@ from engine.model.run import Run
 from engine.oracle.plans.adversary import Adversary
 from engine.oracle.question import DEFAULT_LIMITS, Explanation, SearchLimits, stopped_after
 from engine.protocols import PROTOCOLS
-from engine.util.grammar import upper
+from engine.util.grammar import amount, upper
 from levels.format.build_model import build
 from levels.format.io.problems import Problem, join_words
 from levels.format.level import Stage
@@ -32,7 +32,7 @@ from levels.format.scenario import Scenario
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.generals.judges import Judge, Outcome, PlanSetting, judge_class, judges
-from levels.phrases import amount, shown
+from levels.phrases import shown
 from levels.stage.agents import agents
 from levels.stage.solution import Pick, Solution
 from levels.stage.task import (

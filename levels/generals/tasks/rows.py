@@ -15,14 +15,14 @@ from engine.model.journal import Entry
 from engine.model.nicknames import label_of
 from engine.model.orders import ORDERS, Ballot
 from engine.model.run import Run
-from engine.util.grammar import upper
+from engine.util.grammar import number_word, upper
 from levels.format.io.problems import Problem
 from levels.format.level import Stage
 from levels.format.stage_fields import StageTables
 from levels.format.stage_tables import Reference
 from levels.format.task_tables import TaskTables
 from levels.generals.support.stories import loyal_lieutenants, run_with_stories
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 from levels.stage.task import AudienceResult, Change, Judgement, OracleHint, Task, Tier, move_hint
 
 Phase = Literal["send", "column", "accuse", "decide", "count", "done"]

@@ -13,13 +13,13 @@ from engine.model.actions import Capture
 from engine.model.configuration import Choice
 from engine.model.orders import ATTACK, ORDERS, RETREAT
 from engine.model.run import Run
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, number_word
 from levels.format.build_model import build
 from levels.format.campaign import shipped
 from levels.format.level import Level, Prediction
 from levels.format.upgrade.archived_levels import released_versions
 from levels.option_text import option_text
-from levels.phrases import format_sentence, number_word, shown
+from levels.phrases import format_sentence, shown
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import possible_forgeries
 from levels.stage.task import Task

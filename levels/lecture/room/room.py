@@ -8,9 +8,8 @@ from random import Random
 from typing import Any, Final, Literal, NamedTuple
 
 from engine.model.orders import ATTACK, ORDERS, RETREAT
-from engine.util.grammar import upper
+from engine.util.grammar import number_word, upper
 from levels.lecture.room.army import BOTH, COMMANDER, PHASES, SILENCE, Army, breakable_deals
-from levels.phrases import number_word
 
 MAX_PLAYERS: Final = 400
 CODE_LENGTH: Final = 8

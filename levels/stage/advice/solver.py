@@ -11,7 +11,7 @@ from engine.model.transitions import Model
 from engine.oracle.ask import ask
 from engine.oracle.question import DEFAULT_LIMITS, MAX_STATES, Answer, Explanation, Question, SearchLimits
 from engine.plugins import chance_solver
-from levels.stage.amounts import amount
+from engine.util.grammar import amount
 from levels.stage.playable import PlayableStage
 from levels.stage.preview import hidden_answers
 from levels.stage.solution import Solution, line_of

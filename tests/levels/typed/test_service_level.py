@@ -20,7 +20,7 @@ from levels.game.moves import Dispatch, Write
 from levels.game.opening import open_session
 from levels.store.home import Home
 from levels.typed import rulings
-from levels.typed.briefing import amount, sections, zero_note
+from levels.typed.briefing import score_text, sections, zero_note
 from levels.typed.certify import problems_of
 from levels.typed.odd_deeds import goal_errors
 from levels.typed.rulings import mistake_in, name_for, read, rule, scores_if_won, tidied
@@ -245,6 +245,6 @@ def test_homework_is_marked_by_weather_with_one_search_for_each_student(monkeypa
 
 
 def test_the_failover_and_a_record_of_no_letters_are_explained():
-    assert amount("failover", 16) == "16 hours after a death"
+    assert score_text("failover", 16) == "16 hours after a death"
     [note] = zero_note(page_for("council"))
     assert note.startswith("Letters count only when both consuls are eager, so 0 is possible.")

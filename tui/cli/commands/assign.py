@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TextIO
 
+from engine.util.grammar import quantity
 from levels.course.assignment import variants_in
 from levels.course.assignment_folder import (
     AssignmentFolder,
@@ -35,7 +36,6 @@ from levels.course.variants import answers, why_no_variants, why_not_equivalent
 from levels.format.io.errors import LevelErrors, file_error, whole_file_error
 from levels.format.io.problems import join_words
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 from levels.store.outputs import HANDOUT
 from tui.cli.commands.handout import MAIL_MERGE, Handout, moodle_enrollment, refuse_shared_addresses
 from tui.cli.commands.output import output_files, print_json
@@ -168,7 +168,7 @@ def _print_text(handout: Handout, levels: Sequence[dict[str, object]], out: Text
     folder, pack, page = handout.folder, handout.pack, handout.access.page
     for level in () if handout.shared else levels:
         print(_describe(level), file=out)
-    made = f"{count(len(handout.files), 'assignment')} of " if handout.files else ""
+    made = f"{quantity(len(handout.files), 'assignment')} of " if handout.files else ""
     print(f"{clean(str(folder))}: {made}{pack.title}", file=out)
     if handout.shared:
         link = f"which they open at {page}" if page else "or one link from `strategikon page`"

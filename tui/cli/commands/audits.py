@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TextIO
 
+from engine.util.grammar import quantity
 from levels.certification.audits.plan import audits_of
 from levels.certification.audits.record import AuditRecord
 from levels.certification.audits.settings import read_settings
 from levels.format.io.errors import LevelError
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.phrases import count
 from tui.cli.commands.output import print_json
 from tui.cli.progress import show_progress
 
@@ -39,7 +39,7 @@ def run_audits(file: str, level: Level, folder: Path, style: str, out: TextIO) -
         print_json({"file": file, "id": level.id, "audits": names}, out)
     elif style == "text" and audits:
         counts = f"{len(passed)} passed, {len(failed)} failed, {len(recorded)} not due"
-        print(f"{clean(file)}: {level.id} has {count(len(audits), 'audit')}: {counts}", file=out)
+        print(f"{clean(file)}: {level.id} has {quantity(len(audits), 'audit')}: {counts}", file=out)
     elif style == "text":
         print(
             f"{clean(file)}: {level.id} has no audits: they need cards or a blank page, with a solution",

@@ -13,6 +13,7 @@ from typing import TextIO
 
 from engine.simulator.host import JUDGE_BYTES, SimulatorUnavailableError
 from engine.simulator.workers import use_one_worker
+from engine.util.grammar import amount, quantity
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.certification.borrowed import in_copy, with_solutions
 from levels.certification.certificate import Certificate, LevelFinding, Limits, warnings_of
@@ -35,8 +36,6 @@ from levels.format.placeholders import placeholder_keys
 from levels.format.scenario_file import ScenarioFile, scenario_in
 from levels.format.upgrade.archived_levels import DIGESTS_FILE, RELEASED_FILE
 from levels.game.level_cache import LevelCache
-from levels.phrases import count
-from levels.stage.amounts import amount
 from levels.store.outputs import REPLACED
 from tui.cli.commands.fix_level import fix_file, without_references
 from tui.cli.commands.output import output_files, print_json
@@ -375,5 +374,5 @@ def _check_course(course: Course, style: str, out: TextIO) -> None:
     if style == "json":
         print_json({"file": str(course.file), "students": students, "due": due}, out)
     elif style == "text":
-        facts = f"{count(students, 'student')} and {count(len(due), 'deadline')}"
+        facts = f"{quantity(students, 'student')} and {quantity(len(due), 'deadline')}"
         print(f"{clean(str(course.file))}: a valid course, with {facts}", file=out)

@@ -5,13 +5,13 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, TextIO
 
+from engine.util.grammar import quantity
 from levels.course.export import NothingPlayed, NotWritten, RankedGame, best_attempt, write_submission
 from levels.course.homework import last_opened, open_homework, select_homework
 from levels.format import campaign
 from levels.format.io.errors import LevelErrors, file_error, whole_file_error
 from levels.format.io.files import reason, replace_bytes
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 from levels.store.home import Home
 from levels.store.records import same_student
 from tui.cli.commands.output import print_errors, print_json
@@ -136,7 +136,7 @@ def _write_levels(home: Home, ids: Sequence[str], output: str) -> ExportSummary:
         replace_bytes(Path(output), b"".join(attempt.text(home.student) for attempt in ready.values()))
     except OSError as error:
         raise _NotExported(f"{named}: {reason(error)}") from None
-    return Path(output), best, [f"{named}: {count(len(ready), 'attempt')}"]
+    return Path(output), best, [f"{named}: {quantity(len(ready), 'attempt')}"]
 
 
 def _default_to_only_student(home: Home) -> None:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TextIO
 
 from engine.simulator.host import SimulatorUnavailableError
+from engine.util.grammar import quantity
 from levels.course.folder.course_file import Course
 from levels.course.folder.former_students import remember_students
 from levels.course.folder.last_run import LastRun, decisions_digest, inputs_digest, last_run, outputs_digest
@@ -21,7 +22,6 @@ from levels.course.roster import read_roster
 from levels.format.io.errors import LevelError, LevelErrors, file_error
 from levels.format.io.problems import join_words
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 from tui.cli.commands.class_files import ClassFiles, main_week
 from tui.cli.commands.grading_run import GradingRun, Storage
 from tui.cli.commands.overwrites import require_private
@@ -93,7 +93,7 @@ class CourseGrading:
                 new.add(submission.name)
         for id, new in self._new_files.items():
             known = f", and had {given[id] - len(new)} already" if given[id] > len(new) else ""
-            self._say(f"{weeks[id].submissions}: stored {count(len(new), 'new file')}{known}")
+            self._say(f"{weeks[id].submissions}: stored {quantity(len(new), 'new file')}{known}")
 
     def _update(self, week: Week, seconds: float, *, is_asked: bool) -> int:
         """Derive a week if it is out of date. `is_asked` is true for `grade` alone, which reports on all."""

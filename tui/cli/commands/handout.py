@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from engine.util.grammar import quantity
 from levels.course.assignment_folder import StudentFile
 from levels.course.grading.platforms.ledger import Enrollment
 from levels.course.grading.reports.cells import table
@@ -13,7 +14,6 @@ from levels.course.moodle_zip import HANDOUT_ZIP, feedback_zip, participant_numb
 from levels.course.pack import Pack
 from levels.course.roster import Roster, Student, read_roster
 from levels.format.io.errors import file_error, line_errors
-from levels.phrases import count
 from levels.store.outputs import HANDOUT, REPLACED, Outputs
 
 MAIL_MERGE = "mail-merge.csv"
@@ -101,7 +101,7 @@ class Handout:
                 *_remove(outputs, path),
             ]
         outputs.write(path, feedback_zip(entries))
-        return [f"{path}: feedback files for {count(len(self.files) - len(skipped), 'student')}", *skipped]
+        return [f"{path}: feedback files for {quantity(len(self.files) - len(skipped), 'student')}", *skipped]
 
 
 def _write_mail_merge(outputs: Outputs, path: Path, files: Sequence[StudentFile]) -> list[str]:
@@ -118,7 +118,7 @@ def _write_mail_merge(outputs: Outputs, path: Path, files: Sequence[StudentFile]
     if len(missing) == len(files):
         return [f"{path}: no e-mail addresses. For a mail merge, add an “email” column to the roster"]
     return [
-        f"{path}: a mail merge for {count(len(files), 'student')}",
+        f"{path}: a mail merge for {quantity(len(files), 'student')}",
         *(f"  {label} has no e-mail address" for label in missing),
     ]
 

@@ -2,10 +2,10 @@
 
 from typing import TextIO
 
+from engine.util.grammar import amount
 from levels.format import campaign
 from levels.format.outline import StageOutline, outlines
 from levels.key_text import fill_keys
-from levels.stage.amounts import amount
 from tui.cli.commands.output import print_json
 
 

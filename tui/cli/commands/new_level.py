@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 from typing import Final, TextIO
 
+from engine.util.grammar import quantity
 from levels.format.campaign import shipped
 from levels.format.field_types import id_and_title
 from levels.format.io.errors import LevelErrors, file_error, write_file
@@ -13,7 +14,6 @@ from levels.format.io.toml_source import read_source, source_of
 from levels.format.io.toml_text import toml_text
 from levels.format.load import is_scenario, level_in
 from levels.format.placeholders import BEFORE, IDEA, THEOREM, WON
-from levels.phrases import count
 from tui.cli.commands.fix_level import without
 from tui.cli.commands.output import print_errors
 
@@ -129,7 +129,7 @@ def write_template(
             print(f"{file} created. Preview it as you edit: strategikon play {file} --watch", file=out)
             if left_out:
                 print(
-                    f"Left out: {count(left_out, 'protocol')}, with the solutions. `check` uses the "
+                    f"Left out: {quantity(left_out, 'protocol')}, with the solutions. `check` uses the "
                     "original's until you add yours. To see them, make the copy with --with-solutions",
                     file=out,
                 )

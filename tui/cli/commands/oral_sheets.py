@@ -14,6 +14,7 @@ from typing import Any, TextIO
 
 from engine.simulator.host import JUDGE_BYTES
 from engine.simulator.workers import use_one_worker
+from engine.util.grammar import quantity
 from engine.util.resources import START_METHOD, processes_that_fit
 from levels.course.grading.class_work import ClassWork
 from levels.course.grading.graded import Attempt, Graded, Winner
@@ -30,7 +31,6 @@ from levels.course.oral.sheets import EXAMINER, STUDENTS, examiners_file, studen
 from levels.course.roster import roster_of
 from levels.format.io.errors import write_file
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 from levels.store.verdict_cache import engine_digest
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.progress import show_count
@@ -123,7 +123,10 @@ class OralSheets:
         notes += [f"{clean(e)}: not fully graded: run this again with a higher --seconds" for e in pending]
         for note in notes:
             print(note, file=err)
-        students, decisions = count(sum(bool(e.asked) for e in sheets), "student"), self._work.options.decisions
+        students, decisions = (
+            quantity(sum(bool(e.asked) for e in sheets), "student"),
+            self._work.options.decisions,
+        )
         for line in (
             f"{self._folder / STUDENTS}: questions for {students}, each on their own pages",
             f"{self._folder / EXAMINER}: the answers, for the examiner only",

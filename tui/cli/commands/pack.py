@@ -7,6 +7,7 @@ from io import StringIO
 from pathlib import Path
 from typing import TextIO
 
+from engine.util.grammar import quantity
 from levels.cards.orders_code import is_built_in
 from levels.certification.certificate import Limits, warnings_of
 from levels.course.archive import is_archive, text_files
@@ -21,7 +22,6 @@ from levels.format.io.problems import join_words
 from levels.format.io.sanitize import clean
 from levels.format.placeholders import placeholder_keys
 from levels.format.upgrade.formats import PackFormat
-from levels.phrases import count
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.output import output_files, print_json
 from tui.cli.commands.packed_files import files_to_check
@@ -102,7 +102,9 @@ def write_pack(
         }
         print_json(record, out)
         return 0
-    print(f"{clean(str(file))}: {pack.title}, {count(len(pack.ids), 'level')}: {', '.join(pack.ids)}", file=out)
+    print(
+        f"{clean(str(file))}: {pack.title}, {quantity(len(pack.ids), 'level')}: {', '.join(pack.ids)}", file=out
+    )
     for id, mark in marks.items():
         print(f"{id}: {mark.summary}", file=out)
     if len(marks) > 1:

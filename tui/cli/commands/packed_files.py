@@ -4,6 +4,7 @@ import os
 from pathlib import Path
 from typing import TextIO
 
+from engine.util.grammar import quantity
 from levels.course.archive import is_archive, text_files
 from levels.course.pack import ASSIGNMENT_FILE, PACK_FILE, Pack, is_pack, misnamed_levels, open_pack
 from levels.course.publishing import has_solutions
@@ -12,7 +13,6 @@ from levels.format.io.sanitize import clean
 from levels.format.io.toml_source import Source, read_source, source_of
 from levels.format.level import Level
 from levels.format.load import is_scenario, level_in
-from levels.phrases import count
 from tui.cli.commands.output import print_json
 
 
@@ -90,7 +90,7 @@ def check_pack(file: str, style: str, out: TextIO) -> None:
         record = {"file": file, "pack": pack.id, "levels": pack.ids}
         print_json(record | ({"warnings": warnings} if warnings else {}), out)
     elif style == "text":
-        print(f"{clean(file)}: a valid pack, {pack.title}, with {count(len(pack.ids), 'level')}", file=out)
+        print(f"{clean(file)}: a valid pack, {pack.title}, with {quantity(len(pack.ids), 'level')}", file=out)
         for warning in warnings:
             print(f"warning: {warning}", file=out)
 

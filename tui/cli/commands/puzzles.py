@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TextIO
 
+from engine.util.grammar import quantity
 from levels.course.grading.class_work import GradingOptions, class_work
 from levels.course.grading.ownership.submissions import count_submissions
 from levels.course.grading.replaying.class_replay import ClassReplay
@@ -13,7 +14,6 @@ from levels.course.puzzle_pack import pack_texts, puzzles_of
 from levels.format.io.errors import file_error, write_file
 from levels.format.io.sanitize import clean
 from levels.format.orders.night import Par
-from levels.phrases import count
 from tui.cli.commands.class_files import class_files
 from tui.cli.commands.output import print_json
 from tui.cli.commands.overwrites import require_outside
@@ -53,7 +53,7 @@ def write_puzzles(
             )
         else:
             facts = f"night {each.night}, " if each.night else ""
-            facts += f"{count(each.students, 'student')}, {par.name} {par.tricks}"
+            facts += f"{quantity(each.students, 'student')}, {par.name} {par.tricks}"
             print(clean(f"{file['title']} ({facts}). {each.mistake}", 400), file=out)
     if any(isinstance(each.orders, str) for each, _ in puzzles):
         print("note: typed protocols keep their authors' names for variables, so read them first", file=err)

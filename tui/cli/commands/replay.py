@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from engine.oracle.question import SearchLimits
+from engine.util.grammar import quantity
 from levels.course.level_finder import LevelFinder
 from levels.format.io.errors import LevelErrors, error_object
 from levels.format.io.sanitize import clean
@@ -19,7 +20,6 @@ from levels.game.recording import RecordedPlay
 from levels.game.replays import open_replay
 from levels.game.saved_runs import overturned_at
 from levels.game.session import LevelSession, Session
-from levels.phrases import count
 from levels.store.transcript import Transcript, TranscriptError, read_transcripts
 from tui.cli.commands.output import print_errors, print_json
 from tui.cli.progress import counted
@@ -142,7 +142,7 @@ def _replay_one(
         outcome = f"won, {replayed.stars} of 3 stars" if replayed.won else replayed.session.status
         if answers := getattr(replayed.session, "answers", ()):
             outcome = f"{sum(each.right for each in answers)} of {len(answers)} answers right"
-        print(f"{name}{header.level}{who}: {count(len(transcript.moves), 'move')}, {outcome}", file=out)
+        print(f"{name}{header.level}{who}: {quantity(len(transcript.moves), 'move')}, {outcome}", file=out)
         if replayed.line:
             for text in filter(None, (replayed.reason, _overturned(transcript, replayed))):
                 print(f"{clean(transcript.file)}:{_divergence_line(transcript, replayed)}: {text}", file=out)

@@ -8,9 +8,8 @@ from engine.model.machine import Timing
 from engine.model.properties import describe_decisions, find_property
 from engine.model.run import Run
 from engine.model.transitions import Model
+from engine.util.grammar import amount, quantity
 from levels.format.io.sanitize import clean
-from levels.phrases import count
-from levels.stage.amounts import amount
 from levels.stage.playable import spent as costs
 
 Record = dict[str, Any]
@@ -96,8 +95,8 @@ def report_text(found: Record, run: Run[Configuration]) -> str:
     sent = found["messages"]
     by_round = f" ({' + '.join(str(count) for count in sent['by_round']) or '0'})"
     steps = found.get("steps")
-    duration = count(found["rounds"], "round") if steps is None else count(steps, "step")
-    duration += f" in {count(found['ticks'], 'tick')}" if "ticks" in found else ""
+    duration = quantity(found["rounds"], "round") if steps is None else quantity(steps, "step")
+    duration += f" in {quantity(found['ticks'], 'tick')}" if "ticks" in found else ""
     duration += f" in {found['seconds']:g} s of simulated time" if "seconds" in found else ""
     others = "".join(f", {sent[kind]} {kind}" for kind in _RARE_OUTCOMES if kind in sent)
     lines = [f"{clean(found['file'])}: {found['protocol']}"]
@@ -105,9 +104,9 @@ def report_text(found: Record, run: Run[Configuration]) -> str:
         summary = describe_decisions(model, now, model.loyal(now))
         lines.append(f"  {summary or 'all generals are traitors or have crashed'}")
     lines.append(
-        f"  {duration}, {count(sent['sent'], 'message')}{by_round if steps is None else ''},"
+        f"  {duration}, {quantity(sent['sent'], 'message')}{by_round if steps is None else ''},"
         f" {sent['delivered']} delivered, {sent['captured']} captured{others},"
-        f" {count(sent['packets'], 'packet')}"
+        f" {quantity(sent['packets'], 'packet')}"
     )
     if "stopped" in found:
         lines.append(

@@ -10,6 +10,7 @@ from engine.model.properties import find_property
 from engine.model.transitions import Model
 from engine.oracle.search import LEAST_COST
 from engine.oracle.simulate import SIMULATION
+from engine.util.grammar import amount
 from levels.format import campaign
 from levels.format.io.errors import LevelErrors, file_error, whole_file_error
 from levels.format.io.problems import Problem
@@ -19,7 +20,6 @@ from levels.format.load import is_scenario, level_in
 from levels.format.scenario_file import ScenarioFile, scenario_in
 from levels.format.stage_tables import Player
 from levels.stage.advice.solver import solve_within_limits
-from levels.stage.amounts import amount
 from levels.stage.playable import PlayableStage, measure_problem, measures_of
 from levels.stage.solution import Solution
 from tui.cli.commands.output import print_errors, print_json

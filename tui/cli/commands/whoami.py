@@ -4,9 +4,9 @@ import shlex
 import sys
 from typing import TextIO
 
+from engine.util.grammar import quantity
 from levels.format.io.errors import error_object
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 from levels.store.home import Home
 from levels.store.records import Students, clean_id, same_student
 from levels.store.transcript import STUDENT
@@ -25,7 +25,8 @@ def show_student(*, as_json: bool = False, out: TextIO) -> int:
         print_json({"student": me, "plays": mine, "others": others}, out)
         return 0
     print(
-        f"{me}: {count(mine, 'game')}" if me else "You have not set an ID yet: strategikon whoami ID", file=out
+        f"{me}: {quantity(mine, 'game')}" if me else "You have not set an ID yet: strategikon whoami ID",
+        file=out,
     )
     if others:
         names = ", ".join(f"{name} ({number})" for name, number in others.items())
@@ -55,7 +56,7 @@ def set_student(id: str, *, mine: bool | None = None, as_json: bool = False, out
     print(f"You are {name}.", file=out)
     number = home.count_plays().get("", 0)
     if mine and number:
-        print(f"{count(number, 'game')} without an ID now assigned to you. To undo this, run:", file=out)
+        print(f"{quantity(number, 'game')} without an ID now assigned to you. To undo this, run:", file=out)
         print(f"strategikon whoami {shlex.quote(name)} --not-mine", file=out)
     return 0
 

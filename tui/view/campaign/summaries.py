@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
+from engine.util.grammar import quantity
 from levels.format.campaign import shipped
 from levels.format.tracks import Track, real_names
-from levels.phrases import plural
 from levels.store.progress import on_path
 from tui.view.campaign.cards import complete, main_ids, main_path, title_of
 from tui.view.campaign.navigation import next_in_track, track_ids
@@ -64,7 +64,7 @@ def best_stars(id: str, progress: "Progress") -> int:
 
 def total_stars(lesson: tuple[str, ...], progress: "Progress") -> str:
     small = sum(map(progress.small_star, lesson))
-    extra = f", and predicted correctly (✓) in {plural(small, 'level')}" if small else ""
+    extra = f", and predicted correctly (✓) in {quantity(small, 'level', in_words=True)}" if small else ""
     return f"You earned {sum(best_stars(id, progress) for id in lesson)} of {3 * len(lesson)} stars{extra}."
 
 
@@ -166,7 +166,7 @@ def farewell(pack: "LevelCollection", progress: "Progress") -> str:
     """The enemy's last words. A player who has won the main path of an earlier release keeps that victory."""
     chapters = filter(main_ids, pack.chapters)
     if (left := unwon(pack, progress)) and not all(complete(each, progress) for each in chapters):
-        return f"“I still hold {plural(len(left), 'level')},” says the enemy."
+        return f"“I still hold {quantity(len(left), 'level', in_words=True)},” says the enemy."
     return "“I resign,” writes the enemy. The letter is lost."
 
 

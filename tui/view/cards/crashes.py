@@ -10,11 +10,10 @@ from engine.checker.world.state import Cut, Envelope, Move
 from engine.checker.world.trace import Trace
 from engine.language.setup import DAWN, RESTART, START, TIMER
 from engine.model.events import Send
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, number_word, upper
 from levels.cards.attack_edits import with_lie_replaced, with_tricks
 from levels.cards.tricks import Trick, statements_of
 from levels.key_text import KeyText
-from levels.phrases import number_word
 from tui.view.board.description import DIGITS
 from tui.view.cards.entries import is_ignored, spies_in, tricks_in
 from tui.view.cards.run import NightRun

@@ -10,7 +10,7 @@ from typing import Final
 
 from engine.language.parse.syntax import CodeError
 from engine.language.setup import ANY, TIMER, FaultModel, HandlerId, Handlers
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, quantity, upper
 from levels.cards.explain.victory import victory_runs
 from levels.cards.line_order import order_note
 from levels.cards.outcome_table import starts_drafted
@@ -21,7 +21,7 @@ from levels.fates import Journey
 from levels.format.orders.faults import details_of
 from levels.format.orders.night import MAX_LINES, Night
 from levels.key_text import KeyText, template
-from levels.phrases import amount, count, format_sentence
+from levels.phrases import format_sentence
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene
@@ -112,10 +112,10 @@ def _spent(task: StandingOrders, now: OrdersState) -> str:
     """How many of its limited powers the attacking player has used, or how long the orders to shorten are."""
     night = task.night
     if task.shortening:
-        return f"{count(night.length(now.orders), 'line')}, best {night.best_lines}"
+        return f"{quantity(night.length(now.orders), 'line')}, best {night.best_lines}"
     if night.par:
         tricks = now.trace.fault_count if now.trace else 0
-        return f"{amount(tricks, 'tricks')}, {night.par.name} {night.par.tricks}"
+        return f"{quantity(tricks, 'trick')}, {night.par.name} {night.par.tricks}"
     if now.phase != "attacking" or now.trace is None or starts_drafted(night):
         return ""
     used, enemy = powers_used(now.trace), now.trace.world.faults
@@ -228,7 +228,7 @@ def _story(task: StandingOrders, now: OrdersState, run: NightRun | None) -> str:
         works = _cause(run)
         return _with_ending(works if now.news == "broken" else last, task, now)
     if task.shortening:
-        lines = count(night.length(task.inherited), "line")
+        lines = quantity(night.length(task.inherited), "line")
         return KeyText(
             f"You won with {lines}. Can you do it with {night.best_lines}? {{Restart}} brings yours back."
         )
@@ -336,7 +336,7 @@ def _outcome_lines(snapshot: Snapshot, task: StandingOrders, run: NightRun | Non
     if snapshot.holds and task.verdicts(snapshot.run.now.orders).holds:
         yield Line("No run fails.", "loyal")
     elif run and run.explanation:
-        yield Line(f"The last run fails after {count(len(run.reactions), 'step')}.", "lie")
+        yield Line(f"The last run fails after {quantity(len(run.reactions), 'step')}.", "lie")
     else:
         yield Line("No failure yet." if run else "The orders have not run yet.", "muted")
 

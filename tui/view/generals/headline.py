@@ -8,8 +8,8 @@ from engine.model.machine import Machine
 from engine.model.nicknames import label_of
 from engine.model.orders import ATTACK, ORDERS, RETREAT, Ballot
 from engine.model.run import Run
-from engine.util.grammar import join_names
-from levels.phrases import decision_text, format_sentence, number_word, order_of, shown
+from engine.util.grammar import join_names, number_word
+from levels.phrases import decision_text, format_sentence, order_of, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.generals.vote_account import VoteAccount
 from tui.view.stage.account import Account, Facts

@@ -1,8 +1,8 @@
 """The account of oral messages: who voted for what in each tent, and which vote held."""
 
 from engine.model.orders import ATTACK, RETREAT, Ballot
-from engine.util.grammar import upper
-from levels.phrases import number_word, shown
+from engine.util.grammar import number_word, plural, upper
+from levels.phrases import shown
 from tui.view.draw.toned import CAMP_WIDTH, Caption, check_title, joined, wording_for
 from tui.view.stage.account import Account, Cause, Vote, missing_reports, score, tally
 from tui.view.stage.visibility import VisibleMessage
@@ -104,7 +104,7 @@ class VoteAccount(Account):
         mishaps = [t for t in self._heard(process) if t.sender in lost and self.mishap(t) in ("late", "lost")]
         losers = self.names(*lost)
         if len(mishaps) == len(lost):
-            losers = f"the {self.mishap(mishaps[0])} letter{'s' if len(lost) > 1 else ''}"
+            losers = f"the {self.mishap(mishaps[0])} {plural(len(lost), 'letter')}"
         elif not self.sight.seats and not self.sight.ahead.now.traitors:
             losers += ", who missed the order"
         elif any(t.receiver == process and t.path[1:] and t.path[1] in lost for t in self.lies):

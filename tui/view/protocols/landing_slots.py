@@ -1,7 +1,7 @@
 """Landing slots: which tower gave out which."""
 
 from engine.model.day import TimeoutAction
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, plural
 from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Presenter
 
@@ -14,11 +14,7 @@ class SlotNarrator(DayNarrator):
 
     def notes(self, process: int) -> tuple[str, ...] | None:
         slots = [str(slot) for slot in self.states[process].given]
-        return (
-            f"gave out slot{'s' if len(slots) > 1 else ''} {join_names(slots)}"
-            if slots
-            else "gave out no slot",
-        )
+        return (f"gave out {plural(len(slots), 'slot')} {join_names(slots)}" if slots else "gave out no slot",)
 
     def failure(self) -> DayCause | None:
         if self.goal != "one-a-slot" or not self.day.lines:

@@ -8,8 +8,8 @@ from typing import Any
 from engine.model.orders import ATTACK
 from engine.model.run import Run
 from engine.protocols.two_generals.messengers import BundleMessage
-from engine.util.grammar import join_names, quantity
-from levels.phrases import number_word, plural, quoted
+from engine.util.grammar import join_names, number_word, plural, quantity
+from levels.phrases import quoted
 from tui.view.generals.panels.gate import is_chain
 from tui.view.stage.planned_letters import LetterBundle, PlannedLetter
 from tui.view.stage.presenter import Presenter
@@ -82,7 +82,7 @@ class MessengersPresenter(Presenter):
                 enough = next(got[:n] for n, total in enumerate(totals, 1) if total >= needed)
                 singly = all(len(each.numbers) == 1 for each in got)
                 verb = "needed only" if singly and enough != got else "got"
-                what = _titles(enough) if singly else plural(count, "letter")
+                what = _titles(enough) if singly else quantity(count, "letter", in_words=True)
                 clauses.append(f"{sight.name(p)} {verb} {what}")
         if all(self.machine.marches) and sight.model.inputs[0] == ATTACK and not delivered:
             clauses = ["Neither general got a letter"]
@@ -97,4 +97,4 @@ def _titles(single: Sequence[LetterBundle]) -> str:
     """Such as "letters 1 and 3". A long list is only counted."""
     if len(single) > 4:
         return f"{len(single)} letters"
-    return f"letter{'s' if single[1:] else ''} {join_names([each.name for each in single])}"
+    return f"{plural(len(single), 'letter')} {join_names([each.name for each in single])}"

@@ -1,7 +1,7 @@
 """Oral messages on a map: the routes by which an order travels."""
 
-from engine.util.grammar import join_names
-from levels.phrases import number_word, shown
+from engine.util.grammar import join_names, number_word
+from levels.phrases import shown
 from tui.view.draw.toned import Caption
 from tui.view.generals.vote_account import VoteAccount
 from tui.view.stage.presenter import Presenter

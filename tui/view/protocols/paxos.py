@@ -12,8 +12,8 @@ from engine.model.day import DayMessage, TimeoutAction
 from engine.model.run import Run
 from engine.protocols.paxos.machine import Paxos
 from engine.protocols.paxos.messages import Accept, Accepted, Acceptor, Prepare, Promise
-from engine.util.grammar import join_names, upper
-from levels.phrases import plural, shown
+from engine.util.grammar import join_names, quantity, upper
+from levels.phrases import shown
 from tui.view.draw.lines import InkLine, Span
 from tui.view.generals.bands.chart_rows import Step
 from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
@@ -334,13 +334,21 @@ def _actions(run: Run[Any], paxos: Paxos) -> Iterator[Action]:
                 yield from _proposal(p, order, replies[ballot], paxos.majority)
             case "decided", order:
                 votes = sum(isinstance(reply, Accepted) for reply in replies[opened[p]])
-                hasty = f"decides after only {plural(votes, 'vote')}" if votes < paxos.majority else ""
+                hasty = (
+                    f"decides after only {quantity(votes, 'vote', in_words=True)}"
+                    if votes < paxos.majority
+                    else ""
+                )
                 yield Action(p, f"decides {shown(order)}", hasty)
 
 
 def _proposal(p: int, order: str, answers: list[Promise], majority: int) -> Iterator[Action]:
     ballot, heard = max(((each.accepted, each.value) for each in answers), default=(0, ""))
-    mistake = f"proposes after only {plural(len(answers), 'answer')}" if len(answers) < majority else ""
+    mistake = (
+        f"proposes after only {quantity(len(answers), 'answer', in_words=True)}"
+        if len(answers) < majority
+        else ""
+    )
     if ballot:
         yield Action(p, f"hears {shown(heard)}")
         if heard != order:

@@ -10,7 +10,7 @@ from engine.model.cluster.moment import Change
 from engine.model.day import DayMessage, TimeoutAction
 from engine.protocols.pbft.machine import LivePbft, requests_text
 from engine.protocols.pbft.messages import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange, executed
-from levels.phrases import number_word
+from engine.util.grammar import number_word
 from tui.view.draw.lines import InkLine, Span
 from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter

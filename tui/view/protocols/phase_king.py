@@ -5,7 +5,8 @@ from typing import Any
 
 from engine.model.orders import ATTACK, RETREAT
 from engine.protocols.synchronous.phase_king import HOLDS, RULES
-from levels.phrases import number_word, shown
+from engine.util.grammar import number_word
+from levels.phrases import shown
 from tui.view.draw.toned import Caption
 from tui.view.stage.account import Account, Cause
 from tui.view.stage.presenter import Presenter, order_counts

@@ -6,7 +6,8 @@ from functools import cached_property
 
 from engine.model.cluster.moment import LEADER, Moment
 from engine.protocols.raft.state import Server
-from levels.phrases import count, format_sentence
+from engine.util.grammar import quantity
+from levels.phrases import format_sentence
 from levels.stage.snapshot import Snapshot
 from levels.war_room.game import property_statuses
 from levels.war_room.task import Cluster, Picks
@@ -234,7 +235,7 @@ def board(snapshot: Snapshot, task: Cluster) -> Board:
         panels.outcome(details, property_statuses(task.model, details.moment.now, over=False)),
         as_tab(goal.panel(snapshot, None)),
     ]
-    left = f"{count(task.terms.turns - len(snapshot.run.now.picks), 'move')} left"
+    left = f"{quantity(task.terms.turns - len(snapshot.run.now.picks), 'move')} left"
     return assemble_board(snapshot, None, pages, scene.story or "Choose a move.", told=left)
 
 

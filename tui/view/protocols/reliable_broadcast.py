@@ -7,7 +7,8 @@ from typing import Any, Final
 from engine.model.cluster.moment import Change
 from engine.model.orders import ORDERS
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
-from levels.phrases import number_word, shown
+from engine.util.grammar import number_word
+from levels.phrases import shown
 from tui.view.draw.lines import InkLine
 from tui.view.draw.toned import Caption
 from tui.view.stage.account import Account, Cause

@@ -4,8 +4,7 @@ from typing import Any
 
 from engine.model.day import TimeoutAction
 from engine.protocols.middleware.remote_call import CLIENT, DEBIT, SERVER
-from engine.util.grammar import upper
-from levels.phrases import plural
+from engine.util.grammar import quantity, upper
 from tui.view.generals.bands.chart_rows import Step
 from tui.view.generals.tasks.day_narrator import DayCause, DayNarrator, Evidence
 from tui.view.stage.presenter import Notes, Presenter
@@ -73,7 +72,9 @@ class RemoteCallPresenter(Presenter):
     def summary(self, process: int, states: tuple[Any, ...]) -> Notes:
         state = states[process]
         if self.machine.requests != 1:
-            receipts = f"has {plural(len(state.receipts), 'receipt')}" if process == CLIENT else ""
+            receipts = (
+                f"has {quantity(len(state.receipts), 'receipt', in_words=True)}" if process == CLIENT else ""
+            )
             return (receipts or _paid(state),)
         if process == SERVER:
             return _paid(state), "his list says “paid”" if state.table else "has no record of it"

@@ -3,7 +3,8 @@
 from itertools import pairwise
 
 from engine.model.orders import ATTACK, ORDERS
-from levels.phrases import number_word, order_of, shown
+from engine.util.grammar import number_word
+from levels.phrases import order_of, shown
 from tui.view.draw.toned import YOUR, Caption, joined
 from tui.view.stage.account import Account, Cause
 from tui.view.stage.presenter import Presenter

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from engine.checker.world.state import Envelope
 from engine.model.events import RestartTimer, Send
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, plural, upper
 from levels.cards.explain.diagnosis import dropped_to_self
 from levels.cards.task import OrdersState
 from levels.cards.text.file import writable
@@ -105,7 +105,7 @@ class Report:
 
     @property
     def headline(self) -> str:
-        states = f"{self.checked.verdict.states:,} state" + ("s" if self.checked.verdict.states != 1 else "")
+        states = f"{self.checked.verdict.states:,} {plural(self.checked.verdict.states, 'state')}"
         if self.checked.verdict.holds is None:
             return f"No verdict: the search gave up after {states}."
         within = " within the bounds" if bounds_text(self.night) else ""

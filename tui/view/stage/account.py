@@ -10,8 +10,8 @@ from typing import Any, ClassVar, NamedTuple
 from engine.model.configuration import Choice
 from engine.model.nicknames import label_of
 from engine.model.orders import ORDERS
-from engine.util.grammar import join_names, upper
-from levels.phrases import initial, number_word, shown
+from engine.util.grammar import join_names, number_word, upper
+from levels.phrases import initial, shown
 from tui.view.draw.toned import YOU, Caption, joined
 from tui.view.stage.visibility import Visibility, VisibleMessage
 

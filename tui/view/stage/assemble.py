@@ -143,7 +143,7 @@ def _seat(snapshot: Snapshot, sight: Visibility | None) -> str:
         case "traitor" if not names:
             return "the traitor"
         case "traitor":
-            return f"{names}, traitor{'s' if sight is not None and len(sight.seats) > 1 else ''}"
+            return f"{names}, {'traitors' if sight is not None and len(sight.seats) > 1 else 'traitor'}"
         case "general":
             return f"{names}, loyal"
         case "scribe":

@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 
 from engine.model.actions import CrashSending
 from engine.model.journal import Entry
-from levels.phrases import plural, quoted, received_text
+from engine.util.grammar import quantity
+from levels.phrases import quoted, received_text
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.body import Body, Prose, Row
@@ -99,9 +100,8 @@ def _unusual(sight: Visibility, entries: list[Entry]) -> dict[int, str]:
 
 
 def _count(sight: Visibility, entries: list[Entry]) -> str:
-    return (
-        f"{sight.name(entries[0].process)} to {sight.name(entries[0].peer)}: {plural(len(entries), 'letter')}"
-    )
+    letters = quantity(len(entries), "letter", in_words=True)
+    return f"{sight.name(entries[0].process)} to {sight.name(entries[0].peer)}: {letters}"
 
 
 def _item(sight: Visibility, copies: list[Entry], everyone: set[int]) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from engine.model.orders import ATTACK, ORDERS
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, plural
 from levels.phrases import format_sentence, quoted, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
@@ -42,7 +42,7 @@ def _facts(sight: Visibility) -> Iterator[Line]:
         elif label:
             groups.setdefault(label, []).append(sight.name(process))
     for label, names in groups.items():
-        yield Line(f"{label}{'s' if label == 'Traitor' and len(names) > 1 else ''}: {join_names(names)}")
+        yield Line(f"{plural(len(names), label) if label == 'Traitor' else label}: {join_names(names)}")
 
 
 def _label(sight: Visibility, process: int) -> str:

@@ -12,7 +12,7 @@ from levels.explain.story import Story
 from levels.format.io.sanitize import clean
 from levels.format.page.page import Page, Weather
 from levels.game.position import Position
-from levels.typed.briefing import Section, amount, bounds, zero_note
+from levels.typed.briefing import Section, bounds, score_text, zero_note
 from levels.typed.certify import level_mistake
 from levels.typed.rulings import LONGER, Ruling, tidied
 from levels.typed.task import PageState
@@ -155,7 +155,7 @@ def effort_note(ruling: Ruling) -> str:
 
 
 def amounts(scores: dict[str, int]) -> str:
-    return ", ".join(amount(name, score) for name, score in scores.items())
+    return ", ".join(score_text(name, score) for name, score in scores.items())
 
 
 def open_records(page: Page, now: PageState) -> str:

@@ -14,8 +14,8 @@ from engine.model.cluster.moment import HOLD, Change, Moment, Poke, Violation
 from engine.model.events import Message
 from engine.model.journal import Entry
 from engine.model.transitions import Model
-from engine.util.grammar import join_names, upper
-from levels.phrases import count, format_sentence, orders_in, shown
+from engine.util.grammar import join_names, quantity, upper
+from levels.phrases import format_sentence, orders_in, shown
 from levels.war_room.bugs import bug_as_cause, planted_bug
 from tui.view.draw.lines import InkLine, Span, Tone
 from tui.view.stage import registry
@@ -269,7 +269,7 @@ class Details:
                 return format_sentence(f"{name} {machine.timeout_text(entry.process, entry.payload)}")
             case "decided":
                 done = sum(self.moment.now.decisions[p] is not None for p in self.model.loyal(self.moment.now))
-                return f"{name} decides {shown(entry.payload)}: {count(done, 'decision')} so far."
+                return f"{name} decides {shown(entry.payload)}: {quantity(done, 'decision')} so far."
             case "answered":
                 return f"{name} draws {shown(entry.payload)} at random."
         return f"{name} has {entry.kind}."

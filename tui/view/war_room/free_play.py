@@ -4,7 +4,7 @@ from random import Random
 from typing import Final
 
 from engine.model.nicknames import NICKNAMES
-from levels.phrases import amount
+from engine.util.grammar import quantity
 from levels.war_room.free_play import CHALLENGES, LOYAL, Dials
 from tui.view.board.description import Columns, OrderBlock, ShownRun
 from tui.view.board.scene import tray_of
@@ -45,6 +45,6 @@ def story(dials: Dials, best_streak: int) -> str:
             f"impossible. The oracle judges, and your best streak is {best_streak}. Or set the dials yourself."
         )
     if dials.role == LOYAL:
-        who = amount(dials.traitors, "traitors")
+        who = quantity(dials.traitors, "traitor")
         return f"You are one of the loyal, and the army has {who}. Read your letters, and decide at dawn."
     return "Split the loyal lieutenants, or make one disobey a loyal Caesar. Can it be done in this army?"

@@ -10,7 +10,7 @@ from math import inf
 from operator import itemgetter
 from typing import Final, NamedTuple
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.course.grading.graded import Attempt, Graded, Verdict
 from levels.course.grading.homework import Homework
 from levels.course.grading.ownership.owners import Source
@@ -31,7 +31,6 @@ from levels.course.pack import round_points
 from levels.course.roster import Roster
 from levels.format.level import Level
 from levels.game.stars import NightWin
-from levels.phrases import count
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,7 +167,7 @@ class Marks:
             if graded.doubt or (self.roster is not None and not graded.student):
                 yield row("other-student", graded.doubt or "it matches nobody in the roster")
         elif graded.others:
-            reason = f"it has {count(graded.others, 'attempt')}, but none for {self.homework.title}"
+            reason = f"it has {quantity(graded.others, 'attempt')}, but none for {self.homework.title}"
             fix = ": pass the pack you set with --levels" if self.homework.path is None else ""
             yield row("other-level", reason + fix)
         elif not graded.problem:

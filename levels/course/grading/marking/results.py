@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Final, NamedTuple
 
+from engine.util.grammar import quantity
 from levels.course.grading.graded import Attempt
 from levels.course.grading.marking.decisions import Decisions
 from levels.course.grading.marking.doubts import Doubt
@@ -17,7 +18,6 @@ from levels.course.grading.marking.time_doubts import Deadline
 from levels.course.grading.reports.cells import Cell
 from levels.course.numbers import out_of, points_text
 from levels.course.pack import round_points
-from levels.phrases import count
 
 FIELDS: Final = ("decision", "total", "maximum", "total_status", "late_days", "late_from", "penalty")
 """What a result adds to each row of the CSV and JSON output."""
@@ -169,7 +169,7 @@ class Result:
             is_vowel = days[0] == "8" or days.partition(".")[0] in ("11", "18")
             parts.append(f"with {'an' if is_vowel else 'a'} {days}-day extension")
         if self.penalty:
-            days = count(self.late_days, "late day")
+            days = quantity(self.late_days, "late day")
             parts.append(f"{points_text(self.penalty)} deducted for {days}, according to {self.late.source}")
         if self.omits_late_work:
             parts.append("later work does not count, because it would not raise the mark after its penalty")

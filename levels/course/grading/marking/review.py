@@ -3,12 +3,11 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.course.grading.marking.decisions import KINDS
 from levels.course.grading.marking.decisions_file import DecisionsFile
 from levels.course.grading.marking.results import Result, ReviewCase
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 
 
 def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str = "") -> list[str]:
@@ -64,7 +63,7 @@ def record_cases(file: DecisionsFile, results: Sequence[Result], homework: str =
     if errors:
         raise file.error(errors)
     file.append([*added, *rows_for_all], unlabelled)
-    return [*notes, f"{clean(file.path)}: added {count(len(added), 'case')}"] if added else notes
+    return [*notes, f"{clean(file.path)}: added {quantity(len(added), 'case')}"] if added else notes
 
 
 def _problem(parts: Sequence[ReviewCase]) -> str:
@@ -75,5 +74,5 @@ def _problem(parts: Sequence[ReviewCase]) -> str:
     if len(parts) == 1:
         return ": ".join(filter(None, (row.level or row.file, row.reason)))
     edited = [each.row.level for each in parts if each.row.verdict == "edited"]
-    text = f"{count(len(parts), 'level')}: same file as {join_names(row.same_as)}"
+    text = f"{quantity(len(parts), 'level')}: same file as {join_names(row.same_as)}"
     return f"{text}; edited: {join_names(edited)}" if edited else text

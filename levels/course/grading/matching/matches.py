@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from html import escape
 from typing import Any, Final
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
@@ -18,7 +18,6 @@ from levels.course.night_marks import has_attack, has_fix
 from levels.format import campaign
 from levels.format.io.sanitize import clean
 from levels.format.page.page import page_of
-from levels.phrases import count
 
 COMMON: Final = 5
 """Work that this many students or teams share may be the obvious solution, so it must be twice as long."""
@@ -145,7 +144,7 @@ def match_summary(homework: Homework, found: Comparison, results: Iterable[Resul
         same = first_few([labels.get(id, id) for id in students if id in short])
         yield (
             f"{level}: not checked for copying, as a protocol this short is often written the same way: "
-            f"{count(len(students), 'student')}"
+            f"{quantity(len(students), 'student')}"
             + (same and f". With the same protocol as a classmate or the level's author: {same}")
         )
     yield from _without_solutions(homework, found)
@@ -164,8 +163,8 @@ def match_html(homework: Homework, found: Comparison, results: Iterable[Result])
         listed = {id for each in found.matches if each.level == level for id in each.students}
         if rest := [id for id in students if id not in listed]:
             notes.append(
-                f"{homework.title_of(level)}: {count(len(rest), 'student')} wrote a protocol that matches no "
-                "other, but is too short to tell a copy from independent work"
+                f"{homework.title_of(level)}: {quantity(len(rest), 'student')} wrote a protocol that matches "
+                "no other, but is too short to tell a copy from independent work"
             )
     yield f"<section><h2>Matching work</h2><p>{_CAUTION if found.matches else 'No match was found.'}</p>"
     for is_short, start in ((False, ""), (True, f"<h3>Too short to tell</h3><p>{_SHORT}</p>")):
@@ -213,9 +212,11 @@ def _shared(match: Match) -> str:
     sizes = {each.kind: each.size for each in match.signatures}
     other, parts = match.source and f" as {match.source}", []
     if "text" in sizes:
-        parts.append(f"the same text{other}, comments included: {count(sizes['text'], 'statement')}")
+        parts.append(f"the same text{other}, comments included: {quantity(sizes['text'], 'statement')}")
     if sizes.get("protocol", -1) > sizes.get("text", -1):
-        parts.append(f"the same protocol{other} if names are ignored: {count(sizes['protocol'], 'statement')}")
+        parts.append(
+            f"the same protocol{other} if names are ignored: {quantity(sizes['protocol'], 'statement')}"
+        )
     if "history" in sizes:
         parts.append(f"the same history of edits, with {sizes['history']} wrong turns")
     return "; ".join(parts)

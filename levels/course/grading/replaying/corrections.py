@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.course.archive import is_archive
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework, homework_of
@@ -21,7 +21,6 @@ from levels.course.pack import pack_id
 from levels.format.io.errors import LevelErrors, file_error
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.phrases import count
 from levels.store.outputs import REPLACED
 from levels.store.transcript import Transcript
 
@@ -109,7 +108,7 @@ def _is_valid(attempt: Attempt) -> bool:
 def earlier_work_note(files: Sequence[Graded]) -> str:
     """Say how much work the report's mistakes leave out; "" if none."""
     old = sum(bool(attempt.version) for file in files for attempt in file.attempts)
-    return f"The report's mistakes leave out {count(old, 'attempt')} at an earlier version" if old else ""
+    return f"The report's mistakes leave out {quantity(old, 'attempt')} at an earlier version" if old else ""
 
 
 def correction_notes(homework: Homework, rows: Sequence[Mark], files: Sequence[Graded]) -> Iterator[str]:
@@ -119,7 +118,7 @@ def correction_notes(homework: Homework, rows: Sequence[Mark], files: Sequence[G
         if each.was_found and not used[version]:
             continue
         if each.was_found:
-            yield f"Graded on the earlier pack {clean(each.path or '')}: {count(used[version], 'attempt')}"
+            yield f"Graded on the earlier pack {clean(each.path or '')}: {quantity(used[version], 'attempt')}"
         if new := [id for id in homework.expected if id not in each.expected]:
             yield (
                 f"{clean(each.path or '')} lacks {join_names(new)}: "

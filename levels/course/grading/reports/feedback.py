@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
@@ -21,7 +21,6 @@ from levels.course.numbers import out_of
 from levels.course.roster import Student
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.phrases import count
 from levels.store.outputs import Outputs
 
 _DECISIONS: Final = {
@@ -59,7 +58,7 @@ def write_feedback(
     files = FeedbackFolder(Path(folder), outputs)
     kept = files.update(texts, own, absent)
     texts |= kept
-    notes = [f"{clean(folder)}: {count(len(texts), 'feedback file')}"]
+    notes = [f"{clean(folder)}: {quantity(len(texts), 'feedback file')}"]
     if kept:
         why = "you edited it" if is_complete else "you edited it or this run has no submission"
         notes.append(f"Feedback kept, because {why}: {first_few(list(kept))}")

@@ -9,6 +9,7 @@ from itertools import count as counting
 from statistics import median
 from typing import Final
 
+from engine.util.grammar import quantity
 from levels.course.assignment_folder import played_versions
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import Homework
@@ -20,7 +21,6 @@ from levels.course.identity import same_id
 from levels.course.variants import variants
 from levels.format.level import Level
 from levels.game.session import LevelSession
-from levels.phrases import count
 
 
 @dataclass(frozen=True, slots=True)
@@ -238,7 +238,7 @@ def _histogram(spread: Spread) -> Iterator[str]:
     steps = (digit * 10**power for power in counting() for digit in (1, 2, 5))
     step = next(each for each in steps if high // each - low // each < MAX_BARS)
     bars = Counter(int(value // step) for value in values)
-    facts = f"{count(len(values), 'student')}; median {round(median(values), 2):g}."
+    facts = f"{quantity(len(values), 'student')}; median {round(median(values), 2):g}."
     if any(value % step for value in values):
         facts += " A bar includes the values between its label and the next."
     yield f"<figure><figcaption><b>{escape(spread.title)}</b><br><small>{facts}</small></figcaption>"

@@ -8,6 +8,7 @@ from html import escape
 from typing import Any, Final, NamedTuple
 
 from engine.language.setup import HandlerId, Handlers, Line
+from engine.util.grammar import quantity
 from levels.course.grading.graded import Graded
 from levels.course.grading.platforms.publishing import first_few
 from levels.course.grading.replaying.failed_tries import FailedTry
@@ -17,7 +18,6 @@ from levels.format.io.sanitize import clean
 from levels.format.io.toml_text import toml_text
 from levels.format.level import Level
 from levels.format.load import loads
-from levels.phrases import count
 from levels.typed.rulings import tidied
 
 EXAMPLES: Final = 8
@@ -102,7 +102,7 @@ def percent(part: int, whole: int) -> str:
 
 def shares(night: NightMistakes, mistake: Mistake) -> str:
     total, stuck = night.students, mistake.stuck
-    made = f"{mistake.students} of {count(total, 'student')} ({percent(mistake.students, total)})"
+    made = f"{mistake.students} of {quantity(total, 'student')} ({percent(mistake.students, total)})"
     rest = f"{stuck} ({percent(stuck, total)}) never got past it" if stuck else "nobody is stuck on it"
     return f"{made} made this mistake; {rest}."
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import escape
 from typing import Final
 
+from engine.util.grammar import plural
 from levels.course.grading.homework import Homework
 from levels.course.grading.marking.marks import Mark
 from levels.course.grading.reports.insights import SPREAD_STYLE, Insight
@@ -127,7 +128,7 @@ def _cell(homework: Homework, mark: Mark | None) -> str:
     stars = f"{'★' * mark.stars}{'☆' * (3 - mark.stars)}" if mark.solved else "not solved"
     odd = f' <span class="odd">{mark.verdict}</span>' if mark.verdict in _VERDICTS else ""
     odd += f" <small>{_text(mark.decision)}</small>" if mark.decision else ""
-    points = f" <small>({points_text(mark.points)} point{'s' if mark.points != 1 else ''})</small>"
+    points = f" <small>({points_text(mark.points)} {plural(mark.points, 'point')})</small>"
     odd += " <small>tested</small>" if mark.tested else ""
     late = " <small>late</small>" if mark.late else ""
     level = homework.level(mark.level)

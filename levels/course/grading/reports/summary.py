@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.course.columns import PARTICIPANT
 from levels.course.grading.graded import Graded
 from levels.course.grading.homework import Homework
@@ -19,7 +19,6 @@ from levels.course.identity import values
 from levels.course.numbers import points_text
 from levels.course.roster import Roster
 from levels.format.io.sanitize import clean
-from levels.phrases import count
 
 
 def needs_review(row: Mark) -> bool:
@@ -34,7 +33,7 @@ def head_count(rows: Sequence[Mark]) -> str:
     students = {row.student for row in rows if row.student}
     missing = students - {row.student for row in rows if row.verdict != "missing"}
     unreadable = students - missing - {row.student for row in rows if row.verdict != "unreadable"}
-    text = f"{count(len(students), 'student')}, {len(missing)} without a submission"
+    text = f"{quantity(len(students), 'student')}, {len(missing)} without a submission"
     return text + (f", {len(unreadable)} with an unreadable one" if unreadable else "")
 
 
@@ -55,7 +54,8 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
     if students := [each.student for each in unpenalized if each.late.source == CLOCK]:
         yield f"On time according to their own clock only: {first_few(students)}"
     if pending := [each.student or each.label for each in results if each.is_pending]:
-        yield f"{count(len(pending), 'mark')} not graded yet: {join_names(pending)}. The “pending” rows say why"
+        marks = quantity(len(pending), "mark")
+        yield f"{marks} not graded yet: {join_names(pending)}. The “pending” rows say why"
     if failed := [each.student for each in results if each.has_failed_oral]:
         yield f"Failed the oral check, and lost that level's points: {join_names(failed)}"
     asked: dict[str, list[str]] = {}
@@ -65,7 +65,7 @@ def exceptions_summary(results: Sequence[Result], decisions: str | None) -> Iter
     yield from (f"Question about {first_few(students)}: {problem}" for problem, students in asked.items())
     if withheld := [each.student for each in results if any(row.decision == "undecided" for row in each.rows)]:
         fix = f"Fill in the open rows of {clean(decisions)}" if decisions else "To decide, add --decisions FILE"
-        yield f"{count(len(withheld), 'mark')} withheld: {join_names(withheld)}. {fix}"
+        yield f"{quantity(len(withheld), 'mark')} withheld: {join_names(withheld)}. {fix}"
 
 
 def group_warning(rows: Sequence[Mark], roster: Roster) -> str:
@@ -119,7 +119,7 @@ def ledger_summary(results: Sequence[Result], ledger: Ledger) -> Iterator[str]:
     unplaced += [f"  not placed: {row.file}: student unknown" for row in unowned]
     withheld = sum(result.status == "withheld" for result in results)
     yield (
-        f"Column “{upload.title}”: {count(len(written), 'mark')} written, "
+        f"Column “{upload.title}”: {quantity(len(written), 'mark')} written, "
         f"{len(replaced)} replaced, {len(unplaced)} not placed" + (f", {withheld} withheld" if withheld else "")
     )
     yield from (*replaced, *unplaced)
@@ -135,7 +135,7 @@ def lock_warnings(ledger: Ledger) -> Iterator[str]:
         for word in filter(None, words):
             yield (
                 f"Cannot tell whether “{word}” means that a grade is locked. "
-                f"If it means “no”, Moodle will skip {count(words[word], 'mark')}"
+                f"If it means “no”, Moodle will skip {quantity(words[word], 'mark')}"
             )
 
 

@@ -8,8 +8,8 @@ from engine.oracle.plans.adversary import Adversary
 from engine.oracle.plans.assessment import assess
 from engine.oracle.plans.plan import Plan
 from engine.oracle.question import SearchLimits
+from engine.util.grammar import quantity
 from levels.generals.exam_paper.question import ExamQuestion, QuestionPart, SeededRandom, Statements, numbers
-from levels.phrases import count
 
 MAX_ARMY: Final = 9
 """The largest army to check. All larger armies are safe too."""
@@ -55,15 +55,15 @@ def question(draw: SeededRandom) -> ExamQuestion:
 
 def build_question(army: ArmyFacts) -> ExamQuestion:
     liars, right = army.liars, army.answer
-    rounds = count(liars, "round")
+    rounds = quantity(liars, "round")
     if army.sealed:
         how = "Everybody seals what he writes. Nobody can change it, or copy the seal."
         after = f"After the order: {rounds} in which all letters are passed on."
-        why = f"With seals, two loyal generals can agree despite {count(liars, 'liar')}."
+        why = f"With seals, two loyal generals can agree despite {quantity(liars, 'liar')}."
     else:
         how = "Nothing is sealed: a liar can misquote anyone."
         after = f"After the order: {rounds} of notes."
-        why = f"Against {count(liars, 'liar')} it takes {right} generals."
+        why = f"Against {quantity(liars, 'liar')} it takes {right} generals."
     others = (
         liars + 2,
         2 * liars + 1,

@@ -10,6 +10,7 @@ import pytest
 
 from engine.model.run import Run
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
+from engine.util.grammar import number_word
 from levels.format.level import Level
 from levels.format.load import loads
 from levels.game.level_cache import LevelCache
@@ -18,7 +19,6 @@ from levels.generals.tasks.cases import Cases
 from levels.generals.tasks.day import FaultInjectionTask
 from levels.key_text import DEFAULT_KEYS
 from levels.lecture.hall.ballot import Ballot, audience_predictions, ballot_of, stage_of
-from levels.phrases import number_word
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.war_room.task import Cluster

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from textual import events, on
 
 from engine.oracle.question import SearchLimits
+from engine.util.grammar import amount
 from levels.game import moves
 from levels.game.answers import answers_of
 from levels.game.move_rules import Refused
@@ -15,7 +16,6 @@ from levels.game.play import play
 from levels.game.position import Position, Step
 from levels.game.session import Session
 from levels.stage.advice.claims import CLAIM_TERMS, NOT_SHOWN, TOO_EARLY
-from levels.stage.amounts import amount
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import MoveKind
 from levels.stage.task import Task

@@ -8,6 +8,7 @@ from textual.content import Content
 from textual.message import Message
 from textual.widgets import Static
 
+from engine.util.grammar import plural
 from levels.format.exam_file import EXAM
 from tui.view.campaign.cards import (
     SECTIONS,
@@ -97,7 +98,7 @@ def _level_lines(
             lines.append(ListLine(level=card))
             lines += [ListLine(words=line)] if (line := teaches(pack, card.id)) else []
     if left:
-        lines.append(ListLine(words=f"{left} optional level{'s' if left > 1 else ''}", toggle=True))
+        lines.append(ListLine(words=f"{left} optional {plural(left, 'level')}", toggle=True))
     return lines
 
 

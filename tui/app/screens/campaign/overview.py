@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from textual.content import Content
 
+from engine.util.grammar import quantity
 from levels.format.exam_file import EXAM, exam_seed
 from levels.format.nicknames import with_names
 from levels.format.tracks import Track
@@ -143,7 +144,7 @@ class Overview:
             symbols = stars(earned, self._game.ascii)
             parts.append(Content.assemble((symbols, "$gold"), ("  in its earlier version", "$muted")))
         if saved := self.unfinished(level.id):
-            moves = f"{saved[0].moves} move{'' if saved[0].moves == 1 else 's'}"
+            moves = quantity(saved[0].moves, "move")
             resume = Content.assemble((key("open"), "$gold bold"), " resumes")
             if not only_once(level):
                 resume = Content.assemble(resume, ", ", (key("anew"), "$gold bold"), " starts over")

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from itertools import pairwise
 
+from engine.util.grammar import quantity
 from levels.generals.arguments.bottlenecks import MAX_TENTS, Valley
-from levels.phrases import count
 from tui.view.draw.sketch import TENT, Sketch, columns
 from tui.view.generals.arguments import CaseView, Sketched
 from tui.view.generals.plans import props
@@ -28,7 +28,7 @@ class ValleyView(Sketched, CaseView[Valley]):
         for village, (x, size) in enumerate(zip(xs, case.sizes, strict=True)):
             for tent in range(size):
                 sketch.sprite(x, ground - 1 - tent, TENT, "plain")
-            sketch.centre(x, ground, count(size, "general"), "muted")
+            sketch.centre(x, ground, quantity(size, "general"), "muted")
             self.target(sketch, x, ground + 1, village)
             if village == case.full:
                 sketch.centre(x, max(0, ground - 1 - size), "full", "lie bold")
@@ -39,7 +39,7 @@ class ValleyView(Sketched, CaseView[Valley]):
             x, lost = (xs[road] + xs[road + 1]) // 2, max(0, load - case.spare[road])
             arrow = glyphs.left if road < min(self.marks) else glyphs.right
             sketch.centre(x, ground + 2, arrow * load, "lie bold" if lost else "loyal bold")
-            sketch.centre(x, ground + 4, count(load, "letter"), "lie bold" if lost else "loyal")
+            sketch.centre(x, ground + 4, quantity(load, "letter"), "lie bold" if lost else "loyal")
             sketch.centre(x, ground + 5, f"{glyphs.cross} {lost} lost" if lost else "", "lie bold")
         if self._loads:
             village = min(self.marks)
@@ -52,5 +52,5 @@ class ValleyView(Sketched, CaseView[Valley]):
             road = (
                 f" The road to {case.targets[at + 1]} has room for {case.spare[at]}." if case.spare[at:] else ""
             )
-            facts.append(f"{name} has {count(size, 'general')}.{road}")
+            facts.append(f"{name} has {quantity(size, 'general')}.{road}")
         return facts

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, plural
 from levels.generals.arguments.evenings import WrongEvening, changed
 from levels.generals.judges.letters import MARCH, STAY
 from tui.view.draw.sketch import Sketch
@@ -44,7 +44,5 @@ class RepairView(Sketched, CaseView[WrongEvening]):
             lines.append(f"Evening {index + 1}, {world.title}: {'WRONG' if index in wrong else 'right'}.")
         for box, text in enumerate(self.case.targets):
             numbers = [str(index + 1) for index in judge.evenings_of(box)]
-            lines.append(
-                f"{text}: {rule[box]} (evening{'s' if len(numbers) > 1 else ''} {join_names(numbers)})."
-            )
+            lines.append(f"{text}: {rule[box]} ({plural(len(numbers), 'evening')} {join_names(numbers)}).")
         return lines

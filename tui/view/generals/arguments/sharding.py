@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
+from engine.util.grammar import quantity
 from levels.generals.arguments.sharding import Muster, Troop, armies, bill
-from levels.phrases import count
 from tui.view.draw.sketch import Sketch, columns
 from tui.view.generals.arguments import CaseView, Sketched
 
@@ -29,9 +29,9 @@ class MusterView(Sketched, CaseView[Muster]):
         for at, x in enumerate(columns(sketch.width, len(self.case.villages))):
             village = self.case.villages[at]
             sketch.label(x, top, sketch.glyphs.tent * village.generals, _SIDES[at not in self.marks][1])
-            sketch.centre(x, top + 1, count(village.generals, "general"))
+            sketch.centre(x, top + 1, quantity(village.generals, "general"))
             sketch.centre(
-                x, top + 2, count(village.traitors, "traitor"), "lie" if village.traitors else "muted"
+                x, top + 2, quantity(village.traitors, "traitor"), "lie" if village.traitors else "muted"
             )
             self.target(sketch, x, top + 3, at)
         tone = {"open": "gold", "wrong": "lie bold", "right": "loyal bold"}[self.verdict]

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from engine.model.orders import ORDERS, Ballot
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, plural
 from levels.generals.arguments.votes import VotesCase
 from levels.phrases import initial, shown
 from tui.view.draw.body import RenderContext
@@ -99,7 +99,7 @@ class PlannedVotes(CaseView[VotesCase]):
         others = [case.names[p] for p in case.traitors if p != case.about[-1]]
         first, rest = ("note", "reports") if case.about[1:] else ("order", "notes")
         kind = "Other traitor" if case.about[-1] in case.traitors else "Traitor"
-        who = f" {kind}{'s' if len(others) > 1 else ''}: {', '.join(others)} (not shown)." if others else ""
+        who = f" {plural(len(others), kind)}: {', '.join(others)} (not shown)." if others else ""
         return f"Tents count his {first} and {rest} about it.{who}"
 
     def facts(self) -> list[str]:

@@ -7,9 +7,9 @@ from typing import Any, Final
 from engine.model.actions import Capture, Delay, Resend, Rewrite, Say
 from engine.model.orders import ORDERS
 from engine.model.signatures.chain import TODAY
-from engine.util.grammar import quantity
+from engine.util.grammar import amount, quantity
 from levels.game.answers import ChoiceAnswer, Key
-from levels.phrases import BOTH, amount, order_of, shown
+from levels.phrases import BOTH, order_of, shown
 from tui.view.board.description import (
     SILENCE,
     Fate,

@@ -2,10 +2,9 @@
 
 from dataclasses import dataclass
 
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, quantity, upper
 from levels.generals.judges import Outcome
 from levels.generals.judges.gates import Blockade, Forecast, Gates, ResidualRisk
-from levels.phrases import amount
 from tui.view.board.letter_keys import choice_row
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line, fit
@@ -79,7 +78,7 @@ def build(draft: Draft) -> Couriers | None:
         return None
     fields = draft.fields()
     if fields["headline"] and (gates := draft.setting.enemy.get("gates")):
-        fields["headline"] = f"A courier always gets through, even with {amount(gates, 'gates')} shut."
+        fields["headline"] = f"A courier always gets through, even with {quantity(gates, 'gate')} shut."
     routes = tuple(tuple(knob.add["riders"][0]) for knob in knobs)
     closed = blockade.gates if (blockade := draft.details(Blockade)) else ()
     hired = {dial.title: route for dial, route in zip(draft.dials, routes, strict=True) if dial.on}

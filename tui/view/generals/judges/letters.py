@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from engine.model.run import Run
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, plural, upper
 from levels.generals.judges import Outcome
 from levels.generals.judges.letters import MARCH, STAY, LettersJudge, RuleTrial
 from tui.view.board.letter_keys import choice_row
@@ -132,7 +132,7 @@ def _brief(run: Run[Any], general: int) -> str:
     if held:
         if len(held) > 2:
             return f"has {len(held)} letters"
-        return f"has letter{'s' if len(held) > 1 else ''} {', '.join(held)}"
+        return f"has {plural(len(held), 'letter')} {', '.join(held)}"
     if general:
         return "has no letter"
     return "has no answer" if any(entry.kind == "sent" for entry in run.journal) else "sent nothing"
@@ -147,7 +147,7 @@ def knobs(judge: LettersJudge, labels: tuple[str, ...], open_: bool) -> Body:
     rows = []
     for place, (text, _) in enumerate(judge.boxes.values()):
         on = [str(index + 1) for index in judge.evenings_of(place)]
-        evenings = f"evening{'s' if len(on) > 1 else ''} {join_names(on)}"
+        evenings = f"{plural(len(on), 'evening')} {join_names(on)}"
         label = labels[place]
         why = f"{text}: {label}. This applies to {evenings}."
         rows.append(choice_row((text, label, evenings), place, label, (MARCH, STAY), why, open_))

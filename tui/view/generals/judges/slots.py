@@ -3,10 +3,10 @@
 from dataclasses import dataclass, replace
 
 from engine.protocols.middleware.landing_slots import LandingSlots
+from engine.util.grammar import quantity
 from levels.generals.judges import Outcome
 from levels.generals.judges.oracle import plan_of
 from levels.generals.judges.slots import DeadRadio, Hour, Slots
-from levels.phrases import amount
 from tui.view.draw.body import Body, Prose
 from tui.view.draw.lines import Line
 from tui.view.draw.sketch import Sketch, columns
@@ -97,7 +97,7 @@ def space(judge: Slots) -> tuple[int, int]:
 def result(details: DeadRadio, outcome: Outcome) -> Body:
     lines = []
     for index, hour in enumerate(details.hours):
-        shared = amount(slot_symbols(hour).count(CLASH), "slots")
+        shared = quantity(slot_symbols(hour).count(CLASH), "slot")
         text = f"With {' and '.join(map(str, hour.planes))} planes: {shared} shared, {hour.circling} circling."
         lines.append(Line(text, "lie" if index == details.failed else "plain"))
     return Prose(tuple(lines))

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from engine.util.grammar import quantity
 from levels.generals.judges import PlanSetting
 from levels.generals.judges.watch import HOURS, WatchJudge, latest_hour, rider_hour
-from levels.phrases import amount
 from tui.view.draw.body import Body, Row
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
@@ -53,7 +53,7 @@ class Night(PlanView):
         for hour in range(1, HOURS + 1):
             sheet.stamp(3 + step * hour, y, *(("●", "gold") if hour == timeout else ("┼", "line")))
             sheet.stamp(3 + step * hour, y + 1, str(hour), "muted")
-        text = f"give up after {amount(timeout, 'hours')}" if timeout < HOURS else "never give up"
+        text = f"give up after {quantity(timeout, 'hour')}" if timeout < HOURS else "never give up"
         dial.draw(sheet, 3 + step * timeout, y - 1, text)
         if known and self.rider:
             sheet.stamp(3 + step * self.rider, y, "●", "lie bold")
@@ -70,14 +70,14 @@ def build(draft: Draft) -> Night | None:
         return None
     enemy, promise = draft.setting.enemy, "A ride can take any time."
     if "ride" in enemy:
-        promise = f"At most {amount(enemy['ride'], 'hours')} each way, {enemy['write']} to write."
+        promise = f"At most {quantity(enemy['ride'], 'hour')} each way, {enemy['write']} to write."
     fields, timeout = draft.fields(), int(draft.dials[0].value)
     rider = rider_hour(draft.setting) if draft.judged or draft.snapshot.claimed else None
     if fields["cause"] and rider is not None:
         late = f"The tower was working: its answer came at hour {rider}, just after you gave up."
         fields["cause"] = late if rider else "The tower had crashed, but you waited for it all night."
     if fields["headline"]:
-        fields["headline"] = f"After {amount(timeout, 'hours')} of silence, you always know."
+        fields["headline"] = f"After {quantity(timeout, 'hour')} of silence, you always know."
         if timeout != latest_hour(draft.setting):
             fields["headline"] = f"Waiting {timeout} hours is safe, but longer than necessary."
     return Night(rider=rider, promise=promise, **fields)

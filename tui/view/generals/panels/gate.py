@@ -7,10 +7,10 @@ from itertools import product
 from engine.model.configuration import Choice
 from engine.model.orders import ATTACK
 from engine.oracle.epistemic.knowledge import ladder as rungs_reached
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, number_word, quantity, upper
 from levels.key_text import KeyText
 from levels.option_text import option_text
-from levels.phrases import number_word, plural, quoted
+from levels.phrases import quoted
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
@@ -57,7 +57,7 @@ def _title(bundles: Sequence[LetterBundle]) -> str:
     count = bundles[-1].numbers[-1] if bundles else 0
     if is_chain(bundles) and count > 1:
         return f"Gate: {number_word(count)} letters, each sent only if the one before it arrived"
-    return f"Gate: {plural(count, 'letter')}"
+    return f"Gate: {quantity(count, 'letter', in_words=True)}"
 
 
 def is_chain(all_sheaves: Sequence[LetterBundle]) -> bool:

@@ -6,9 +6,9 @@ from typing import Any, Final
 
 from engine.model.journal import Entry
 from engine.model.orders import ATTACK
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, number_word
 from levels.option_text import timeout_text
-from levels.phrases import format_sentence, initial, number_word, quoted, round_label, shown
+from levels.phrases import format_sentence, initial, quoted, round_label, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.chronicle import Chronicle, Event

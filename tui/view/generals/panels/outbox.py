@@ -7,9 +7,9 @@ from typing import Any
 from engine.model.configuration import Choice, Slot
 from engine.model.machine import Machine
 from engine.util.cached import cache_by_identity
-from engine.util.grammar import join_names, upper
+from engine.util.grammar import join_names, quantity, upper
 from levels.key_text import KeyText
-from levels.phrases import BOTH, NOTHING, initial, plural, quote_chain, round_label, round_of_total, shown
+from levels.phrases import BOTH, NOTHING, initial, quote_chain, round_label, round_of_total, shown
 from levels.stage.preview import slots
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
@@ -289,7 +289,7 @@ def status(sight: Visibility) -> str:
     )
     names = join_names([sight.name(p) for p in senders])
     verb = "writes" if len(senders) == 1 else "write"
-    letters = plural(len(sight.scene.batch), "letter")
+    letters = quantity(len(sight.scene.batch), "letter", in_words=True)
     return brief(
         KeyText(f"{upper(names)} {verb} {letters}. Choose what to say, then {{press}} {{act}} to send.")
     )

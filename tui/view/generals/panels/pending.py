@@ -9,10 +9,10 @@ from dataclasses import replace
 
 from engine.model.actions import Action, Crash, CrashSending, Delivery, Expiry, Recovery, Resend
 from engine.model.configuration import Choice
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.key_text import KeyText
 from levels.option_text import option_text, timeout_text
-from levels.phrases import format_sentence, order_of, plural, shown
+from levels.phrases import format_sentence, order_of, shown
 from tui.view.board.letter_keys import FAULT_KEYS, choice_row, option_row
 from tui.view.board.model import Panel
 from tui.view.draw.body import Row
@@ -79,7 +79,7 @@ def _above(sight: Visibility, batch: Sequence[Choice]) -> Iterable[Line]:
 def _title(sight: Visibility, batch: Sequence[Choice]) -> str:
     kinds = {choice.subject.kind for choice in batch}
     if kinds == {"fate"}:
-        return f"At the gate: {plural(len(batch), 'letter')}"
+        return f"At the gate: {quantity(len(batch), 'letter', in_words=True)}"
     if kinds == {"crash"}:
         return f"Who crashes, {time_label(sight)}"
     if kinds == {"replay"}:
@@ -175,8 +175,12 @@ def _schedule(sight: Visibility, choice: Choice) -> Panel:
     letters = sum(isinstance(action, Delivery) for action in actions)
     below: tuple[Line, ...] = ()
     if sight.scene.old:
-        below = (Line(f"{plural(len(sight.scene.old), 'old letter')} with no effect.", "muted"),)
-    title = f"What happens next, after step {sight.clock}: {plural(letters, 'letter')} on the road"
+        below = (
+            Line(f"{quantity(len(sight.scene.old), 'old letter', in_words=True)} with no effect.", "muted"),
+        )
+    title = (
+        f"What happens next, after step {sight.clock}: {quantity(letters, 'letter', in_words=True)} on the road"
+    )
     body = Rows(("no", "to", "from", "what happens", "sent"), tuple(rows), below=below)
     return Panel("dispatches", title, body, "main", SCHEDULE_HELP, True)
 
@@ -234,7 +238,7 @@ def status(sight: Visibility) -> str:
     if kinds == {"fate"}:
         if len(batch) == 1:
             return KeyText("One letter is at the gate: {letter-x} captures it, {letter-c} lets it through.")
-        letters = plural(len(batch), "letter").capitalize()
+        letters = quantity(len(batch), "letter", in_words=True).capitalize()
         return KeyText(f"{letters} are at the gate: {{letter-x}} captures one, {{letter-c}} lets one through.")
     if fits(sight):
         return STATUS

@@ -8,9 +8,9 @@ from engine.model.transitions import Model
 from engine.oracle.possible_decisions import needs_no_search, valences
 from engine.oracle.question import DEFAULT_LIMITS
 from engine.oracle.solver import Valences
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.option_text import option_text
-from levels.phrases import count, initial, shown
+from levels.phrases import initial, shown
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose, Row
 from tui.view.draw.lines import Line, Tone
@@ -39,7 +39,7 @@ def panel(sight: Visibility) -> Panel | None:
         return None
     lines = [_current_valency(found)]
     if found.until is not None:
-        rounds = count(found.until, "round")
+        rounds = quantity(found.until, "round")
         lines.append(Line(f"Everybody gives up after {rounds}. Later decisions are not counted.", "muted"))
     pending = sight.run.pending
     marked = sight.scene.goal is None and pending is not None and pending.subject.kind == "delivery"

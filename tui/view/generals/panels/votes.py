@@ -5,9 +5,9 @@ from dataclasses import dataclass, field
 
 from engine.model.machine import Machine
 from engine.model.orders import ATTACK, ORDERS, Ballot
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, quantity
 from levels.key_text import KeyText
-from levels.phrases import initial, plural, shown
+from levels.phrases import initial, shown
 from tui.view.board.lazy_panel import lazy_panel
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose
@@ -159,8 +159,9 @@ def _cell(sight: Visibility, general: int, column: _Column, sender: int, spelled
     if not vote:
         return GridCell("" if vote is None else "?")
     if ballot := column.reports.get(sender):
+        reports = quantity(len(ballot.votes), "report", in_words=True)
         why = (
-            f"{name(general)} has {plural(len(ballot.votes), 'report')} on what {name(0)} told {name(sender)}: "
+            f"{name(general)} has {reports} on what {name(0)} told {name(sender)}: "
             f"{ballot.attacks} ATTACK, {len(ballot.votes) - ballot.attacks} RETREAT."
         )
     return GridCell(

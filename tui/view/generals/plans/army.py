@@ -8,10 +8,10 @@ from engine.model.machine import Timing
 from engine.model.orders import ORDERS
 from engine.model.run import Run
 from engine.model.transitions import Model
-from engine.util.grammar import upper, with_verb
+from engine.util.grammar import quantity, upper, with_verb
 from levels.format.plan_tables import Knob
 from levels.generals.judges.oracle import bottleneck, plan_of
-from levels.phrases import number_word, order_of
+from levels.phrases import order_of
 from tui.view.generals.plans.army_map import Army, Pair, PlannedCamp, SignedDelivery
 from tui.view.generals.plans.draft import Dial, Draft
 from tui.view.generals.plans.report import ArmyReport
@@ -167,7 +167,7 @@ def _tolerance_headline(who: str, enemy: Mapping[str, Any], machines: bool) -> s
     if not {"agreement", "validity"} <= set(enemy.get("conditions") or ("agreement", "validity")):
         return ""
     noun = "fault" if machines else "traitor"
-    return f"Your {who} withstand any {number_word(most)} {noun}{'s' if most > 1 else ''}."
+    return f"Your {who} withstand any {quantity(most, noun, in_words=True)}."
 
 
 def _split_headline(camps: tuple[PlannedCamp, ...]) -> str:

@@ -9,11 +9,11 @@ from typing import Any, Final, NamedTuple
 
 from engine.model.machine import Machine
 from engine.model.orders import ATTACK
-from engine.util.grammar import join_names
+from engine.util.grammar import amount, join_names, number_word
 from levels.generals.judges.oracle import plan_of
 from levels.generals.support.three_worlds import evenly, three_worlds
 from levels.generals.tasks.plan import Plan
-from levels.phrases import amount, number_word, shown
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, Figure, Letter, Message, ShownRun, Table, TableRow
 from tui.view.board.scene import Scene

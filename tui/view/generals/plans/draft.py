@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from engine.model.run import Run
-from engine.util.grammar import upper
+from engine.util.grammar import amount, upper
 from levels.format.plan_tables import TICK
 from levels.generals.tasks.plan import Plan
-from levels.phrases import amount, shown
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import OrderBlock
 from tui.view.board.letter_keys import choice_row

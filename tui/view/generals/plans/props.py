@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from engine.util.grammar import upper
+from engine.util.grammar import quantity, upper
 from levels.format.plan_tables import TICK
-from levels.phrases import amount, shown
+from levels.phrases import shown
 from tui.view.draw.cells import cell_len
 from tui.view.draw.lines import Spot, fit, wrap
 from tui.view.draw.sketch import Point, Sketch, between, columns
@@ -128,7 +128,7 @@ class Street(PlanView):
                 sheet.cutout(x + 8, roof + 1, ("(>_>)", "/|_|$") if ruined and width > 20 else (), "lie")
                 chain = (glyphs.rule if width > 20 else "").join(glyphs.square * int(dial.value))
                 sheet.centre(x, roof + 5, chain[:width], "gold")
-                dial.draw(sheet, x, roof + 4, amount(int(dial.value), "blocks"))
+                dial.draw(sheet, x, roof + 4, quantity(int(dial.value), "block"))
             else:
                 sheet.cutout(x, roof, RUIN if ruined else house, style)
                 dial.draw(

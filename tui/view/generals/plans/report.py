@@ -5,8 +5,8 @@ from functools import cached_property
 
 from engine.model.orders import ATTACK, ORDERS
 from engine.oracle.plans.narrow_roads import describe_congestion
-from engine.util.grammar import join_names, upper, with_verb
-from levels.phrases import amount, number_word, shown
+from engine.util.grammar import amount, join_names, number_word, upper, with_verb
+from levels.phrases import shown
 from tui.view.draw.toned import wording_for
 from tui.view.generals.exhibits.ring import picture
 from tui.view.generals.headline import account_of

@@ -5,9 +5,9 @@ from typing import Final
 
 from engine.oracle.plans.narrow_roads import link_loads
 from engine.protocols.oral.oral_messages import OralMessages
+from engine.util.grammar import amount
 from levels.generals.judges import PlanSetting
 from levels.generals.judges.oracle import plan_of
-from levels.phrases import amount
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.plans.report import Block
 

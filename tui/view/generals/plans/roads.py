@@ -8,10 +8,9 @@ from typing import Final
 from engine.model.orders import ATTACK
 from engine.oracle.plans.gates import odds
 from engine.oracle.two_generals.odds import Odds
-from engine.util.grammar import join_names, upper, with_verb
+from engine.util.grammar import amount, join_names, quantity, upper, with_verb
 from levels.generals.judges.gates import EVENINGS, probability
 from levels.generals.judges.oracle import enemy_of
-from levels.phrases import amount
 from tui.view.draw.lines import Spot
 from tui.view.draw.sketch import Sketch
 from tui.view.generals.exhibits import valley
@@ -59,7 +58,7 @@ class RoadsView(PlanView):
         gap = 2 if spare >= 3 + len(self.dials) else 1
         y = sheet.height - gap * len(self.dials) - 3 * self.by_chance
         left = self.captures - sum(lane.captured for lane in self.lanes if self.progress >= _RIDE)
-        city = f" {amount(left, 'captures')} left " if self.captures else ""
+        city = f" {quantity(left, 'capture')} left " if self.captures else ""
         valley.paint(sheet, y, self.camps, (self.progress - _RIDE) / (1 - _RIDE), city)
         lanes = {lane.dial: lane for lane in self.lanes}
         for dial in self.dials:

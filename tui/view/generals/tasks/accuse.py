@@ -3,10 +3,10 @@
 from dataclasses import dataclass, replace
 from typing import ClassVar
 
-from engine.util.grammar import join_names, with_verb
+from engine.util.grammar import join_names, number_word, with_verb
 from levels.generals.tasks.accuse import MARKS, Accuse, AccuseState
 from levels.key_text import KeyText
-from levels.phrases import format_sentence, number_word, shown
+from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Board, Panel

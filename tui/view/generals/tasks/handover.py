@@ -3,9 +3,8 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from engine.util.grammar import upper
+from engine.util.grammar import number_word, quantity, upper
 from levels.generals.tasks.handover import FATES, LEADER, NEW, OLD, Handover, HandoverOutcome, Picks
-from levels.phrases import count, number_word
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Board, Panel
@@ -77,7 +76,7 @@ class HandoverExhibit(Exhibit):
         sheet.stamp(heard[0], y + 1, "─" * (heard[-1] - heard[0]), "network")
         for x in heard:
             sheet.stamp(x, y + 1, "╰" if x == heard[0] else "╯" if x == heard[-1] else "┴", "network")
-        sheet.in_lane(own, y + 1, f" {count(len(heard), 'report')} ", "network bold", sheet.width)
+        sheet.in_lane(own, y + 1, f" {quantity(len(heard), 'report')} ", "network bold", sheet.width)
         sheet.in_lane(own, y + 2, self._proposal, "muted" if self.rows else "gold bold", 2 * own)
 
     def _titles(self) -> tuple[str, str, str]:
@@ -98,7 +97,7 @@ class HandoverExhibit(Exhibit):
         elif traitor:
             yield "does not count", "muted"
         else:
-            yield f"only {count(len(end.prepared), 'commit')}" if proof else "empty", "muted"
+            yield f"only {quantity(len(end.prepared), 'commit')}" if proof else "empty", "muted"
         if proof and not traitor:
             yield f"“proof of {OLD}”", "plain"
         else:

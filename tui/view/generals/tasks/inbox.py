@@ -2,9 +2,10 @@
 
 from dataclasses import dataclass, replace
 
+from engine.util.grammar import number_word
 from levels.generals.inbox import Inbox
 from levels.key_text import KeyText
-from levels.phrases import number_word, shown
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import option_row
 from tui.view.board.model import Board, Panel

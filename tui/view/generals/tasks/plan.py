@@ -5,13 +5,13 @@ from dataclasses import replace
 from typing import Any, Final
 
 from engine.model.run import Run
-from engine.util.grammar import upper
+from engine.util.grammar import amount, upper
 from levels.format.build_model import build
 from levels.format.plan_tables import TICK, Knob
 from levels.generals.judges import Outcome
 from levels.generals.tasks.plan import Plan, PlanState
 from levels.key_text import KeyText
-from levels.phrases import amount, shown
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Board, Panel

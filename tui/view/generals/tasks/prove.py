@@ -3,9 +3,10 @@
 from dataclasses import dataclass, replace
 from typing import ClassVar
 
+from engine.util.grammar import plural, quantity
 from levels.generals.tasks.prove import TICKS, Prove, ProveState
 from levels.key_text import KeyText
-from levels.phrases import plural, shown
+from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Board, Panel
@@ -130,8 +131,8 @@ def _card(sketch: Siege, x: int, y: int, card: EvidenceCard, at: Place) -> None:
     styles = {card.marked: "gold bold chosen"}
     sketch.label(x, y, f" {card.day} ", styles.get("day", "plain"))
     sketch.choice(x, y + 1, card.order, at, styles.get("order", "plain bold"))
-    seals = f"seal{'s' if len(card.seals) > 1 else ''}: {', '.join(card.seals)}"
-    Label(seals, plural(len(card.seals), "seal"), styles.get("seals", "lie bold")).write(
+    seals = f"{plural(len(card.seals), 'seal')}: {', '.join(card.seals)}"
+    Label(seals, quantity(len(card.seals), "seal", in_words=True), styles.get("seals", "lie bold")).write(
         sketch, x, y + 2, inner
     )
     sketch.spots += [Spot(at, y + down, x - len(side) // 2, len(side)) for down in range(len(frame))]

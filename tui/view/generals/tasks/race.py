@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from engine.protocols.asynchronous.longest_chain import GIVE_UP, KEEP_MINING, PUBLISH, Race
+from engine.util.grammar import quantity
 from levels.generals.tasks.race import LEAVE, REWARD, MiningRace, RaceState
-from levels.phrases import count, format_sentence
+from levels.phrases import format_sentence
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import option_row
 from tui.view.board.model import Board, Panel
@@ -53,7 +54,7 @@ def _standings(race: Race) -> str:
     behind = race.public - race.secret
     if not behind:
         return "You are tied with the public chain."
-    return f"You are {count(abs(behind), 'block')} {'behind' if behind > 0 else 'ahead'}."
+    return f"You are {quantity(abs(behind), 'block')} {'behind' if behind > 0 else 'ahead'}."
 
 
 def _ledger(task: MiningRace, now: RaceState) -> str:
@@ -69,7 +70,7 @@ def _odds(task: MiningRace, now: RaceState) -> str:
         return ""
     race, chance = task.race(now), task.chance(now)
     percent = "under 1%" if 0 < chance < 0.01 else f"{chance:.0%}"
-    left = count(task.machine.blocks - race.found, "block")
+    left = quantity(task.machine.blocks - race.found, "block")
     return f"At stake: {REWARD * race.secret} gold. Chance to win: {percent}, with {left} left tonight."
 
 
@@ -89,7 +90,7 @@ def _result(task: MiningRace, now: RaceState) -> str:
         return "The race ended before you had fallen behind."
     gold = REWARD * task.give_up_results(behind)[-1].gain
     does = "earns" if gold > 0 else "loses"
-    return f"A thief who quits when {count(behind, 'block')} behind {does} {abs(gold):.1f} gold on average."
+    return f"A thief who quits when {quantity(behind, 'block')} behind {does} {abs(gold):.1f} gold on average."
 
 
 def _chains(scene: Snapshot, task: MiningRace) -> Panel:
@@ -230,9 +231,8 @@ def _loss(task: MiningRace, race: Race) -> str:
     how = "The race ended" if race.found == task.machine.blocks else "You gave up"
     if race.secret > race.public:
         return f"{how} before the goods were delivered, so the payment stands."
-    return (
-        f"{how} with {count(race.secret, 'block')} to the public chain's {race.public}; yours had to be longer."
-    )
+    secret = quantity(race.secret, "block")
+    return f"{how} with {secret} to the public chain's {race.public}; yours had to be longer."
 
 
 VIEW = TaskView(board, build_scene=build_scene)

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from typing import ClassVar
 
 from engine.model.orders import ATTACK
-from engine.util.grammar import join_names
+from engine.util.grammar import join_names, number_word
 from levels.generals.tasks.table import VoteTableTask
-from levels.phrases import TIE, initial, number_word, order_of, shown
+from levels.phrases import TIE, initial, order_of, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Board, Panel
 from tui.view.board.scene import Scene, scene_of

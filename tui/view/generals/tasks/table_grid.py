@@ -5,9 +5,10 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from engine.model.orders import ATTACK
+from engine.util.grammar import number_word
 from levels.generals.tasks.table import TRAITOR_ROW_VALUES, Blank, TableState, VoteTableTask
 from levels.key_text import KeyText
-from levels.phrases import NOTHING, TIE, initial, number_word, shown
+from levels.phrases import NOTHING, TIE, initial, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.letter_keys import choice_row
 from tui.view.board.model import Panel

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from engine.model.journal import Entry
-from levels.phrases import amount
+from engine.util.grammar import amount
 from levels.stage.preview import picks_of
 from levels.stage.snapshot import Snapshot
 from tui.view.board.model import Panel
