@@ -397,7 +397,7 @@ class Level:
 
     def with_rules(self, version: int) -> Level:
         """The level under an earlier version of the rules (`RULES`), to replay a saved game."""
-        if version >= LEVEL_RULES:
+        if RulesVersion(version).defers_to_scenario:
             return self
         earlier = (
             stage.model_copy(update={"scenario": stage.scenario.with_rules(version)}) for stage in self.stages

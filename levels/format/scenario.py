@@ -17,6 +17,7 @@ from engine.model.machine import RULES, Machine, Timing
 from engine.model.network_faults import PERFECT, NetworkFaults
 from engine.model.orders import ATTACK
 from engine.model.protocol_spec import VERSION, InvalidParameters, Parameter, Protocol, TooLarge
+from engine.model.versions import WITHOUT_CANCELLED_TIMERS, RulesVersion
 from engine.protocols import PROTOCOLS
 from levels.format.field_types import Order, Process, Table
 from levels.format.io.problems import Problem, join_words, process_list_problems, report
@@ -133,7 +134,8 @@ class Scenario(Table):
         found = type(self).model_validate({"protocol": self.protocol, **self.given, **keys})
         network = {} if NETWORK in keys else {NETWORK: self.network}
         # Changed scenarios never followed versions 1 and 2, so saved games must not either.
-        return found.model_copy(update=network).called(self._names).with_rules_at_most(max(self.rules, 3))
+        rules = max(self.rules, WITHOUT_CANCELLED_TIMERS)
+        return found.model_copy(update=network).called(self._names).with_rules_at_most(rules)
 
     def with_faults(self, **limits: int) -> Scenario:
         """The scenario with these fault limits. Limits that the protocol lacks are ignored."""
@@ -148,8 +150,7 @@ class Scenario(Table):
     def _machine(self, **more: Any) -> Machine:
         given = current_parameters(self.given, self._rules)
         built = {name: given[name] for name in self.table.built if name in given}
-        if self._rules == 1 and "table" in given:
-            # Version 1 treated every RPC table as this one.
+        if "table" in given and not RulesVersion(self._rules).has_rpc_tables:
             built["table"] = "note-first"
         machine = engine.protocols.machine(self.protocol, **built, **more)
         machine.rules = self.rules

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
-from engine.model.machine import CARD_RULES, LEVEL_RULES, RULES
-from engine.model.versions import RulesVersion
+from engine.model.machine import CARD_RULES, RULES
+from engine.model.versions import WITH_CANCELLED_TIMERS, WITHOUT_CANCELLED_TIMERS, RulesVersion
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import quantity
 from levels.format.level import Level
@@ -312,11 +312,12 @@ def _replay_as_played(
     found = replay_session(
         transcript, LevelSession(level, seed, cache=cache(level, seed)), watch, results, limits
     )
-    while found.line and transcript.header.rules == LEVEL_RULES:
+    while found.line and RulesVersion(transcript.header.rules).may_be_misstated:
         stage, rules = found.session.step.position.stage, list(level.stage_rules)
         if not level.stages[stage].rules_in_doubt:
             break
-        rules[stage] = 3 if rules[stage] == 4 else 4
+        cancels_timers = RulesVersion(rules[stage]).cancels_timers
+        rules[stage] = WITHOUT_CANCELLED_TIMERS if cancels_timers else WITH_CANCELLED_TIMERS
         other = level.with_stage_rules(rules)
         again = replay_session(transcript, LevelSession(other, seed, cache=cache(other, seed)), limits=limits)
         if 0 < again.line <= found.line:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any, Final, cast
 
 from engine.model.machine import LEVEL_RULES, RULES
+from engine.model.versions import RulesVersion
 from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.game.move_rules import Refused
 from levels.game.opening import Replayed, recording_session, replay_session
@@ -122,7 +123,7 @@ def _setting(header: Header) -> Setting:
         raise Refused(f"This saved game has invalid settings: {wrong}.") from wrong
     if setting.digest != header.digest:
         raise Refused("This game's settings were changed after it was saved.")
-    if header.rules >= LEVEL_RULES and not setting.is_pbft_cluster:
+    if RulesVersion(header.rules).defers_to_scenario and not setting.is_pbft_cluster:
         return setting
     return replace(setting, rules=header.rules)
 

@@ -66,9 +66,7 @@ UNCHECKED: Final = "the variant's owner was not checked, because no key was give
 
 REWORDED: Final = "the variant's owner was not checked, because the level was reworded after it was played"
 
-FORMAT_1: Final = "played from a pack of format 1, and graded as such"
-
-FORMAT_2: Final = "played from a pack of format 2, and graded as such"
+EARLIER_FORMAT: Final = "played from a pack of format {}, and graded as such"
 
 LEFT_EARLY: Final = "it was played in the campaign, and moved on before the end of a series of cases"
 
@@ -435,7 +433,7 @@ def _with_format_checked(attempt: Attempt, header: Header, played: Level, pack: 
     if reason := format_mismatch(header, played, pack):
         return _rejected(attempt, "other-level", reason)
     format = earlier_format(header, played, pack)
-    return _with_remark(attempt, FORMAT_1 if format == 1 else FORMAT_2) if format else attempt
+    return _with_remark(attempt, EARLIER_FORMAT.format(format)) if format else attempt
 
 
 def _claims_win(play: Transcript) -> bool:
