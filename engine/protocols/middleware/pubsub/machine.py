@@ -12,6 +12,7 @@ the messages, which a reader uses to hold back early arrivals:
 With any of these orders, a message is read only once. The quality levels are those of MQTT 3.1.1.
 """
 
+import typing
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import combinations
@@ -51,7 +52,25 @@ UNBLOCKED: Final = "answer-unblocked"
 AS_WANTED: Final = "as-wanted"
 
 
-def service_properties(service: "PublishSubscribe") -> tuple[Property, ...]:
+class Service(typing.Protocol):
+    """What the properties need to know of `PublishSubscribe`."""
+
+    publishers: range
+    subscribers: range
+    latecomers: range
+    answerer: int
+    wants: Sequence[Sequence[int]]
+
+    def topic(self, process: int) -> int: ...
+
+    def follows(self, reader: int) -> tuple[int, ...]: ...
+
+    def wanted_by(self, subscriber: int) -> list[int]: ...
+
+    def title(self, ident: MessageId) -> str: ...
+
+
+def service_properties(service: Service) -> tuple[Property, ...]:
     """The properties of a service, in the order of `PROPERTY_NAMES`, and two that it does not promise."""
     judge = _Readers(service)
     sentences = {
@@ -102,7 +121,7 @@ def service_properties(service: "PublishSubscribe") -> tuple[Property, ...]:
 class _Readers:
     """Checks each property against the readers' states."""
 
-    def __init__(self, service: "PublishSubscribe") -> None:
+    def __init__(self, service: Service) -> None:
         self.service = service
 
     def _live_readers(self, configuration: Configuration) -> list[tuple[int, Any]]:
