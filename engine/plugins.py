@@ -54,7 +54,7 @@ def protocol(id: str) -> Protocol:
         case "majority-vote":
             from engine.protocols.synchronous.majority_vote import MAJORITY_VOTE as found
         case "publish-subscribe":
-            from engine.protocols.middleware.pubsub.machine import PUBLISH_SUBSCRIBE as found
+            from engine.protocols.middleware.pubsub.spec import PUBLISH_SUBSCRIBE as found
         case "lock-service":
             from engine.protocols.middleware.lock_service import LOCK_SERVICE as found
         case "lamport-mutex":

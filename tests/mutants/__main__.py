@@ -55,6 +55,7 @@ ELSEWHERE: dict[str, tuple[str, ...]] = {
     "middleware/pubsub/machine": (_PUBSUB,),
     "middleware/pubsub/properties": (_PUBSUB,),
     "middleware/pubsub/qos": (_PUBSUB,),
+    "middleware/pubsub/spec": (_PUBSUB,),
     "middleware/pubsub/states": (_PUBSUB,),
     "oral/disjoint_paths": (_GRAPH,),
     "oral/eig_tree": (_ORAL, _DETAILS),

@@ -21,8 +21,9 @@ from engine.model.timing.asynchronous import Asynchronous
 from engine.model.verdict import PropertyVerdict
 from engine.oracle.explore import explore
 from engine.protocols import PROTOCOLS, machine
-from engine.protocols.middleware.pubsub.machine import PUBLISH, ClientState
+from engine.protocols.middleware.pubsub.machine import PUBLISH
 from engine.protocols.middleware.pubsub.qos import Again, ConnectionState, Hop, Packet
+from engine.protocols.middleware.pubsub.states import ClientState
 from tests.engine.worlds import entries, merged_ends
 from tests.soak import soak
 
