@@ -36,9 +36,9 @@ AFTER_OUTAGES_SHARE: Final = 0.25
 """The share of the longer asynchronous attack that goes to runs after outages."""
 BALLOT_STEPS: Final = 140_000
 """The steps of the strategy "ballots" in the standard attack, if a level has traitors on `links`."""
-HARASSMENT_STEPS: Final = 120_000
+SUSTAINED_LIES_STEPS: Final = 120_000
 """The steps of the standard attack in which a traitor goes on lying after the other faults have stopped."""
-HARASSMENT_SHARE: Final = 0.12
+SUSTAINED_LIES_SHARE: Final = 0.12
 CONSENSUS_SHARES: Final = {"ballots": 0.6, "schedules": 0.05}
 MILD_CONSENSUS_SHARES: Final = {"ballots": 0.04, "schedules": 0.02}
 BROADCAST_SHARES: Final = {"ballots": 0.1, "schedules": 1}
@@ -106,7 +106,7 @@ def usual(group: SetupGroup, has_tried_outages: bool) -> list[Job]:
     The outages are the same in each asynchronous fault model, so only the first gets them.
     """
     first = group[0]
-    jobs = _in_turn([_ballots(group, BALLOT_STEPS), _harassment(group, HARASSMENT_STEPS)])
+    jobs = _in_turn([_ballots(group, BALLOT_STEPS), _sustained_lies(group, SUSTAINED_LIES_STEPS)])
     jobs += _short_runs(group, TEST_STEPS)
     if first.links and first.faults.asynchronous and first.faults.deaths:
         jobs.insert(0, Job(first, "earlyDeaths", FIXED_JOB_STEPS))
@@ -227,12 +227,14 @@ def steps_of_a_tested_win(groups: Sequence[SetupGroup], effort: int) -> int:
 
 def _in_shares(group: SetupGroup, steps: int, shares: Mapping[str, float]) -> list[Job]:
     ballots = _ballots(group, int(steps * shares["ballots"]))
-    harassment = _harassment(group, int(steps * HARASSMENT_SHARE))
-    return _in_turn([ballots, harassment, _short_runs(group, int(steps * shares["schedules"]))])
+    sustained_lies = _sustained_lies(group, int(steps * SUSTAINED_LIES_SHARE))
+    return _in_turn([ballots, sustained_lies, _short_runs(group, int(steps * shares["schedules"]))])
 
 
-def _harassment(group: SetupGroup, steps: int) -> list[Job]:
-    return _in_turn(_jobs(each, "harassment", steps // len(group)) for each in group if each.faults.keeps_lying)
+def _sustained_lies(group: SetupGroup, steps: int) -> list[Job]:
+    return _in_turn(
+        _jobs(each, "sustainedLies", steps // len(group)) for each in group if each.faults.keeps_lying
+    )
 
 
 def _ballots(group: SetupGroup, steps: int) -> list[Job]:

@@ -19,7 +19,7 @@ ROUND: Final = "round"
 CALM: Final = "calm"
 PARTITION: Final = "partition"
 HEAL: Final = "heal"
-"""The events of the scenes in which no code runs. In `CALM`, the enemy stops, except for harassing lies."""
+"""The events of the scenes in which no code runs. In `CALM`, the enemy stops, except for sustained lies."""
 
 type Sent = SentLetter[StoryStep]
 

@@ -38,7 +38,10 @@ def save_run(position: Position, recorder: Recorder) -> None:
 
 
 def saved_runs(level: Level, moves: Sequence[Mapping[str, Any]]) -> Results | None:
-    """Believes how many weathers a failed try survived, so marks must not rest on it."""
+    """The saved results of the failed tries on a blank page, so that a replay need not search again.
+
+    The number of fault models that a try passed is read from the file without a check. Do not grade with it.
+    """
     if not level.is_page:
         return None
     from levels.format.page.page import page_of

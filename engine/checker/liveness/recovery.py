@@ -131,7 +131,7 @@ MAX_WAITS: Final = 50
 _SHOWN_PERIODS: Final = 2
 
 
-def harassed(run: ReplayedRun) -> list[Act] | None:
+def sustained_lies(run: ReplayedRun) -> list[Act] | None:
     """The start of a run in which continued lies prevent progress, or None if the run is not of that kind.
 
     It is long enough to show the lies at work twice.

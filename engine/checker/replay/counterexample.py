@@ -8,7 +8,7 @@ from sys import maxsize
 from typing import NamedTuple
 
 from engine.checker.liveness.fault_free import EXTENSION, play
-from engine.checker.liveness.recovery import RecoveryCheck, fault_free_rest, harassed, possible_deaths
+from engine.checker.liveness.recovery import RecoveryCheck, fault_free_rest, possible_deaths, sustained_lies
 from engine.checker.liveness.typed_runs import abridged
 from engine.checker.replay.paths import follow
 from engine.checker.replay.run import AbandonedRunError, FailingRunError, ReplayedRun, RunEnd
@@ -58,13 +58,13 @@ def trace_of(found: Counterexample, handlers: Handlers) -> Trace:
     """
     run, outcome = replayed_once(simulated_world(found.setup, handlers), found.path)
     simulated, world = run.world, World(found.setup, handlers)
-    harassment = outcome is RunEnd.ENDLESS and harassed(run)
-    acts = translated(harassment or run.acts, simulated, world)
+    lying = outcome is RunEnd.ENDLESS and sustained_lies(run)
+    acts = translated(lying or run.acts, simulated, world)
     if found.setup.rounds:
         return _trace_in_rounds(world, acts)
     messages = (world.envelope(each.event) for each in acts if isinstance(each.event, int))
     _invent(world, [each.payload for each in messages if each.sender in world.traitors])
-    if harassment:
+    if lying:
         replay = _replay(world, acts, is_violation=False)
         return Trace(
             world, tuple(replay.moves), tuple(replay.states), "harassed", world.unmet(replay.states[-1])
@@ -163,7 +163,7 @@ def replayed(world: World, path: RunPath) -> tuple[ReplayedRun, RunEnd]:
 
 
 def recovery_of(run: ReplayedRun) -> RunEnd:
-    return RunEnd.ENDLESS if harassed(run) else RecoveryCheck().outcome(run, EXTENSION)
+    return RunEnd.ENDLESS if sustained_lies(run) else RecoveryCheck().outcome(run, EXTENSION)
 
 
 def outcome_of(run: ReplayedRun, path: RunPath, taken: RunPath, recover: Callable[[], RunEnd]) -> RunEnd:

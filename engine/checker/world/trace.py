@@ -19,6 +19,7 @@ class Trace:
 
     It ends at a violation, when all is quiet, when it has begun to repeat itself, or where it was cut off. One
     that is "harassed" is the beginning of a long run on a timely network, in which lies put off the work.
+    Saved games store these words.
     """
 
     world: World

@@ -19,12 +19,12 @@ from engine.model.cluster.moment import (
     LEADER,
     RECENT_POKES,
     Change,
+    ChosenMessage,
     ImpossiblePoke,
     Moment,
     Poke,
     Span,
     TimedPoke,
-    Told,
     Violation,
 )
 from engine.model.configuration import Choice, Configuration, Phase
@@ -38,7 +38,7 @@ from engine.util.fast_dataclasses import replace
 
 LATENCY: Final = (10, 30)
 
-_CHANGES, _EVENTS, _TOLD = 24, 4, 60
+_CHANGES, _EVENTS, _CHOSEN = 24, 4, 60
 """How many of each a moment keeps."""
 
 
@@ -128,8 +128,10 @@ class ClusterClock:
         """Make the player's pending choice."""
         choice = self._pending(moment)
         if isinstance(say := choice.options[option].action, Say):
-            told = Told(moment.time, choice.subject.process, say.receiver, say.payload, option != choice.honest)
-            moment = replace(moment, told=(*moment.told, told)[-_TOLD:])
+            chosen = ChosenMessage(
+                moment.time, choice.subject.process, say.receiver, say.payload, option != choice.honest
+            )
+            moment = replace(moment, chosen=(*moment.chosen, chosen)[-_CHOSEN:])
         return self._settle(self._pick(moment, option))
 
     def be_honest(self, moment: Moment) -> Moment:

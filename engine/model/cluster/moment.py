@@ -60,7 +60,7 @@ class Change(NamedTuple):
     after: Any
 
 
-class Told(NamedTuple):
+class ChosenMessage(NamedTuple):
     """A message that the player chose. A `payload` of None is silence."""
 
     time: int
@@ -97,7 +97,7 @@ class Moment:
         pokes: the latest pokes, oldest first, with `LEADER` replaced by that process.
         changes, events: the latest changes of state, and journal entries with their times, oldest first.
         violations: the safety properties that have been violated, in that order.
-        told: the latest messages that the player chose, oldest first.
+        chosen: the latest messages that the player chose, oldest first.
         honest: whether the player has left all further choices to the protocol.
         caption: in a recorded run, what to say about this moment. None in a live one.
     """
@@ -113,7 +113,7 @@ class Moment:
     changes: tuple[Change, ...] = ()
     events: tuple[tuple[int, Entry], ...] = ()
     violations: tuple[Violation, ...] = ()
-    told: tuple[Told, ...] = ()
+    chosen: tuple[ChosenMessage, ...] = ()
     honest: bool = False
     caption: Caption | None = None
 

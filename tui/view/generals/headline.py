@@ -19,7 +19,7 @@ from tui.view.stage.visibility import Visibility, VisibleMessage, decisions_of
 
 def outcome(sight: Visibility, without: str = "") -> str:
     """Describe the loyal processes' decisions, except those equal to `without`; "" if unknown."""
-    if sight.viewers is not None or not sight.ahead.over or not any(sight.leaning):
+    if sight.viewers is not None or not sight.ahead.over or not any(sight.provisional):
         return ""
     groups: dict[Any, list[int]] = {}
     for process in sight.loyal:

@@ -167,7 +167,7 @@ def _pending(sight: Visibility) -> Iterator[Message]:
 
 
 def _notes(sight: Visibility, process: int, crashed: bool) -> tuple[str, ...]:
-    state, order = sight.ahead.now.states[process], sight.leaning[process]
+    state, order = sight.ahead.now.states[process], sight.provisional[process]
     if crashed:
         decision = sight.ahead.now.decisions[process]
         return (f"{decision}ed", "then crashed") if decision else ("crashed",)
@@ -177,8 +177,8 @@ def _notes(sight: Visibility, process: int, crashed: bool) -> tuple[str, ...]:
 
 def _outcome(sight: Visibility) -> str:
     camps = {
-        order: [sight.name(p) for p in sight.processes if sight.leaning[p] == order]
-        for order in sorted(filter(None, sight.leaning))
+        order: [sight.name(p) for p in sight.processes if sight.provisional[p] == order]
+        for order in sorted(filter(None, sight.provisional))
     }
     parts = [f"{join_names(names)} {order}{'s' if len(names) == 1 else ''}" for order, names in camps.items()]
     return f"{', but '.join(parts) or 'Nobody has decided'}."

@@ -115,7 +115,7 @@ class ProtocolDetails(OrdersDetails):
 
     def story(self) -> str:
         moment = self.moment
-        if not (moment.caption or moment.time or moment.pokes or moment.told):
+        if not (moment.caption or moment.time or moment.pokes or moment.chosen):
             return "This is your protocol, live. You can do more to it here than the enemy can in any weather."
         return super().story() if self._is_over else _start_of(self._captioned(), STORY_LENGTH)
 
@@ -147,7 +147,7 @@ class ProtocolDetails(OrdersDetails):
             if moment.caption and every_step and entry.kind == "crashed":
                 crash = f"{self.model.name(entry.process)} crashes."
                 return f"{_start_of(step, 2 * _LETTER)} Then {crash}" if at == time and step else crash
-        for at, sender, receiver, letter, _ in moment.told[-1:]:
+        for at, sender, receiver, letter, _ in moment.chosen[-1:]:
             if at > time or (at == time and not moment.caption):
                 text = shortened(self._machine.message_text(letter), _LETTER)
                 return f"The traitor {self.model.name(sender)} sends {text} to {self.model.name(receiver)}."

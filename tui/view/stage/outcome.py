@@ -19,7 +19,7 @@ HELP = (
 
 def panel(sight: Visibility, goal: Goal | None) -> Panel:
     """The decisions in a run, and the verdict of the Goal panel."""
-    foreseen = sight.scene.forecast and sight.leaning != sight.decided
+    foreseen = sight.scene.forecast and sight.provisional != sight.decided
     title = "Outcome, if nothing changes" if foreseen else "Outcome"
     return lazy_panel("outcome", title, lambda: _body(sight, goal), "more", HELP)
 
@@ -50,7 +50,7 @@ def _label(sight: Visibility, process: int) -> str:
     scene, kind = sight.scene, sight.kind(process)
     if kind != "loyal":
         return "" if kind == "unknown" else kind.capitalize()
-    decision = sight.decided[process] or (sight.leaning[process] if scene.forecast else "")
+    decision = sight.decided[process] or (sight.provisional[process] if scene.forecast else "")
     if scene.task and not (scene.over or scene.forecast):
         # The run of a task already has its ending.
         return ""

@@ -61,7 +61,7 @@ class Visibility:
         ahead: the run with the drafts and their consequences, if the player may see them; else `run`.
         seats: the processes that the player controls.
         viewers: show only what these processes have seen; None shows everything.
-        decided, leaning: each process's final and provisional decision, or "".
+        decided, provisional: each process's final and provisional decision, or "".
         silenced: a process whose messages of the last round are hidden.
     """
 
@@ -72,7 +72,7 @@ class Visibility:
     seats: tuple[int, ...]
     viewers: frozenset[int] | None
     decided: tuple[str, ...]
-    leaning: tuple[str, ...]
+    provisional: tuple[str, ...]
     silenced: int | None = None
     wording: Mapping[Any, str] | None = None
     """Payload -> its text in the scene, if that is not the protocol's own."""
@@ -344,13 +344,13 @@ def run_visibility(scene: Snapshot, model: Model) -> Visibility:
     seats = part.seats or seated
     viewers = frozenset(seats) if part.own_view else None
     decided = decisions_of(model, scene.run.now)
-    leaning = list(decisions_of(model, ahead.now))
+    provisional = list(decisions_of(model, ahead.now))
     for process, order in drafted_decisions(scene).items():
-        leaning[process] = order
+        provisional[process] = order
     if viewers is not None:
         decided = tuple(d if p in viewers else "" for p, d in enumerate(decided))
-        leaning = [d if p in viewers else "" for p, d in enumerate(leaning)]
-    return Visibility(scene, model, scene.run, ahead, seats, viewers, decided, tuple(leaning))
+        provisional = [d if p in viewers else "" for p, d in enumerate(provisional)]
+    return Visibility(scene, model, scene.run, ahead, seats, viewers, decided, tuple(provisional))
 
 
 def full_visibility(scene: Snapshot, run: Run[Any]) -> Visibility:
@@ -374,6 +374,8 @@ def dealt_run_visibility(
     model = dealt.protocol
     blank = [""] * model.machine.processes
     blank[general] = decided
-    leaning = list(blank)
-    leaning[general] = drafted_decisions(scene).get(general, decided)
-    return Visibility(scene, model, dealt, dealt, (general,), viewers, tuple(blank), tuple(leaning), silenced)
+    provisional = list(blank)
+    provisional[general] = drafted_decisions(scene).get(general, decided)
+    return Visibility(
+        scene, model, dealt, dealt, (general,), viewers, tuple(blank), tuple(provisional), silenced
+    )

@@ -80,7 +80,7 @@ def told(details: Details) -> Panel | None:
     """The player's messages, newest first. Those who were told the same at the same time share a row."""
     moment, machine = details.moment, details.model.machine
     receivers: dict[tuple[int, str, bool], list[int]] = {}
-    for time, sender, receiver, payload, lie in sorted(moment.told, key=lambda each: -each.time):
+    for time, sender, receiver, payload, lie in sorted(moment.chosen, key=lambda each: -each.time):
         text = "nothing" if payload is None else machine.message_text(payload)
         text = f"{machine.names[sender]}: {text}" if len(moment.now.traitors) > 1 else text
         receivers.setdefault((time, text, lie), []).append(receiver)

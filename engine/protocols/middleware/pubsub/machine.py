@@ -148,7 +148,7 @@ class PublishSubscribe(Machine):
     # A publisher.
 
     def _publish(self, process: int, state: ClientState) -> tuple[ClientState, tuple[Command, ...]]:
-        number = state.cried + 1
+        number = state.published + 1
         stamp = list(state.counts)
         stamp[process - 1] = number
         packet = Packet("news", process, number, self.topic(process))
@@ -156,7 +156,7 @@ class PublishSubscribe(Machine):
             packet = replace(packet, stamp=tuple(stamp))
         post, commands = self.hop.send(state.post, BROKER, packet)
         timer = (SetTimer(PUBLISH),) if number < self.message_total(process) else ()
-        return replace(state, cried=number, counts=tuple(stamp), post=post), (*commands, *timer)
+        return replace(state, published=number, counts=tuple(stamp), post=post), (*commands, *timer)
 
     # The broker.
 
@@ -290,7 +290,7 @@ class PublishSubscribe(Machine):
             return (("readers", _short(readers)), ("last", _short(last)), ("unconfirmed", unconfirmed))
         read = _short(" ".join(self.title(ident) for ident in state.read))
         held = _short(" ".join(self.title(packet.ident) for packet in state.held))
-        published = f"{state.cried} of {self.message_total(process)}" if process in self.publishers else "-"
+        published = f"{state.published} of {self.message_total(process)}" if process in self.publishers else "-"
         return (("read", read), ("held back", held), ("published", published), ("unconfirmed", unconfirmed))
 
     def properties(self) -> tuple[Property, ...]:

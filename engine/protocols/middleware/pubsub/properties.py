@@ -105,7 +105,7 @@ class _Readers:
             (publisher, number)
             for publisher in service.publishers
             if publisher not in configuration.crashed
-            for number in range(1, configuration.states[publisher].cried + 1)
+            for number in range(1, configuration.states[publisher].published + 1)
         ]
         for p, reader in self._live_readers(configuration):
             if p in service.latecomers:
@@ -156,7 +156,7 @@ class _Readers:
                         False, f"{model.name(p)} reads {service.title(ident)}, but does not want it"
                     )
             for publisher in wanted:
-                latest = publisher, configuration.states[publisher].cried
+                latest = publisher, configuration.states[publisher].published
                 if publisher not in configuration.crashed and latest not in reader.read:
                     return PropertyVerdict(False, f"{model.name(p)} never reads {service.title(latest)}")
         return PropertyVerdict(True, "subscribers read what they want, and nothing else")

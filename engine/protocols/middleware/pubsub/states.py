@@ -30,14 +30,14 @@ class ClientState:
     """The state of a publisher or a subscriber.
 
     Attributes:
-        cried: the number of messages it has published.
+        published: the number of messages it has published.
         read: the messages it has read, in order, including duplicates.
         counts: for each publisher, how many different messages it has read; for itself, how many it has
             published.
         held: the messages that have arrived but must wait for earlier ones.
     """
 
-    cried: int
+    published: int
     read: tuple[MessageId, ...]
     counts: tuple[int, ...]
     held: tuple[Packet, ...] = ()

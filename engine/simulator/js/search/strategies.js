@@ -40,7 +40,7 @@ import { ARCHIVE, EPISODES, LOAD, OUTAGES, PLAYS, RACES, RECOVERY, SCHEDULES, ST
 
 /**
  * @typedef {"rounds" | "schedules" | "stragglers" | "timely" | "episodes" | "playbook" | "outages" |
- *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "harassment" | "races" | "stalling" |
+ *   "afterOutages" | "silences" | "earlyDeaths" | "ballots" | "sustainedLies" | "races" | "stalling" |
  *   "underLoad" | "lookalikes" | "staleReplies" | "depositions" | "pipelines" | "marathons" |
  *   "stretching"} Strategy
  */
@@ -86,8 +86,8 @@ export class Strategies {
   }
 
   /** Plays runs in which traitors go on lying after the other faults have stopped. */
-  harassment() {
-    this.#contest().harass();
+  sustainedLies() {
+    this.#contest().keepLying();
   }
 
   /** Plays whole runs of a service whose messages arrive in order, and before any timeout. */

@@ -200,7 +200,7 @@ def test_a_solution_survives_the_faults_of_its_storm(level):
     film = storm_film(page, program(page.solutions[0], page), "")
     last, enemy = film.clock.frames[-1], page.weathers[-1].setups[0].faults
     assert told(film) == "The faults are over, and this run has met every goal."
-    assert bool(last.told) == bool(enemy.traitors)
+    assert bool(last.chosen) == bool(enemy.traitors)
     assert bool(last.now.restarts) == bool(enemy.crashes)
     assert any(each.lost for each in film.clock.frames) == enemy.asynchronous
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from engine.checker.liveness.recovery import MAX_WAITS, harassed
+from engine.checker.liveness.recovery import MAX_WAITS, sustained_lies
 from engine.checker.replay.counterexample import replayed, simulated_world
 from engine.checker.replay.run import RunEnd
 from engine.checker.world.path import PathStep
@@ -99,7 +99,7 @@ def test_a_traitor_wins_by_restarting_every_timer_for_long_enough():
     assert replayed(world, postponing(MAX_WAITS - 1))[1] is RunEnd.FINISHES
     run, outcome = replayed(world, postponing(MAX_WAITS))
     assert outcome is RunEnd.ENDLESS
-    assert len(harassed(run)) == 3 + 2 * 3, "the starts, and the lies of two periods"
+    assert len(sustained_lies(run)) == 3 + 2 * 3, "the starts, and the lies of two periods"
 
 
 def test_time_does_not_pass_while_a_timer_is_overdue():
@@ -110,8 +110,8 @@ def test_time_does_not_pass_while_a_timer_is_overdue():
 def test_in_clear_weather_a_lie_must_reach_everybody():
     idle = PATIENT.replace("    start_timer()", "    if me != G4:\n        start_timer()")
     world = world_of("", text=idle)
-    assert harassed(replayed(world, postponing(2 * MAX_WAITS))[0])
-    assert not harassed(replayed(world, postponing(2 * MAX_WAITS, (G2, G3)))[0])
+    assert sustained_lies(replayed(world, postponing(2 * MAX_WAITS))[0])
+    assert not sustained_lies(replayed(world, postponing(2 * MAX_WAITS, (G2, G3)))[0])
 
 
 def test_time_does_not_pass_while_a_letter_is_late():

@@ -66,7 +66,7 @@ def revealed(snapshot: Snapshot, run: Run[Any], general: int, order: str) -> Vis
     """All of a finished run, with the player's decision in it."""
     sight = full_visibility(snapshot, run)
     decided = tuple(order if p == general else each for p, each in enumerate(sight.decided))
-    return replace(sight, seats=(general,), decided=decided, leaning=decided)
+    return replace(sight, seats=(general,), decided=decided, provisional=decided)
 
 
 def at_dawn(sight: Visibility, own: Cell | None = None) -> ShownRun:

@@ -146,7 +146,7 @@ def status(sight: Visibility) -> str:
 
 def marches(sight: Visibility, process: int) -> str:
     """A general's provisional decision: "marches", "stays", or "" if unknown."""
-    order = sight.decided[process] or sight.leaning[process]
+    order = sight.decided[process] or sight.provisional[process]
     return "" if not order else "marches" if order == ATTACK else "stays"
 
 

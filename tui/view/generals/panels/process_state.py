@@ -39,7 +39,7 @@ def panel(sight: Visibility, brief: bool = False) -> Panel | None:
         spoken = _facts(sight, p, seating, spoken=True)
         clauses = [_clause(machine, name, spoken.get(name, "")) for name in columns]
         if deciding:
-            cells.append(sight.leaning[p] and shown(sight.leaning[p]))
+            cells.append(sight.provisional[p] and shown(sight.provisional[p]))
             clauses.append(cells[-1] and f"would decide {cells[-1]}")
         kind = [sight.kind(p)] if sight.kind(p) in ("traitor", "crashed") else []
         rows.append(
@@ -77,4 +77,4 @@ def _shows_forecast(sight: Visibility) -> bool:
     """Whether to forecast each process's decision from the current drafts."""
     asked = sight.run.choices if sight.run.over else sight.scene.batch
     writing = any(choice.subject.kind == "word" for choice in asked) and sight.ahead is not sight.run
-    return writing and not sight.stepwise and sight.viewers is None and any(sight.leaning)
+    return writing and not sight.stepwise and sight.viewers is None and any(sight.provisional)

@@ -111,7 +111,7 @@ def decision(sight: Visibility, process: int) -> str:
     """The text at the end of a lane: the decision, or `?` and what the general would decide now."""
     if sight.decided[process]:
         return sight.decided[process]
-    return f"?{sight.leaning[process]}" if sight.leaning[process] else ""
+    return f"?{sight.provisional[process]}" if sight.provisional[process] else ""
 
 
 def mark(sight: Visibility, process: int) -> str:
@@ -206,7 +206,7 @@ def _field(sight: Visibility, rounds: Iterable[int] | None, below: tuple[Line, .
             sight.name(p),
             sight.kind(p),
             mine=p in sight.seats,
-            order=shown(sight.decided[p] or sight.leaning[p]),
+            order=shown(sight.decided[p] or sight.provisional[p]),
             decided=bool(sight.decided[p]),
         )
         for p in sight.processes

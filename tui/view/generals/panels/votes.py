@@ -101,7 +101,7 @@ def _counted(sight: Visibility, general: int, ballots: Sequence[Ballot]) -> _Col
         for lie in sight.lies_to.get(general, ())
         if len(lie.path) < 2 and (lie.order or sight.default(general)) == votes.get(lie.sender)
     )
-    return _Column(votes, liars, reports, sight.leaning[general] or sight.decided[general])
+    return _Column(votes, liars, reports, sight.provisional[general] or sight.decided[general])
 
 
 def _sent(sight: Visibility) -> dict[int, _Column]:

@@ -12,10 +12,10 @@
 import { Run, unlessAbandoned } from "../run.js";
 import { Ballot } from "./ballot.js";
 import { Forger } from "./forger.js";
-import { Harassment } from "./harassment.js";
+import { SustainedLies } from "./sustained_lies.js";
 import { Position } from "./position.js";
 import { Topics } from "./topics.js";
-import { BALLOTS, CONTEST, HARASSMENT } from "./tuning.js";
+import { BALLOTS, CONTEST, SUSTAINED_LIES } from "./tuning.js";
 
 /** @import { World } from "../../model/world.js" */
 /** @import { Budget } from "../budget.js" */
@@ -74,20 +74,20 @@ export class Contest {
    * Plays runs in which traitors go on lying after the other faults have stopped. Often one process has a lock
    * that they can hide.
    */
-  harass() {
+  keepLying() {
     const { random, phases, start, start: { forger } } = this;
     this.#style = "wild";
     this.#pause(start.fork(), 0); // This shows the forger a view change.
     while (forger) {
       start.run.budget.spend();
-      const opening = random.key(HARASSMENT.openingWeights);
+      const opening = random.key(SUSTAINED_LIES.openingWeights);
       this.#style = opening === "anyBallot" ? "wild" : "split";
       unlessAbandoned(() => {
         const position = start.fork();
         const lock = [...Array(phases - 1).fill(start.loyal.length - 1), 1, 0];
-        if (opening === "oneLock") this.#ballot(position, random.pick(HARASSMENT.locks), lock).hold();
+        if (opening === "oneLock") this.#ballot(position, random.pick(SUSTAINED_LIES.locks), lock).hold();
         if (opening === "anyBallot") this.#divide(position, random.below(2));
-        if (this.#isWorthTrying(position.situation)) new Harassment(position, forger, random).play();
+        if (this.#isWorthTrying(position.situation)) new SustainedLies(position, forger, random).play();
       });
     }
   }

@@ -137,7 +137,7 @@ export const FORGERY = {
   editWeights: { keep: 2, remove: 2, blank: 2, repeat: 1, swap: 2, outbid: 2, borrow: 2 },
 };
 
-export const HARASSMENT = {
+export const SUSTAINED_LIES = {
   /** The weights of what happens before all faults but the lies stop. */
   openingWeights: { nothing: 1, oneLock: 3, anyBallot: 2 },
   /** The candidate of that lock. Leaders are less likely to propose the second by themselves. */

@@ -244,7 +244,7 @@ class TestOneReader:
         assert commands == (Send(0, Packet("news", 1, 1)), SetTimer(PUBLISH))
         assert publisher.step(1, state, Timeout(PUBLISH))[1] == (Send(0, Packet("news", 1, 2)),)
         run = play(market(publishers=2, letters=2, answers=True), {})
-        assert [run.now.states[p].cried for p in (1, 2)] == [2, 1]
+        assert [run.now.states[p].published for p in (1, 2)] == [2, 1]
 
 
 class OneHop(Machine):
@@ -377,13 +377,13 @@ class TestLatecomers:
 
     def test_only_the_latest_message_is_retained(self) -> None:
         model = market(late=1, letters=2, retained=True, ordering="total")
-        cried = [
+        published = [
             ScriptStep("timeout", 1),
             ScriptStep("deliver", 1),
             ScriptStep("timeout", 1),
             ScriptStep("deliver", 2),
         ]
-        run = play(model, {"scheduler": Script.of(steps=cried)})
+        run = play(model, {"scheduler": Script.of(steps=published)})
         assert run.now.states[2].read == ((1, 2),)
         early = play(
             model, {"scheduler": Script.of(steps=[ScriptStep("timeout", 2), ScriptStep("deliver", 1)])}
@@ -403,12 +403,12 @@ class TestLatecomers:
 
     def test_the_broker_retains_one_message_per_topic(self) -> None:
         model = market(publishers=2, subscribers=2, topics=2, letters=2)
-        cried = [
+        published = [
             step
             for number, publisher in ((1, 1), (3, 2), (5, 1), (7, 2))
             for step in (ScriptStep("timeout", publisher), ScriptStep("deliver", number))
         ]
-        run = play(model, {"scheduler": Script.of(steps=cried)})
+        run = play(model, {"scheduler": Script.of(steps=published)})
         assert model.machine.facts(0, run.now.states[0])[1] == ("last", "P1.2 P2.2")
 
     def test_subscribers_are_assigned_topics_in_rotation(self) -> None:
@@ -434,7 +434,7 @@ class TestSubscriberProperties:
     """The six properties, judged on states that were constructed directly."""
 
     def judged(
-        self, model: Asynchronous, name: str, *read: str, cried: int = 1, held: str = ""
+        self, model: Asynchronous, name: str, *read: str, published: int = 1, held: str = ""
     ) -> PropertyVerdict:
         """What each reader has read, the answering publisher first.
 
@@ -448,7 +448,7 @@ class TestSubscriberProperties:
         start: Any = model.initial()
         states: list[Any] = list(start.states)
         for p in service.publishers:
-            states[p] = replace(states[p], cried=cried)
+            states[p] = replace(states[p], published=published)
         readers = [*([service.answerer] if service.answerer else []), *service.subscribers]
         for p, text in zip(readers, read, strict=True):
             back = tuple(Packet("news", *ident) for ident in idents(held))
@@ -457,10 +457,10 @@ class TestSubscriberProperties:
 
     def test_at_least_once(self) -> None:
         two = market(letters=2, subscribers=2)
-        assert self.judged(two, "at-least-once", "11 12", "12 11", cried=2) == PropertyVerdict(
+        assert self.judged(two, "at-least-once", "11 12", "12 11", published=2) == PropertyVerdict(
             True, "everybody who subscribed from the start has read every message"
         )
-        assert self.judged(two, "at-least-once", "11 12", "11", cried=2) == PropertyVerdict(
+        assert self.judged(two, "at-least-once", "11 12", "11", published=2) == PropertyVerdict(
             False, "S2 does not read P1.2: he never got it"
         )
         assert self.judged(two, "at-least-once", "", "11", held="12") == PropertyVerdict(

@@ -68,7 +68,7 @@ def _tent(account: Account, process: int, verdict: bool) -> Tent:
         return Tent(name, "muted", rank, (), evidence=told)
     if kind == "crashed":
         return Tent(name, "muted", rank, (("crashed",),))
-    order = sight.decided[process] or sight.leaning[process]
+    order = sight.decided[process] or sight.provisional[process]
     if rank == "commander":
         return Tent(name, "gold" if mine else given, rank, ((f"orders {shown(given)}", shown(given)),), order)
     if any(choice.subject.kind == "seat" for choice in sight.scene.batch):

@@ -11,7 +11,7 @@
 import { TIMER } from "../../model/events.js";
 import { bitsOf } from "../../model/world.js";
 import { Failure } from "../run.js";
-import { HARASSMENT } from "./tuning.js";
+import { SUSTAINED_LIES } from "./tuning.js";
 
 /** @import { Event, Payload } from "../../model/events.js" */
 /** @import { Random } from "../random.js" */
@@ -61,7 +61,7 @@ class Period {
   }
 
   /** Delivers messages in order, until `count` have arrived in this period. */
-  deliver(count = HARASSMENT.messages) {
+  deliver(count = SUSTAINED_LIES.messages) {
     const { network, state } = this.position.run;
     for (; this.#delivered < count && network.inFlight.length && state.judgement.isUnmet; this.#delivered++) {
       this.#take(/** @type {Event} */ (network.inFlight.shift()));
@@ -92,7 +92,7 @@ class Period {
   }
 }
 
-export class Harassment {
+export class SustainedLies {
   /** @type {Recipe[]} The recipes that have worked in this run, newest first. */
   #recipes = [];
   /** @type {Period | null} The latest period. */
@@ -107,7 +107,7 @@ export class Harassment {
     this.start = start;
     this.forger = forger;
     this.random = random;
-    this.triesToPostpone = random.happens(HARASSMENT.chanceOfPostponing);
+    this.triesToPostpone = random.happens(SUSTAINED_LIES.chanceOfPostponing);
   }
 
   /** Throws a `Failure` if the work is put off for long enough, and only by lies. */
@@ -115,14 +115,14 @@ export class Harassment {
     const { world: { rules: { maxWaits } }, budget } = this.start.run;
     for (let mostRescues = 0, backtracks = 0;;) {
       const period = this.#nextPeriod() ?? (backtracks-- > 0 ? this.#otherPeriod() : null);
-      if (!period || period.waits > HARASSMENT.patience * maxWaits) return;
+      if (!period || period.waits > SUSTAINED_LIES.patience * maxWaits) return;
       this.#last = period;
       if (period.rescues > mostRescues) {
         // Lies hardly ever get so far with a right protocol, so this costs a win next to nothing.
-        if (mostRescues++ >= HARASSMENT.promisingRescues) budget.extend(HARASSMENT.stepsPerRescue);
-        backtracks = HARASSMENT.backtracks[Math.min(mostRescues, HARASSMENT.backtracks.length) - 1];
+        if (mostRescues++ >= SUSTAINED_LIES.promisingRescues) budget.extend(SUSTAINED_LIES.stepsPerRescue);
+        backtracks = SUSTAINED_LIES.backtracks[Math.min(mostRescues, SUSTAINED_LIES.backtracks.length) - 1];
       }
-      if (period.waits >= maxWaits && period.rescues >= HARASSMENT.rescues) {
+      if (period.waits >= maxWaits && period.rescues >= SUSTAINED_LIES.rescues) {
         throw new Failure(new Period(period.position, period, true).position.run);
       }
     }
@@ -137,19 +137,19 @@ export class Harassment {
     const postpones = (/** @type {Period} */ period) => period.isWasted && period.postponesTimeouts;
     if (silent.isWasted && (postpones(silent) || !this.triesToPostpone)) return silent;
     const rescue = silent.isWasted
-      ? this.#search(postpones, HARASSMENT.triesToPostpone)
-      : this.#search((period) => period.isWasted, silent.rescues ? HARASSMENT.tries : HARASSMENT.firstTries);
+      ? this.#search(postpones, SUSTAINED_LIES.triesToPostpone)
+      : this.#search((period) => period.isWasted, silent.rescues ? SUSTAINED_LIES.tries : SUSTAINED_LIES.firstTries);
     if (rescue) rescue.rescues++;
     return rescue ?? (silent.isWasted ? silent : null);
   }
 
   /** Backtracks a few periods, and looks for another wasted one, with lies that are not needed yet. */
   #otherPeriod() {
-    for (let left = this.random.pick(HARASSMENT.backtrackedPeriods); left; left--) {
+    for (let left = this.random.pick(SUSTAINED_LIES.backtrackedPeriods); left; left--) {
       this.#last = this.#last?.before ?? null;
     }
-    for (let tries = HARASSMENT.tries; tries; tries--) {
-      const recipe = this.random.happens(HARASSMENT.chanceOfRecipe) && this.random.pick(this.#recipes);
+    for (let tries = SUSTAINED_LIES.tries; tries; tries--) {
+      const recipe = this.random.happens(SUSTAINED_LIES.chanceOfRecipe) && this.random.pick(this.#recipes);
       const period = recipe ? this.#following(recipe) : this.#improvised();
       if (period.isWasted && period.recipe.lies.length) return period;
     }
@@ -173,7 +173,7 @@ export class Harassment {
         const fewer = this.#following({ ...period.recipe, lies: period.recipe.lies.toSpliced(at, 1) });
         if (isGood(fewer)) period = fewer;
       }
-      this.#recipes = [period.recipe, ...this.#recipes].slice(0, HARASSMENT.recipes);
+      this.#recipes = [period.recipe, ...this.#recipes].slice(0, SUSTAINED_LIES.recipes);
       return period;
     }
     return null;
@@ -200,14 +200,14 @@ export class Harassment {
     const { random, forger } = this;
     const period = this.#newPeriod();
     const { position, position: { offers, run: { world } } } = period;
-    for (let left = random.pick(HARASSMENT.lies), after = 0; left; left--) {
-      period.deliver(after += random.pick(HARASSMENT.gaps));
+    for (let left = random.pick(SUSTAINED_LIES.lies), after = 0; left; left--) {
+      period.deliver(after += random.pick(SUSTAINED_LIES.gaps));
       const traitor = random.pick(world.faults.traitors);
       const candidate = random.below(2);
       for (const twin of position.twins) if (twin.candidate === candidate) twin.catchUp();
-      for (let tries = HARASSMENT.inventions; tries; tries--) {
-        const payload = offers.length && random.happens(HARASSMENT.chanceOfOffer)
-          ? random.pick(offers.slice(-random.pick(HARASSMENT.recentOffers))).payload
+      for (let tries = SUSTAINED_LIES.inventions; tries; tries--) {
+        const payload = offers.length && random.happens(SUSTAINED_LIES.chanceOfOffer)
+          ? random.pick(offers.slice(-random.pick(SUSTAINED_LIES.recentOffers))).payload
           : forger.invent(position, traitor, candidate);
         if (payload && period.tell(traitor, payload)) break;
       }
