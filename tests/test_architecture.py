@@ -102,6 +102,28 @@ def test_private_attributes_are_used_only_inside_their_package(sources):
     assert not leaks, "\n".join(sorted(leaks))
 
 
+def test_only_one_module_uses_the_private_parts_of_textual(sources):
+    """import-linter sees another library as a single module, so no contract can say this."""
+    ours, attributes, files = set(), set(), set()
+    for file, nodes in sources.items():
+        for node in nodes:
+            match node:
+                case ast.ImportFrom(module=module, names=names) if module.partition(".")[0] == "textual":
+                    if any(map(is_private, (*module.split("."), *(each.name for each in names)))):
+                        files.add(file)
+                case ast.Import(names=names) if any(each.name.startswith("textual._") for each in names):
+                    files.add(file)
+                case ast.FunctionDef(name=name) | ast.Name(id=name, ctx=ast.Store()):
+                    ours.add(name)
+                case ast.Attribute(value=ast.Name(id="self"), attr=name, ctx=ast.Store()):
+                    ours.add(name)
+                case ast.Attribute(value=value, attr=name) if is_private(name) and file.parts[0] == "tui":
+                    if ast.unparse(value) not in ("self", "super()") and name not in ("_replace", "_asdict"):
+                        attributes.add((file, name))
+    files |= {file for file, name in attributes if name not in ours}
+    assert files == {Path("tui/textual_internals.py")}
+
+
 READS_OUTSIDE_TEXT = (
     # What a player or a student types.
     "engine/checker/by_hand/decisions.py",

@@ -31,13 +31,15 @@ def run_job(owner: "DOMNode", work: Callable[[], object], **options: Any) -> "Wo
     """Run `work` in a Textual worker with these options. Long jobs must call `yield_to_ui` often."""
 
     async def cooperatively() -> None:
+        from tui.textual_internals import driver_of
+
         global _resumed_at
         # Tasks start eagerly, but the caller must finish first.
         await asyncio.sleep(0)
         async with _one_job:
-            if owner.app._driver is not None:
+            if (driver := driver_of(owner.app)) is not None:
                 # This saves the game, in case the player has to end the job with the Stop button.
-                owner.app._driver.flush()
+                driver.flush()
             _resumed_at = monotonic()
             work()
 

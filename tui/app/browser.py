@@ -23,6 +23,7 @@ from levels.store.records import same_student
 from tui.app.main import StrategikonApp
 from tui.cli.common import CommandError
 from tui.cli.launch import load_setting, open_friend_code, open_game
+from tui.textual_internals import crash_of
 from tui.view.campaign.homework import homework_of
 from tui.web.page.buttons import Buttons, buttons_of, disabled_keys
 from tui.web.page.driver import PageDriver
@@ -206,8 +207,8 @@ class BrowserTab:
 
         await app.run_async(size=self._size, auto_pilot=ready)
         self._page = None
-        if app._exception is not None:
-            self._send("crashed", "".join(traceback.format_exception(app._exception)))
+        if (crash := crash_of(app)) is not None:
+            self._send("crashed", "".join(traceback.format_exception(crash)))
         elif self._running is not None:
             self._send("quit")
         self._running = None

@@ -8,7 +8,6 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from textual import events
-from textual._compositor import CompositorUpdate
 from textual.app import App
 from textual.css.query import NoMatches
 from textual.filter import LineFilter
@@ -23,6 +22,7 @@ from tui.app.look.spelling import AsciiFilter
 from tui.app.look.theme import NIGHT, depth_of, themes
 from tui.app.notices import Notices
 from tui.app.widgets.selectable import HIDE, SHOW, cursor_of
+from tui.textual_internals import CompositorUpdate, driver_of
 from tui.view.draw.glyphs import ASCII, UNICODE, Glyphs
 
 if TYPE_CHECKING:
@@ -126,9 +126,9 @@ class Preferences(App[None]):
             # While the game exits, a screen loses its widgets before its last frame.
             with suppress(NoMatches):
                 self.cursor_position = cursor_of(screen)
-            if self.cursor_visible and self._running and self._driver is not None:
+            if self.cursor_visible and self.is_running and (driver := driver_of(self)) is not None:
                 # Textual hides it again whenever the game returns from the background.
-                self._driver.write(SHOW)
+                driver.write(SHOW)
         if isinstance(renderable, CompositorUpdate):
             renderable = Repaint(renderable, self._painted)
         super()._display(screen, renderable)
@@ -158,8 +158,8 @@ class Preferences(App[None]):
         """Show or hide the terminal's cursor. It follows the selection either way."""
         self.cursor_visible = visible
         self.save(cursor=visible)
-        if self._driver is not None:
-            self._driver.write(SHOW if visible else HIDE)
+        if (driver := driver_of(self)) is not None:
+            driver.write(SHOW if visible else HIDE)
 
     def _redraw_screens(self) -> None:
         for screen in self.screen_stack:

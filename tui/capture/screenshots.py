@@ -42,6 +42,7 @@ from tui.app.main import StrategikonApp
 from tui.app.screens.animator import TICK
 from tui.app.screens.board.play import PlayScreen
 from tui.capture.film import animated_svg, animation_of, clean_svg
+from tui.textual_internals import crash_of, strips_of
 from tui.view.campaign.cards import cards, chapter_name, main_ids
 from tui.view.campaign.new_levels import SEEN_SETTING
 from tui.view.hall.show import Show
@@ -160,11 +161,11 @@ class Studio:
         before: object = None
         for _ in range(MAX_SETTLE_CHECKS):
             await self.pilot.pause()
-            if self.app._exception is not None:
-                raise self.app._exception
+            if (crash := crash_of(self.app)) is not None:
+                raise crash
             top = self.app.screen
             visible = self.app.screen_stack if top.styles.background.a < 1 else [top]
-            now = [screen._compositor.render_strips() for screen in visible]
+            now = [strips_of(screen) for screen in visible]
             if now == before:
                 return now[-1]
             before = now

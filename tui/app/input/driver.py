@@ -18,15 +18,13 @@ from types import FrameType
 from typing import TYPE_CHECKING, Any
 
 from textual import events
-from textual._parser import Parser
-from textual._time import get_time
-from textual._xterm_parser import XTermParser
 from textual.constants import ESCAPE_DELAY
 from textual.drivers.linux_driver import LinuxDriver
 from textual.keys import Keys
 from textual.message import Message
 
 from tui.app.input.terminal import terminal_size
+from tui.textual_internals import Parser, XTermParser, get_time
 
 if TYPE_CHECKING:
     from textual.app import App

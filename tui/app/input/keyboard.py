@@ -5,13 +5,13 @@ from math import inf
 from typing import Any
 
 from textual import events
-from textual._time import get_time
 from textual.app import App
 
 from tui.app.input.guard import AUTO_REPEAT, InputGuard
 from tui.app.input.key_bindings import KeyBindings
 from tui.app.input.keymap import layout_hint, shown
 from tui.app.notices import Notices
+from tui.textual_internals import cancel_click, get_time, is_stopped
 
 HJKL = {"h": "left", "j": "down", "k": "up", "l": "right"}
 
@@ -85,7 +85,7 @@ class Keyboard:
             return None
         if isinstance(event, events.MouseDown) and not self._accepts_click(event):
             # Releasing the button must not complete a click either.
-            self._game._mouse_down_widget = None
+            cancel_click(self._game)
             return None
         if not isinstance(event, events.Key):
             return event
@@ -136,7 +136,7 @@ class Keyboard:
         bound = {
             name for name, each in screen.active_bindings.items() if "app.focus_" not in each.binding.action
         }
-        if event._stop_propagation or event.key in bound:
+        if is_stopped(event) or event.key in bound:
             return
         character = (event.character or "").strip() if event.is_printable and "+" not in event.key else ""
         unused = f"{character or shown(event.key)} does nothing here."

@@ -7,13 +7,14 @@ from time import monotonic
 from typing import Any, Protocol
 
 from textual import events
-from textual._context import active_message_pump
 from textual.app import App
 from textual.css.query import NoMatches
 from textual.dom import DOMNode
 from textual.timer import Timer
 from textual.widget import Widget
 from textual.worker import WorkerFailed, get_current_worker
+
+from tui.textual_internals import active_message_pump
 
 MAX_WAIT_SECONDS = 1.0
 """The maximum time that a key waits for the previous one, so that a hung game can still be quit."""

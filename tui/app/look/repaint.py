@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from rich.cells import cell_len
 from rich.console import Console
-from textual._compositor import CompositorUpdate, LayoutUpdate
+
+from tui.textual_internals import CompositorUpdate, LayoutUpdate
 
 _TOKEN = re.compile(r"\x1b\[(\d+);(\d+)H|(?:\x1b\[([\d;]+)m)?([^\x1b\n]*)(?:\x1b\[0m)?")
 """A cursor move (row, column), or a run (style codes, text)."""

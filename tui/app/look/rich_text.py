@@ -2,11 +2,11 @@
 
 import re
 
-from textual._context import active_app
 from textual.content import Content
 from textual.style import Style
 
 from levels.key_text import fill_keys
+from tui.textual_internals import active_app
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import InkLine
 

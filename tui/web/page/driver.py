@@ -5,12 +5,13 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from textual import constants, events
-from textual._xterm_parser import XTermParser
 from textual.app import App
 from textual.driver import Driver
 from textual.geometry import Size
 from textual.keys import key_to_character
 from textual.message import Message
+
+from tui.textual_internals import XTermParser
 
 _MODES = "\x1b[?1049;1000;1003;1006;2004"
 """The alternate screen, mouse reports and bracketed paste."""
