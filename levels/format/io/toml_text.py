@@ -1,8 +1,8 @@
 """Writes data as TOML text.
 
-The exact text matters, so a library such as tomli-w cannot replace this module: it lays out arrays and tables
-differently. `assign` compares the files that it would write with those that an earlier release handed out,
-and the same pack must give the same bytes. The war room also writes single values with `toml_value`.
+tomli-w would give the same digests, but it moves a table's nested tables behind its other keys and puts each
+item of an array on its own line. That would change the files that students and authors read. It also cannot
+write a single value, which the war room needs, and the browser page and the autograders would have to ship it.
 """
 
 import json
