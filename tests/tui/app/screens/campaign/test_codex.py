@@ -72,7 +72,7 @@ async def test_the_help_leads_from_a_board_to_its_entry_and_back(
 
 @pytest.mark.soak
 async def test_won_level_shows_its_idea() -> None:
-    async with studio((120, 36), home=MemoryHome({"crashed-or-slow": 2})) as there:
+    async with studio((120, 36), home=MemoryHome({"two-emperors": 2})) as there:
         await there.pilot.press("c", *"detector")
         page = codex(there.app).page
         assert page is not None
